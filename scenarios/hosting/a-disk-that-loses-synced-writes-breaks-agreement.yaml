@@ -43,6 +43,8 @@ expect:
     - group-quorum-told
     - no-needless-demotion
     - no-fence-loop
+    - one-site
+    - site-fails-over
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:

@@ -43,6 +43,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 
+    /// <summary>The tickets that arbiters lease to one of several sites.</summary>
+    public ClusterTickets Tickets => field ??= new ClusterTickets(this);
+
     /// <summary>The clock of the leases of elections.</summary>
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -103,6 +103,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void KillAgent(NodeId node) => throw Impossible(Act.KillAgent);
 
+    public Action AtOtherSites(RivalAct act) => throw Impossible(Act.OtherSites);
+
     public Action BreakWitness(WitnessFault fault) => throw Impossible(Act.BreakWitness);
 
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);

@@ -24,6 +24,8 @@ public static class LabLimits
             refused.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
+        if (scenario.Cluster.ArbitratedTickets.Count > 0)
+            refused.Add($"{scenario.FileName}: 'tickets' {NotForReal}: {WhyNot(Act.OtherSites)}");
         foreach (var resource in scenario.Cluster.Resources)
             if (resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero)
                 refused.Add(
@@ -64,6 +66,7 @@ public static class LabLimits
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
         Act.BreakWitness => "a lab has no arbiter and no shared disk",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
+        Act.OtherSites => "a lab has one cluster",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,
     };

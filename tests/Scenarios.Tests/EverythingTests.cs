@@ -22,6 +22,8 @@ public sealed class EverythingTests
         ["nodes.*.address"] = "only real nodes use it",
         ["nodes.*.port"] = "only real nodes use it",
         ["fencing.params"] = "only real nodes use it",
+        ["tickets.arbiters.port"] = "only real nodes use it",
+        ["tickets.arbiters.fingerprint"] = "only real nodes use it",
         ["resources.process.user"] = "only real nodes use it",
         ["resources.process.limits"] = "only real nodes use it",
         ["resources.process.cgroup"] = "only real nodes use it",

@@ -39,7 +39,7 @@ public sealed class ShippedScenariosTests
             [
                 "attributes", "barriers", "communication", "configuration", "events", "fencing", "hosting", "liveness",
                 "locks", "membership", "messaging", "operators", "quorum", "recovery", "rehearsals", "resources",
-                "scenarios", "state", "transactions", "voting",
+                "scenarios", "state", "tickets", "transactions", "voting",
             ],
             folders.Order());
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -17,43 +18,81 @@ internal static class TicketCommand
     public static Command Create(Terminal terminal)
     {
         var command = new Command("ticket", "Show, grant and revoke the tickets of this site");
-        foreach (var (word, state, description) in Changes)
-        {
-            var name = new Argument<string>("TICKET") { Description = "As constraints of the cluster name it" };
-            var dryRun = ChangeCommand.DryRunOption();
-            var change = ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
-            {
-                var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
-                if (!ticket.IsValid)
-                    throw new CommandFailure(ExitCode.Usage, "the name of a ticket is not empty, and has no '/'");
-                var socket = parsed.GetValue<string?>("--socket");
-                // What is held although no constraint needs it any more can be taken back.
-                if (state is not null || await cluster.State.GetAsync(ticket.Key, stop) is null)
-                    await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Patience, stop));
-                if (parsed.GetValue(dryRun))
-                {
-                    var what = $"{word} {ticket.Owner}";
-                    var preview = cluster.Preview.AttributeAsync(ticket, state, stop);
-                    ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
-                    return;
-                }
-
-                if (state is null) await cluster.State.RemoveAsync(ticket.Key, stop);
-                else await cluster.State.SetAsync(ticket.Key, state, stop);
-                terminal.Output.WriteLine($"{word} {ticket.Owner}: done");
-            });
-            change.Add(dryRun);
-            command.Add(change);
-        }
-
-        const string list = "Show the tickets that this cluster holds";
+        foreach (var (word, state, description) in Changes) command.Add(Change(word, state, description, terminal));
+        const string list = "Show the arbitrated tickets, and the manual ones that this cluster holds";
         command.Add(ClientCommand.Create("list", list, [], async (_, cluster, stop) =>
         {
+            var arbitrated = await cluster.Tickets.ListAsync(stop);
+            foreach (var each in arbitrated) terminal.Output.WriteLine($"{each.Ticket} {each.State} ({each.Detail})");
+            if (arbitrated.Count > 0 && !(await cluster.GetMembershipAsync(stop)).IsQuorate)
+            {
+                terminal.Error.WriteLine("warning: this node has no quorum, so manual tickets are not shown");
+                return;
+            }
+
             foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
-                if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
+                if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner)
+                    && arbitrated.All(each => each.Ticket != name.Owner))
                     terminal.Output.WriteLine($"{name.Owner} {entry.Value}");
         }));
         return command;
+    }
+
+    private static Command Change(string word, string? state, string description, Terminal terminal)
+    {
+        var name = new Argument<string>("TICKET") { Description = "As constraints of the cluster name it" };
+        var (dryRun, isGrant) = (ChangeCommand.DryRunOption(), state == AttributeName.Granted);
+        var noWait = new Option<bool>("--no-wait") { Description = "End when the arbiters have stored the command" };
+        var force = new Option<bool>("--force") { Description = "Do not check other sites before the first grant" };
+        return ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
+        {
+            var (ticket, tickets) = (AttributeName.Ticket(parsed.GetValue(name) ?? ""), cluster.Tickets);
+            if (!ticket.IsValid)
+                throw new CommandFailure(ExitCode.Usage, "the name of a ticket is not empty, and has no '/'");
+            var (what, socket) = ($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"));
+            var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticket.Owner);
+            if (isArbitrated && !isGrant && state is not null)
+                throw new CommandFailure(
+                    ExitCode.Usage,
+                    "an arbitrated ticket has no standby; 'ocf ticket revoke' stops its resources cleanly");
+
+            // What is held although no constraint needs it any more can be taken back.
+            if (!isArbitrated && (state is not null || await cluster.State.GetAsync(ticket.Key, stop) is null))
+                await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Patience, stop));
+            if (parsed.GetValue(dryRun))
+            {
+                var preview = cluster.Preview.AttributeAsync(ticket, state, stop);
+                ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
+                return;
+            }
+
+            if (isArbitrated) await tickets.ChangeAsync(new(ticket.Owner, isGrant, parsed.GetValue(force)), stop);
+            else if (state is null) await cluster.State.RemoveAsync(ticket.Key, stop);
+            else await cluster.State.SetAsync(ticket.Key, state, stop);
+            var isAccepted = isArbitrated && parsed.GetValue(noWait);
+            if (isArbitrated && !isAccepted)
+                await WaitAsync(tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
+            terminal.Output.WriteLine($"{what}: {(isAccepted ? "accepted" : "done")}");
+        }).With(isGrant ? [dryRun, noWait, force] : state is null ? [dryRun, noWait] : [dryRun]);
+    }
+
+    private static async Task WaitAsync(ClusterTickets tickets, string id, string state, CancellationToken stop)
+    {
+        var detail = "see 'ocf ticket list'";
+        try
+        {
+            while ((await tickets.ListAsync(stop)).FirstOrDefault(each => each.Ticket == id) is var status
+                && status?.State != state)
+            {
+                detail = status?.Detail ?? throw new OutcomeUnknownException("the ticket has been removed");
+                await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            throw new CommandFailure(
+                ExitCode.Timeout, $"the command stays in force, but {id} is not {state} yet: {detail}");
+        }
     }
 
     /// <summary>To grant a misspelt ticket would do nothing, and nobody would notice.</summary>

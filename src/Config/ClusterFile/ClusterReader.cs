@@ -28,14 +28,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     /// </summary>
     public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
     {
-        var name = defaultName;
-        if (values.Scalar(cluster.Take("name"), "'name'") is { } given)
-        {
-            name = given.Value;
-            if (Names.Check(name, "cluster's name") is { } wrong)
-                values.Diagnostics.Error(given.Place, Codes.BadName, wrong);
-        }
-
+        var name = ReadName(cluster.Take("name")) ?? defaultName;
         var revision = values.Number(cluster.Take("revision"), "'revision'", 0, 0, 1_000_000_000);
         var networks = NetworksText.ReadNames(values, cluster.Take("networks"));
         var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
@@ -54,8 +47,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
-        var components = cluster.Take("components");
-        cluster.NotYet("dlm", "tickets");
+        var (components, tickets) = (cluster.Take("components"), cluster.Take("tickets"));
+        cluster.NotYet("dlm");
         cluster.Finish();
 
         var configuration = new ClusterConfiguration(
@@ -80,12 +73,21 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);
         var reader = new ComponentsReader(values, configuration, added, mayLoad);
-        configuration = configuration with { Components = reader.Read(components) };
+        var arbitrated = new TicketsText(values, configuration, addressesNeeded).Read(tickets);
+        configuration = configuration with { Components = reader.Read(components), ArbitratedTickets = arbitrated };
         return new ClusterParts(
             configuration,
             [.. devices.Select(device => device.Model)],
             ByNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
             reader.Plugins);
+    }
+
+    private string? ReadName(YamlNode? node)
+    {
+        if (values.Scalar(node, "'name'") is not { } given) return null;
+        if (Names.Check(given.Value, "cluster's name") is { } wrong)
+            values.Diagnostics.Error(given.Place, Codes.BadName, wrong);
+        return given.Value;
     }
 
     private (IReadOnlyList<ResourceGroup> Groups, ConstraintsReader Constraints) ReadResources(

@@ -35,6 +35,7 @@ internal sealed class ClusterWriter(
         var constraints = ConstraintsText.Of(_cluster);
         if (constraints.Count > 0) text.Add("constraints", new YamlSequence(default, constraints));
         return text
+            .Add("tickets", TicketsText.Write(_cluster.ArbitratedTickets))
             .AddUnlessEmpty("plugins", Plugins())
             .AddUnlessEmpty("components", Components())
             .Mapping;

@@ -1,6 +1,7 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Arbitration;
 
@@ -43,7 +44,7 @@ internal sealed class ArbiterHost
         (_ports, _disk) = (ports, disk);
         disk.Level = ProtocolLevel.Newest;
         _votes = new VoteService(ports.NewIdentity);
-        _services = [_votes];
+        _services = [_votes, new TicketService()];
         foreach (var service in _services) service.Start(ports.Now, records);
     }
 

@@ -37,7 +37,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeElectorate(), .. JudgeLevel()];
+            .. JudgeElectorate(), .. JudgeLevel(), .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)

@@ -49,6 +49,9 @@ public sealed record ClusterConfiguration(
     /// <summary>What may run only while this cluster holds a ticket.</summary>
     public IReadOnlyList<TicketConstraint> Tickets { get; init; } = [];
 
+    /// <summary>The tickets that arbiters lease. Operators grant all others by hand.</summary>
+    internal IReadOnlyList<ArbitratedTicket> ArbitratedTickets { get; init; } = [];
+
     /// <summary>Which actions wait for those of another resource.</summary>
     public IReadOnlyList<OrderConstraint> Orders { get; init; } = [];
 
@@ -157,6 +160,9 @@ public sealed record ClusterConfiguration(
         && level.Devices.All(device => device.Id != own.Id)
             ? $"{NameOf(level.Target)} resets itself only by '{own.Id}'; give each node one watchdog or poison pill"
             : null;
+
+    /// <summary>Null for a manual ticket.</summary>
+    internal ArbitratedTicket? FindArbitrated(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
     /// <summary>The watchdog or poison pill by which the node resets itself: the first one in its levels.</summary>
     internal FencingDevice? WatchdogOf(NodeId node) =>

@@ -39,6 +39,7 @@ public sealed class SettingList
                 string.Join(' ', levels.Select(level => level.Id)));
         foreach (var group in configuration.Groups) AddGroup(group);
         AddConstraints();
+        foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         _settings.Sort();
         Hash = HashOf(isVital: true) << LesserBits | HashOf(isVital: false) >> (64 - LesserBits);
     }
@@ -281,6 +282,17 @@ public sealed class SettingList
             Vital($"constraints.order.{each.Id}", $"{each.Kind} {Text(each.Symmetrical)}".ToLowerInvariant());
             if (!each.RequireAll) Vital($"constraints.order.{each.Id}.require-all", Text(false));
         }
+    }
+
+    private void AddTicket(ArbitratedTicket ticket)
+    {
+        var path = $"tickets.{ticket.Id}";
+        Vital($"{path}.sites", string.Join(' ', ticket.Sites));
+        foreach (var (index, (host, port, fingerprint)) in ticket.Arbiters.Index())
+            Vital($"{path}.arbiters.{Text(index + 1)}", $"{host} {Text(port)} {fingerprint}".TrimEnd());
+        Vital($"{path}.expire", Text(ticket.Expire));
+        Vital($"{path}.acquire-after", Text(ticket.AcquireAfter));
+        Lesser($"{path}.renewal-freq", Text(ticket.RenewalFreq));
     }
 
     private void AddResource(Resource resource)

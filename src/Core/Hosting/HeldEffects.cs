@@ -21,6 +21,20 @@ internal sealed class HeldEffects(int most)
         return true;
     }
 
+    /// <summary>Null if that call is not held.</summary>
+    public AgentCall? TakeCall(int component, long id)
+    {
+        for (var i = 0; i < _held.Count; i++)
+        {
+            if (_held[i].Component != component || _held[i].Effect.Event is not AgentCall call
+                || call.Id != id) continue;
+            _held.RemoveAt(i);
+            return call;
+        }
+
+        return null;
+    }
+
     /// <summary>Takes what waited for no later write; the list is good until the next call.</summary>
     public List<HeldEffect> Take(long durable)
     {

@@ -263,6 +263,9 @@ public sealed class NodeHost
             case EffectKind.Answer when effect.Event is Answered { Answer.IsObservation: true }:
                 Emit(component, effect);
                 break;
+            case EffectKind.Ask when effect.Event is ExpediteCall expedite:
+                Expedite(component, expedite.Id);
+                break;
             case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _dependsOn[component] > _durable:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Hold(component, _dependsOn[component], effect);
@@ -313,6 +316,13 @@ public sealed class NodeHost
             _inbox.Enqueue(new Pending(held.Component, Self, new HeldTooLong(effect.Event, effect.To), 0));
         else
             Emit(held.Component, effect);
+    }
+
+    private void Expedite(int component, long id)
+    {
+        if (_held.TakeCall(component, id) is not { } call) return;
+        if (call.Action.MayActivate()) _inbox.Enqueue(new Pending(component, Self, new HeldTooLong(call, default), 0));
+        else _ports.Pass(component, call, _stack.Standing);
     }
 
     private void Emit(int component, in Effect effect)

@@ -50,6 +50,7 @@ public static class Composition
         DeviceWatch.Kind,
         SelfFencing.Kind,
         Unfencing.Kind,
+        TicketKeeper.Kind,
         Executor.Kind,
         FailureMemory.Kind,
         ResourceManager.Kind,

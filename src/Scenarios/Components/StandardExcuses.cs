@@ -24,7 +24,8 @@ internal static class StandardExcuses
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
                 || promise == ServicesTestbed.NoLostWrite || promise == ServicesTestbed.NoForbiddenStart
-                || promise == ServicesTestbed.NoNeedlessDemotion || RestsOnState(promise))
+                || promise == ServicesTestbed.NoNeedlessDemotion || promise == TicketsTestbed.OneSite
+                || RestsOnState(promise))
         {
             Name = "lying-fence-device",
         },
@@ -42,7 +43,7 @@ internal static class StandardExcuses
                 ExitCode: NotRunning,
             },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == ServicesTestbed.NoLostWrite)
+                || promise == ServicesTestbed.NoLostWrite || promise == TicketsTestbed.OneSite)
         {
             Name = "lying-agent",
         },
@@ -70,7 +71,7 @@ internal static class StandardExcuses
             + "changed or deleted. No agent can find that instance without its old parameters.",
             verb => verb is DiskFault { How: DiskFaultKind.Replaced },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == ResourcesTestbed.Converges)
+                || promise == ResourcesTestbed.Converges || promise == TicketsTestbed.OneSite)
         {
             Name = "definition-lost",
             When = (_, history) => history.HasLostDefinition,

@@ -27,6 +27,7 @@ public static class StandardTestbed
         ResourcesTestbed.Slice,
         ZonesTestbed.Slice,
         ServicesTestbed.Slice,
+        TicketsTestbed.Slice,
         OperatorsTestbed.Slice,
         WorkloadsTestbed.Slice,
         StepsTestbed.Slice,

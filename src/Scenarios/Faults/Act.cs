@@ -40,6 +40,9 @@ internal enum Act
     BreakSwitch,
     BreakWitness,
 
+    /// <summary>Act at the other sites of the arbitrated tickets.</summary>
+    OtherSites,
+
     /// <summary>Have an agent's action fail, hang, lie or take long.</summary>
     BreakAgent,
 

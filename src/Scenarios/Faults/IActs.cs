@@ -70,6 +70,9 @@ internal interface IActs
     /// <summary>Gives an arbiter, a quorum disk or the heuristics a fault; returns how to end it.</summary>
     Action BreakWitness(WitnessFault fault);
 
+    /// <summary>Returns how to end it.</summary>
+    Action AtOtherSites(RivalAct act);
+
     /// <summary>Has the agent of a resource go wrong; gives back how to end that.</summary>
     Action BreakAgent(NodeSet nodes, AgentFault fault);
 

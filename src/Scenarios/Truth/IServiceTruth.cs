@@ -18,6 +18,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The first configuration, and each one that an operator has applied since.</summary>
     IReadOnlyList<ClusterConfiguration> Configurations { get; }
 
+    /// <summary>Null without arbitrated tickets.</summary>
+    ITicketTruth? Tickets { get; }
+
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     bool HasProhibitions { get; }
 

@@ -106,7 +106,10 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         how is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow or WitnessFaultKind.Heuristics;
 
     private static string[] NamesIn(ClusterConfiguration cluster) =>
-        cluster.Quorum.Device is { } device ? [device.Arbiter.Host] : [.. cluster.Quorum.Disk?.Devices ?? []];
+    [
+        .. cluster.Quorum.Device is { } device ? [device.Arbiter.Host] : cluster.Quorum.Disk?.Devices ?? [],
+        .. cluster.ArbitratedTickets.SelectMany(each => each.Arbiters).Select(each => each.Host),
+    ];
 
     private static FailWitness? Read(VerbReading reading, YamlNode value)
     {

@@ -75,6 +75,16 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             AttributeName.Granted => ($"ticket grant {Ticket}", $"grants the ticket {Ticket}"),
             _ => ($"ticket standby {Ticket}", $"puts the ticket {Ticket} in standby"),
         };
+        if (stage.Cluster.FindArbitrated(Ticket) is not null)
+        {
+            // Its revocation is as clean as a standby.
+            var lease = new LeaseCommand(stage, command, new(Ticket, state == AttributeName.Granted, IsForced: false));
+            stage.Tell(Kind.Name, null, $"an operator {text}");
+            if (IsAnywhere) lease.Give(at: null);
+            else foreach (var node in stage.Targets(Nodes, command)) lease.Give(node);
+            return;
+        }
+
         var request = new AttributeRequest(
             stage, command, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
         if (IsAnywhere)

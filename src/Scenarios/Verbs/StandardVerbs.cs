@@ -52,6 +52,7 @@ public static class StandardVerbs
         UnlockNode.Word,
         LeaveCluster.Word,
         Revoke.Word,
+        OtherSite.Word,
         FenceByOperator.Word,
         FenceConfirm.Word,
         HealthReport.Word,

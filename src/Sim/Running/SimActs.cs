@@ -136,6 +136,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         world.Truth.Prohibitions.Attributes.Ask(Machine(node), request, answer => script.After(0, () => then(answer)));
     }
 
+    public Action AtOtherSites(RivalAct act) => world.Sites?.Do(act) ?? (() => { });
+
     public int LifeOf(NodeId node) => Machine(node).Life;
 
     public bool IsWell(NodeId node) => Machine(node).IsWell;

@@ -85,6 +85,7 @@ internal sealed class Prohibitions(World world)
         var group = cluster.Groups[cluster.FindGroupWith(call.Definition.Id)];
         foreach (var each in cluster.Tickets)
             if ((each.Resource == group.Id || each.Resource == call.Definition.Id)
+                && cluster.FindArbitrated(each.Ticket) is null
                 && order.Configuration?.Tickets.Any(known => known.Id == each.Id) == true
                 && (each.Role != Role.Promoted || call.Action == AgentAction.Promote)
                 && _tickets.GetValueOrDefault(each.Ticket, default(Commit)) is { } revoked)

@@ -57,6 +57,13 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         (_host ??= Start()).OnRequest(caller, OverTheWire(request), reply);
     }
 
+    /// <summary>Its store has that record before its first start.</summary>
+    public void Preload(Record record)
+    {
+        _writer.Level = ProtocolLevel.Newest;
+        _stored.Apply(Encode(record));
+    }
+
     public void Crash(bool losesStore = false)
     {
         _host = null;
@@ -77,14 +84,16 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         reply(answer is null ? null : OverTheWire(answer), fault);
     }
 
-    void IDisk.Write(long sequence, Record record)
+    void IDisk.Write(long sequence, Record record) => Persist(sequence, Encode(record), record);
+
+    void IDisk.Delete(long sequence, RecordRange range) => Persist(sequence, StoreChange.Delete(range), null);
+
+    private StoreChange Encode(Record record)
     {
         _writer.Clear();
         Codec.Encode(record, _writer);
-        Persist(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()), record);
+        return StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray());
     }
-
-    void IDisk.Delete(long sequence, RecordRange range) => Persist(sequence, StoreChange.Delete(range), null);
 
     private ArbiterHost Start()
     {

@@ -90,6 +90,9 @@ internal sealed class World : IHostObserver
 
     public SimWitnesses Witnesses => field ??= new SimWitnesses(this);
 
+    /// <summary>Null without arbitrated tickets.</summary>
+    public SimSites? Sites { get; private set; }
+
     public OperatorClients Operators { get; }
 
     public SimNodes Nodes { get; }
@@ -143,6 +146,7 @@ internal sealed class World : IHostObserver
     /// <summary>Gives all nodes power at once; their daemons start one soon after the other.</summary>
     public void Begin()
     {
+        if (Configuration.ArbitratedTickets.Count > 0) Sites = new SimSites(this);
         foreach (var node in Nodes) node.PowerOn(Options.FirstBootTime);
     }
 

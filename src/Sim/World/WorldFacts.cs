@@ -174,7 +174,11 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
 
     public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
-        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes;
+        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is { } known
+            ? world.Sites?.WithLeases(known) ?? known
+            : null;
+
+    public ITicketTruth? Tickets => world.Sites;
 
     public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].StopFailedIn > 0;
 

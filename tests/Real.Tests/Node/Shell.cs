@@ -12,4 +12,13 @@ internal static class Shell
         var code = await CommandLine.RunAsync(line.Split(' '), terminal);
         Assert.True(code == exitCode && $"{output}".Contains(text), $"{line}: exit {code}: {output}");
     }
+
+    /// <summary>The standard output of a line that begins with <c>ocf</c>, and must succeed.</summary>
+    public static async Task<string> OutputAsync(string line)
+    {
+        using StringWriter output = new(), error = new();
+        var code = await CommandLine.RunAsync(line.Split(' ')[1..], new(output, error) { Input = TextReader.Null });
+        Assert.True(code == 0, $"{line}: exit {code}: {output}{error}");
+        return $"{output}".TrimEnd();
+    }
 }

@@ -60,6 +60,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, leave: bob}
         - {after: 1s, cluster-stop: bob}
         - {after: 1s, revoke: {ticket: site-a, standby: true}}
+        - {after: 1s, other-site: take}
         - {after: 1s, report: {resource: vip, node: any, health: failed-here}}
         - {after: 1s, edit: property set batch-limit=1}
         - {after: 1s, kill-client: config}

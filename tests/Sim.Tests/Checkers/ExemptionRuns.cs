@@ -42,6 +42,10 @@ internal static class ExemptionRuns
         ["detached-node"] = Text($"nodes: [n1, n2, n3], {Pill}",
             "{at: 5s, for: 10s, maintenance: n1}, {at: 8s, leave: n1}, {at: 20s, power-off: n1}",
             app: "prefer: {n1: 100}"),
+        ["unresponsive-at-expiry"] = TicketBugTests.Text("{at: 10s, for: 90s, pause: n1}"),
+        ["slow-lease-clock"] = TicketBugTests.Text("{at: 10s, for: 90s, suspend: n1}"),
+        ["unstoppable-at-expiry"] = TicketBugTests.Text(
+            "{at: 9s, fail-resource: {id: app, action: stop}}, {at: 10s, fail-witness: {how: cut, from: n1}}"),
         ["split-pair"] = "two-node-split-brain",
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
         ["unfenced-pair"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",

@@ -62,6 +62,7 @@ public sealed class ScenarioExpanderTests
           - {at: 272s, unmaintenance: any}
           - {at: 273s, unlock-node: any}
           - {at: 274s, revoke: {ticket: site-a, standby: true}, for: 1s..2s}
+          - {at: 274s, other-site: cut, for: 1s..2s}
           - {at: 275s, report: {resource: vip, node: any}}
           - {at: 276s, edit: property set batch-limit=1, for: 1s..2s}
           - {at: 277s, maintenance-mode: true, for: 1s..2s}

@@ -146,6 +146,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         var isOwn = set.Name.Owner == _self;
         var refusal = !set.Name.IsValid || set.Delay < TimeSpan.Zero || set.Delay > SetAttribute.MaxDelay
+            || (set.Name == AttributeName.Ticket(set.Name.Owner) && configuration.FindArbitrated(set.Name.Owner) is { })
             ? StateOutcome.Invalid
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)

@@ -34,12 +34,12 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
-            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted),
+            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
         ],
         Raises =
         [
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
-            typeof(ResourcesLeftRunning),
+            typeof(ResourcesLeftRunning), typeof(TicketsIdle),
         ],
         Tells = [typeof(FailureNoticed)],
         Commands =
@@ -63,6 +63,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly Reconciler _reconciler;
     private readonly StandAlone _alone;
     private readonly DetachCheck _detach;
+    private readonly TicketExpiry _expiry;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
     {
@@ -72,7 +73,8 @@ public sealed class Executor : IInstantiation, IDescribed
         _reconciler = new Reconciler(_resources, _calls);
         _alone = new StandAlone(_resources, _calls);
         _detach = new DetachCheck(_resources, _calls, _alone);
-        _orders = new OrderIntake(_resources, _calls, _notices, _alone);
+        _expiry = new TicketExpiry(_resources, _calls);
+        _orders = new OrderIntake(_resources, _calls, _notices, _alone, _expiry);
         _watch = new ResourceWatch(_resources, _calls, _alone);
     }
 
@@ -103,7 +105,10 @@ public sealed class Executor : IInstantiation, IDescribed
     public void Step(in Input input, Effects effects)
     {
         _resources.Date = _watch.SecondsAt(input.Now);
-        StepEvents(input, effects);
+        _resources.Tickets.Now = input.Now;
+        if (input.Event is TicketLeasesChanged leases) _resources.Tickets.Take(leases);
+        else StepEvents(input, effects);
+        _expiry.AfterStep(effects);
         _detach.AfterStep(effects);
     }
 
@@ -212,6 +217,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case StopAgainDue due:
                 _alone.OnStopAgainDue(due, effects);
+                _expiry.OnStopAgainDue(due, effects);
                 break;
         }
     }

@@ -40,6 +40,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>Of the resources that use it, none begins here without it.</summary>
     public StorageAccess Storage { get; private set; }
 
+    public LocalTickets Tickets => field ??= new LocalTickets(this);
+
     /// <summary>The node is to leave: nothing is started here any more in this life.</summary>
     public bool IsLeaving { get; set; }
 
@@ -79,6 +81,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public void Take(ClusterConfiguration next, Effects effects)
     {
         Rearrange(next, effects);
+        Tickets.OnReconfigured();
         (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
     }
 

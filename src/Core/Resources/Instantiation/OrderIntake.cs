@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>Carries out each order of the coordinator once, if this node may (paper 4.4.1).</summary>
-internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone)
+internal sealed class OrderIntake(
+    LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone, TicketExpiry expiry)
 {
     private readonly LiveMoves _moves = new(resources, calls);
 
@@ -44,6 +45,9 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
         Invariant.That(resources.View is { } view && resource.LastActionIn(view.Id) == action.ActionId);
         switch (action.Action)
         {
+            case var _ when !expiry.Allows(resource, action.Action):
+                resources.Report(resource, effects, refused: true);
+                break;
             case AgentAction.Start when resources.MayStart(resource):
                 Invariant.That(!alone.StopsEverything);
                 calls.BeginStart(resource, action, effects);

@@ -103,7 +103,8 @@ internal sealed class ConfigurationForesight(
             PromotionScores = known.Scores.All,
             Facts = known.Facts.All,
             FailedBefore = known.Failures.Bans,
-            Tickets = known.Tickets.All,
+            Tickets =
+                [.. known.Tickets.All, .. now.Tickets.Where(each => _present.FindArbitrated(each.Id) is not null)],
             Date = date,
             Locks = known.Locks.All,
         };

@@ -235,6 +235,8 @@ internal sealed class Coordinator
         if (isNews) Replan(effects);
     }
 
+    public bool TakeLeases(TicketLeasesChanged changed) => _said.Tickets.Take(changed);
+
     public void OnStateNews(Event news, Effects effects)
     {
         var before = (Currency, State.CatchingUp);
@@ -338,7 +340,7 @@ internal sealed class Coordinator
         MayMigrate = _view.Current is { Level: >= ExpectedRecord.Level },
         PromotionScores = _said.Scores.All,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
-        Tickets = _said.Tickets.All,
+        Tickets = _said.Tickets.All, PendingTickets = _said.Tickets.Pending,
         AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },
         Currency = Currency, CatchingUp = State.CatchingUp,
         Date = Dates.Date,

@@ -40,7 +40,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(DetachRecorded),
+            typeof(DetachRecorded), typeof(TicketLeasesChanged),
         ],
         Raises =
         [
@@ -194,6 +194,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
             case MemberStays or RollCallOver when _coordinator.Grants.Locked.Step(input):
             case ElectorateEstablished or WitnessReached when _view.TryUpdateQuorum(input.Event):
+            case TicketLeasesChanged leases when _coordinator.TakeLeases(leases):
             case DateDue due when _coordinator.Dates.OnDue(due, effects):
                 _coordinator.Replan(effects);
                 break;

@@ -84,12 +84,16 @@ internal static class SchedulerStatus
         {
             Resources = changed is null ? model.Input.Resources : InstanceRoles.Gather(model.Groups, changed),
             Now = situation.Date, Locations = locations, Status = records, Tickets = situation.Tickets,
-            TicketConstraints = situation.AreTicketsKnown
+            TicketConstraints = situation is { AreTicketsKnown: true, PendingTickets: [] }
                 ? model.Input.TicketConstraints
-                : [.. model.Input.TicketConstraints.Select(each => each with { LossPolicy = "freeze" })],
+                : Freeze(model.Input.TicketConstraints, situation.AreTicketsKnown ? situation.PendingTickets : null),
         };
         return situation.IsStale ? model.Stale.Restrict(input, model, situation) : input;
     }
+
+    /// <param name="tickets">Null for all.</param>
+    private static TicketConstraint[] Freeze(IEnumerable<TicketConstraint> all, IReadOnlyList<string>? tickets) =>
+        [.. all.Select(each => tickets?.Contains(each.Ticket) == false ? each : each with { LossPolicy = "freeze" })];
 
     /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
     private static ResourceDefinition WithEnabled(ResourceDefinition parent, int members) => parent with

@@ -102,6 +102,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The tickets that this cluster holds.</summary>
     public IReadOnlyList<TicketState> Tickets { get; init; } = [];
 
+    /// <summary>The arbitrated tickets of which this node has yet to learn whether its site holds them.</summary>
+    internal IReadOnlyList<string> PendingTickets { get; init; } = [];
+
     /// <summary>False until this node has caught up with what operators have said of tickets.</summary>
     public bool AreTicketsKnown { get; init; } = true;
 

@@ -7,11 +7,12 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Which tickets this cluster holds. A site may run some resources only while it has the ticket for them, which
-/// operators, or a program between the sites, grant and revoke.
+/// operators grant and revoke. An arbitrated ticket counts by its lease alone, whatever the replicated state has.
 /// </summary>
 internal sealed class TicketStates(ClusterConfiguration configuration)
 {
     private readonly SortedDictionary<string, string> _states = new(StringComparer.Ordinal);
+    private IReadOnlyList<(string Ticket, LeaseState State)> _leases = [];
 
     /// <summary>
     /// False on a node that has just started, and may not have heard of all tickets yet. Nothing must end for that.
@@ -20,6 +21,27 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
 
     /// <summary>Another list after each change.</summary>
     public IReadOnlyList<TicketState> All { get; private set; } = [];
+
+    /// <summary>Their resources stay as they are. <see cref="All"/> is renewed with it.</summary>
+    public IReadOnlyList<string> Pending { get; private set; } = [];
+
+    /// <summary>For another configuration. The attributes are raised again, and the leases are not.</summary>
+    public TicketStates For(ClusterConfiguration next)
+    {
+        var states = new TicketStates(next) { _leases = _leases };
+        states.Renew();
+        return states;
+    }
+
+    /// <returns>False if leases were only renewed.</returns>
+    public bool Take(TicketLeasesChanged changed)
+    {
+        var leases = changed.Leases.Select(each => (each.Ticket, each.State)).ToList();
+        if (leases.SequenceEqual(_leases)) return false;
+        _leases = leases;
+        Renew();
+        return true;
+    }
 
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
@@ -30,15 +52,26 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
         if (changed.IsWhole) _states.Clear();
         foreach (var (name, value) in changed.Changes)
         {
-            if (name != AttributeName.Ticket(name.Owner)) continue;
+            if (name != AttributeName.Ticket(name.Owner) || configuration.FindArbitrated(name.Owner) is not null)
+                continue;
             if (!configuration.Tickets.Any(each => each.Ticket == name.Owner)) continue;
             isNews = true;
             if (value is null) _states.Remove(name.Owner);
             else _states[name.Owner] = value;
         }
 
-        if (isNews)
-            All = [.. _states.Select(each => new TicketState(each.Key, true, each.Value != AttributeName.Granted))];
+        if (isNews) Renew();
         return isNews;
+    }
+
+    private void Renew()
+    {
+        All =
+        [
+            .. _states.Select(each => new TicketState(each.Key, true, each.Value != AttributeName.Granted)),
+            .. _leases.Where(each => each.State == LeaseState.Held)
+                .Select(each => new TicketState(each.Ticket, true, false)),
+        ];
+        Pending = [.. _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)];
     }
 }

@@ -14,7 +14,7 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid?
 
     public NodeFacts Facts { get; } = new(configuration);
 
-    public TicketStates Tickets { get; } = new(configuration);
+    public TicketStates Tickets { get; } = former?.Tickets.For(configuration) ?? new(configuration);
 
     public EarlierFailures Failures { get; } = new(configuration);
 

@@ -14,6 +14,7 @@ internal sealed class StopCauses(IExactTruth truth)
 {
     private readonly SortedSet<string> _attributesSet = new(StringComparer.Ordinal);
     private readonly HashSet<AttributeName> _revoked = [];
+    private readonly HashSet<string> _leased = [];
     private readonly LostScopes _scopes = new(truth);
 
     /// <summary>Whether the failure of another action than a stop has the node fenced.</summary>
@@ -26,6 +27,8 @@ internal sealed class StopCauses(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Take(changed);
+            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases)
+                Take(leases);
     }
 
     /// <summary>A failure or a lost ticket for which the configuration has the node fenced.</summary>
@@ -55,10 +58,18 @@ internal sealed class StopCauses(IExactTruth truth)
 
         // A revocation that comes within a snapshot shows only by the ticket's absence.
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
-        foreach (var ticket in truth.Cluster.Tickets)
+        foreach (var ticket in truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitrated(each.Ticket) is null))
             if (AttributeName.Ticket(ticket.Ticket) is var name && changed.Changes.All(each => each.Name != name)
                 && !PlacesOf(truth.Cluster.Groups[truth.Cluster.FindGroupWith(ticket.Resource)]).IsEmpty)
                 _revoked.Add(name);
+    }
+
+    private void Take(TicketLeasesChanged changed)
+    {
+        foreach (var (ticket, state, until) in changed.Leases)
+            if (state == LeaseState.Held) _leased.Add(ticket);
+            else if (_leased.Contains(ticket) && (state == LeaseState.Draining || until == default))
+                _revoked.Add(AttributeName.Ticket(ticket));
     }
 
     private bool IsRevoked(TicketConstraint ticket) => _revoked.Contains(AttributeName.Ticket(ticket.Ticket));

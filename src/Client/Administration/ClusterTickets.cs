@@ -1,0 +1,34 @@
+using Ocf.Resources;
+
+namespace Ocf.Client;
+
+/// <summary>The tickets that arbiters lease to this cluster or to another site.</summary>
+public sealed class ClusterTickets
+{
+    private readonly Cluster _cluster;
+
+    internal ClusterTickets(Cluster cluster) => _cluster = cluster;
+
+    /// <summary>As this node knows them. A node of an earlier release has none.</summary>
+    public async Task<IReadOnlyList<TicketStatus>> ListAsync(CancellationToken cancellation = default)
+    {
+        try
+        {
+            var listed = await _cluster.CallAsync<TicketsListed>(new ListTickets(), cancellation).ConfigureAwait(false);
+            return listed.Parts[0].Tickets;
+        }
+        catch (RequestRefusedException fault) when (fault.Message == RequestRefusedException.ByEarlierRelease().Message)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>Ends when a majority of the arbiters has stored the command.</summary>
+    public async Task ChangeAsync(ChangeTicket change, CancellationToken cancellation = default)
+    {
+        var answer = (await _cluster.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false))?.Parts[0]
+            ?? throw new OutcomeUnknownException("the node ended before it answered");
+        if (answer.Outcome == OperatorOutcome.Refused) throw new RequestRefusedException(answer.Why);
+        if (answer.Outcome != OperatorOutcome.Done) throw new OutcomeUnknownException(answer.Why);
+    }
+}

@@ -1,0 +1,132 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes <c>tickets</c>, and refuses what could run at two sites at once.</summary>
+/// <param name="cluster">Complete but for its arbitrated tickets.</param>
+internal sealed class TicketsText(ValueReader values, ClusterConfiguration cluster, bool addressesNeeded)
+{
+    public static YamlSequence? Write(IReadOnlyList<ArbitratedTicket> tickets) => tickets.Count == 0
+        ? null
+        : new YamlSequence(default, [.. tickets.Select(each => new MappingBuilder()
+            .Add("id", each.Id)
+            .Add("sites", MappingBuilder.Words(each.Sites))
+            .Add("arbiters", new YamlSequence(default,
+                [.. each.Arbiters.Select(one => ArbiterText.Write(one).Mapping)]))
+            .AddTime("expire", each.Expire, ArbitratedTicket.DefaultTime)
+            .AddTime("acquire-after", each.AcquireAfter, ArbitratedTicket.DefaultTime)
+            .AddTime("renewal-freq", each.RenewalFreq, each.Expire / 2)
+            .Mapping)]);
+
+    public IReadOnlyList<ArbitratedTicket> Read(YamlNode? node)
+    {
+        var tickets = new List<ArbitratedTicket>();
+        foreach (var item in values.List(node, "'tickets'"))
+        {
+            if (values.Mapping(item, "a ticket") is not { } given || ReadTicket(given) is not { } ticket) continue;
+            if (tickets.Exists(each => each.Id == ticket.Id))
+                Error(item, Codes.DuplicateName, $"there is already a ticket '{ticket.Id}'");
+            if (tickets.Count == ArbitratedTicket.MaxCount)
+                Error(item, Codes.OutOfBounds, $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets");
+            tickets.Add(ticket);
+            CheckTimes(ticket, given.Mapping);
+            if (!values.Diagnostics.HasErrors) CheckResources(ticket, given.Mapping);
+        }
+
+        return tickets;
+    }
+
+    private ArbitratedTicket? ReadTicket(MappingReader given)
+    {
+        var id = ReadName(given.Require("id"), "ticket's name");
+        var (sites, arbiters) = (ReadSites(given.Require("sites")), ReadArbiters(given.Require("arbiters")));
+        var expire = ReadTime(given, "expire", ArbitratedTicket.DefaultTime);
+        var acquireAfter = ReadTime(given, "acquire-after", ArbitratedTicket.DefaultTime);
+        var renewal = ReadTime(given, "renewal-freq", expire / 2);
+        given.Finish();
+        return id is null ? null : new ArbitratedTicket(id, sites, arbiters, expire, acquireAfter, renewal);
+    }
+
+    private string? ReadName(YamlNode? node, string what)
+    {
+        if (values.Scalar(node, $"the {what}") is not { } name) return null;
+        if (Names.Check(name.Value, what) is { } wrong) Error(name, Codes.BadName, wrong);
+        return name.Value;
+    }
+
+    private TimeSpan ReadTime(MappingReader given, string key, TimeSpan otherwise)
+    {
+        if (given.Take(key) is not { } node) return otherwise;
+        var time = values.Time(node, $"'{key}'", otherwise);
+        if (time >= TimeSpan.FromSeconds(1) && time <= ArbitratedTicket.MaxTime) return time;
+        Error(node, Codes.OutOfBounds, $"'{key}' must be from 1s to 24h");
+        return otherwise;
+    }
+
+    private string[] ReadSites(YamlNode? node)
+    {
+        if (node is null) return [];
+        string[] sites =
+            [.. values.List(node, "'sites'").Select(each => ReadName(each, "site's name")).OfType<string>()];
+        if (sites.Length is < 2 or > ArbitratedTicket.MaxSites || sites.Distinct().Count() < sites.Length)
+            Error(node, Codes.OutOfBounds, $"'sites' must name 2 to {ArbitratedTicket.MaxSites} clusters, each once");
+        else if (!sites.Contains(cluster.Name))
+            Error(node, Codes.Contradiction, $"'sites' lacks this cluster; add its 'name', '{cluster.Name}'");
+        return sites;
+    }
+
+    private List<ArbiterAddress> ReadArbiters(YamlNode? node)
+    {
+        var (arbiters, items) = (new List<ArbiterAddress>(), values.List(node, "'arbiters'"));
+        if (node is not null && items.Count is not (1 or 3 or 5))
+            Error(node, Codes.OutOfBounds, "a ticket needs a majority of its 'arbiters'; list 1, 3 or 5");
+        foreach (var item in items)
+        {
+            if (values.Mapping(item, "an arbiter") is not { } given) continue;
+            var arbiter = ArbiterText.Read(values, given, addressesNeeded);
+            given.Finish();
+            if (arbiters.Exists(each => each.Fingerprint != "" && arbiter.Fingerprint != ""
+                    ? each.Fingerprint == arbiter.Fingerprint
+                    : each.Host == arbiter.Host))
+                Error(item, Codes.DuplicateName, "this arbiter is listed already, and would count twice");
+            arbiters.Add(arbiter);
+        }
+
+        return arbiters;
+    }
+
+    private void CheckTimes(ArbitratedTicket ticket, YamlMapping given)
+    {
+        var least = 2 * (cluster.Timing.Token + cluster.Timing.Consensus);
+        if (ticket.Expire - ticket.RenewalFreq < least)
+            Error(given.Find("expire") ?? given, Codes.Contradiction,
+                "the lease could expire during a change of the coordinator; make 'expire' at least "
+                + $"{TimeText.Write(least)} longer than 'renewal-freq'");
+    }
+
+    private void CheckResources(ArbitratedTicket ticket, YamlMapping given)
+    {
+        foreach (var each in cluster.Tickets.Where(each => each.Ticket == ticket.Id))
+            if (each.LossPolicy is "freeze" or TicketConstraint.Fences)
+                Error(given, Codes.Contradiction, $"'{each.Id}' has 'loss-policy: {each.LossPolicy}', which "
+                    + (each.LossPolicy == "freeze"
+                        ? "keeps it running while another site starts it"
+                        : "needs a quorum that a site may lose together with its ticket")
+                    + "; with arbiters use 'stop' or 'demote'");
+        var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] }).ToList();
+        if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
+            Error(given, Codes.Contradiction,
+                $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
+        var slowest = bindings.MaxBy(each => each.StopTime(cluster));
+        var least = ticket.RestartGrace(cluster.Timing) + (slowest?.StopTime(cluster) ?? TimeSpan.Zero);
+        if (ticket.AcquireAfter < least)
+            Error(given.Find("acquire-after") ?? given, Codes.Contradiction,
+                $"another site could start before {(slowest is null ? "this one" : $"'{slowest.Resource.Id}'")} has "
+                + $"stopped; set 'acquire-after' to at least {TimeText.Write(least)} at all sites, or shorten the "
+                + "timeouts of the resources");
+    }
+
+    private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);
+}

@@ -1,0 +1,40 @@
+namespace Ocf.Configuration;
+
+/// <summary>
+/// A ticket that arbiters lease to one of several clusters at a time (paper 4.2.4); times are named as in booth(8).
+/// </summary>
+/// <param name="Sites">The names of the clusters that may hold it, in the order in which they try to.</param>
+/// <param name="Expire">How long a lease lasts, from the request that obtained it.</param>
+/// <param name="AcquireAfter">The time that a site has to stop its resources after its lease has expired.</param>
+/// <param name="RenewalFreq">The age at which a lease is renewed.</param>
+internal sealed record ArbitratedTicket(
+    string Id, IReadOnlyList<string> Sites, IReadOnlyList<ArbiterAddress> Arbiters, TimeSpan Expire,
+    TimeSpan AcquireAfter, TimeSpan RenewalFreq)
+{
+    public const int Level = 3;
+    public const int MaxCount = 16;
+    public const int MaxSites = 8;
+    public const int MaxName = 63;
+
+    /// <summary>How much faster than any node's clock that of an arbiter may run.</summary>
+    public const int MaxDriftPercent = 10;
+
+    public static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan MaxTime = TimeSpan.FromDays(1);
+
+    public int Majority => Arbiters.Count / 2 + 1;
+
+    /// <summary>How often a node asks the arbiters, and how long it waits. A renewal gets three attempts.</summary>
+    public TimeSpan PollInterval =>
+        new(Math.Min(2 * TimeSpan.TicksPerSecond, Math.Min(RenewalFreq.Ticks, (Expire - RenewalFreq).Ticks / 4)));
+
+    /// <summary>How long after a renewal an arbiter refuses the other sites, by its own clock.</summary>
+    public TimeSpan Reservation => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);
+
+    /// <summary>Whether an arbiter takes both for one ticket.</summary>
+    public bool IsSameAs(ArbitratedTicket other) => Id == other.Id && Arbiters.Count == other.Arbiters.Count
+        && Sites.Count == other.Sites.Count && Sites.All(other.Sites.Contains);
+
+    /// <summary>The time that a restarted node has to find its peers and a lease, before it stops resources.</summary>
+    public TimeSpan RestartGrace(TimingOptions timing) => 2 * timing.Token + timing.Consensus + 2 * PollInterval;
+}

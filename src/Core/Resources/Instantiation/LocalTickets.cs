@@ -1,0 +1,78 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What the leases of arbitrated tickets allow and demand of this node's resources (paper 4.2.4).</summary>
+internal sealed class LocalTickets(KnownResources resources)
+{
+    // By number. A failed instance stays in it until it is seen unpromoted or stopped.
+    private readonly SortedSet<int> _mayBePromoted = [];
+    private IReadOnlyList<TicketLease> _leases = [];
+    private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
+    private string[] _idle = [];
+
+    /// <summary>The time of the present step. After a pause an action may arrive before the timer of a lease.</summary>
+    public Instant Now { get; set; }
+
+    public bool AreConfigured => _leases.Count > 0;
+
+    public bool AreInUse => _bindings.Any(each => FindActive(each) is not null);
+
+    public void Take(TicketLeasesChanged changed) => _leases = changed.Leases;
+
+    /// <summary>A deleted resource needs its ticket until it has stopped.</summary>
+    public void OnReconfigured() => _bindings =
+    [
+        .. _bindings.Where(each => resources.FindOrphan(each.Resource.Id) is not null),
+        .. TicketBinding.Of(resources.Configuration),
+    ];
+
+    public bool Allow(LocalResource resource, AgentAction action)
+    {
+        foreach (var binding in _bindings)
+            if (binding.Resource.Id == resource.Definition.Id
+                && (action == AgentAction.Promote || !binding.IsPromotedOnly)
+                && !(LeaseOf(binding) is { State: LeaseState.Held } lease && Now < lease.Until)) return false;
+        return true;
+    }
+
+    /// <summary>The resources that may be active without a lease.</summary>
+    /// <param name="isLeaving">No node may detach from such a resource, because nothing would stop it later.</param>
+    public IEnumerable<(LocalResource Resource, bool IsPromotedOnly)> FindExpired(bool isLeaving)
+    {
+        foreach (var binding in _bindings)
+            if (FindActive(binding) is { } resource
+                && (Now >= LeaseOf(binding)?.Until || (isLeaving && !resources.IsManaged(resource))))
+                yield return (resource, binding.IsPromotedOnly);
+    }
+
+    public void AfterStep(Effects effects)
+    {
+        foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(Find).OfType<LocalResource>())
+            if (resource.State is ResourceState.Stopped or ResourceState.Started)
+                _mayBePromoted.Remove(resource.Number);
+            else if (resource.State is ResourceState.Unknown or ResourceState.Promoting or ResourceState.Promoted
+                or ResourceState.Demoting) _mayBePromoted.Add(resource.Number);
+        var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
+            .Where(ticket => _bindings.All(each => each.Ticket != ticket || FindActive(each) is null));
+        if (!idle.SequenceEqual(_idle)) effects.Raise(new TicketsIdle(_idle = [.. idle]));
+    }
+
+    private LocalResource? Find(TicketBinding binding) =>
+        resources.Find(binding.Resource.Id) ?? resources.FindOrphan(binding.Resource.Id);
+
+    private LocalResource? FindActive(TicketBinding binding) =>
+        Find(binding) is { State: not ResourceState.Stopped } resource
+        && (!binding.IsPromotedOnly || _mayBePromoted.Contains(resource.Number))
+            ? resource
+            : null;
+
+    private TicketLease? LeaseOf(TicketBinding binding)
+    {
+        foreach (var lease in _leases)
+            if (lease.Ticket == binding.Ticket)
+                return lease;
+        return null;
+    }
+}

@@ -1,0 +1,35 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>A resource that needs an arbitrated ticket (paper 4.2.4).</summary>
+/// <param name="IsPromotedOnly">It may run unpromoted without the ticket.</param>
+internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPromotedOnly)
+{
+    public static IEnumerable<TicketBinding> Of(ClusterConfiguration cluster) =>
+        from each in cluster.Tickets
+        where cluster.FindArbitrated(each.Ticket) is not null
+        let owner = cluster.Groups[cluster.FindGroupWith(each.Resource)]
+        from member in owner.Members.SkipWhile(one => owner.Id != each.Resource && one.Id != each.Resource)
+        select new TicketBinding(each.Ticket, member, each.Role == Role.Promoted && each.LossPolicy != "stop");
+
+    /// <summary>The resource, and then all that stop before it by groups and order constraints.</summary>
+    public static List<Resource> WithDependents(Resource resource, ClusterConfiguration cluster)
+    {
+        var (found, seen) = (new List<Resource> { resource }, new SortedSet<int> { resource.Index });
+        for (var i = 0; i < found.Count; i++)
+            foreach (var id in Dependencies.Of(found[i], cluster).Dependents)
+                if (cluster.FindResource(id) is var index && seen.Add(index))
+                    found.Add(cluster.Resources[index]);
+        return found;
+    }
+
+    /// <summary>The most that a node needs to stop it, if no stop fails. Each stop may wait for one action.</summary>
+    public TimeSpan StopTime(ClusterConfiguration cluster) => new(WithDependents(Resource, cluster)
+        .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
+
+    private static TimeSpan LongestAction(Resource resource) => resource.Watch.Monitors.Select(each => each.Timeout)
+        .Append(resource.StartTimeout).Append(resource.MonitorTimeout)
+        .Append(resource.AllowsMigration ? resource.MigrateTimeout : TimeSpan.Zero).Max();
+}

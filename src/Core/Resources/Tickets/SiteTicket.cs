@@ -1,0 +1,88 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>One arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.</summary>
+/// <param name="graceUntil">Until then resources of an earlier incarnation may go on without a lease.</param>
+internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil)
+{
+    // By node index: the last term in which that node was idle.
+    private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
+    private Instant _graceUntil = graceUntil;
+    private TicketChange? _change;
+
+    public TicketClient Client { get; } = new(site, ticket);
+
+    public string Id => Client.Ticket.Id;
+
+    /// <summary>The nodes that are idle, and will start nothing by a lease of an earlier term.</summary>
+    public NodeSet Drained => _idleIn.Where(each => each.Value == Client.Term)
+        .Aggregate(NodeSet.Empty, (all, each) => all + new NodeId((byte)each.Key));
+
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            foreach (var fault in Client.Faults.Order(StringComparer.Ordinal))
+                yield return $"gets no answer for the ticket {Id} from the arbiter {fault}";
+            if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var other })
+                yield return $"has another 'expire' or 'acquire-after' for the ticket {Id} than the site {other}";
+        }
+    }
+
+    public void OnViewChanged()
+    {
+        _idleIn.Clear();
+        Client.PollSoon();
+    }
+
+    public void OnShared(NodeId from, SharedTicket shared, Instant? askedAt)
+    {
+        Client.Adopt(shared, askedAt);
+        if (shared.IsIdle) _idleIn[from.Index] = shared.Term;
+        else _idleIn.Remove(from.Index);
+    }
+
+    public bool TryBegin(ChangeTicket request)
+    {
+        if (_change is not null) return false;
+        _change = new TicketChange(site, Client, request);
+        return true;
+    }
+
+    public void OnRemoved(Effects effects)
+    {
+        if (_change is null) return;
+        effects.Answer(_change.Request.Call, new OrderAnswered(OperatorOutcome.Unknown, "the ticket has been removed"));
+    }
+
+    public void Advance(Instant now, Effects effects)
+    {
+        if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
+        if (_change?.Advance() is not { } answer) return;
+        effects.Answer(_change.Request.Call, answer);
+        _change = null;
+    }
+
+    /// <param name="awaitsPeers">A new coordinator may lack the lease that its members have.</param>
+    public TicketLease LeaseAt(Instant now, bool awaitsPeers) =>
+        now < Client.Lease.Until ? new(Id, Client.StateAt(now), Client.Lease.Until)
+        : now < _graceUntil ? new(Id, LeaseState.Pending, _graceUntil)
+        : new(Id, awaitsPeers ? LeaseState.Pending : LeaseState.None, default);
+
+    public TicketStatus StatusAt(Instant now)
+    {
+        if (Client.StateAt(now) == LeaseState.Held) return new(Id, TicketStatus.Granted, site, "this site holds it");
+        if (Client.Holder is not { } holder)
+            return new(Id, "unknown", "", "this node has no lease, and no majority of the arbiters names a holder");
+        if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
+            return new(Id, "releasing", holder, $"{holder} keeps it until its resources have stopped, or it expires");
+        if (Client.IsHeldElsewhere) return new(Id, "elsewhere", holder, $"{holder} holds it");
+        if (!Client.Term.IsGrant) return new(Id, TicketStatus.Revoked, "", "no site takes it until it is granted");
+        var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
+        return new(Id, "vacant", "", wait > 0
+            ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"
+            : "a site with quorum is to take it");
+    }
+}

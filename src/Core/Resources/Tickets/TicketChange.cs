@@ -1,0 +1,53 @@
+namespace Ocf.Resources;
+
+/// <summary>An operator's grant or revocation: one round reads the term, and a second one writes the next.</summary>
+internal sealed class TicketChange(string site, TicketClient client, ChangeTicket request)
+{
+    private bool _hasAsked;
+    private TicketTerm? _proposed;
+
+    public ChangeTicket Request => request;
+
+    /// <summary>Call it before each <see cref="TicketClient.Poll"/>. Null while the command is under way.</summary>
+    public OrderAnswered? Advance()
+    {
+        if (client.IsAsking) return null;
+        if (_proposed is { } proposed)
+            return client.Term == proposed ? new(OperatorOutcome.Done, "")
+                : proposed.Precedes(client.Term) ? Refuse("another command has overtaken it; see 'ocf ticket list'")
+                : new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
+        if (_hasAsked && Judge() is { } answer) return answer;
+        if (_hasAsked) _proposed = client.Propose(request.IsGrant);
+        _hasAsked = true;
+        client.PollSoon();
+        return null;
+    }
+
+    public static OrderAnswered Refuse(string why) => new(OperatorOutcome.Refused, why);
+
+    private OrderAnswered? Judge()
+    {
+        if (client.Answers.Count < client.Ticket.Majority)
+            return Refuse($"no majority of the arbiters answers ({ResourceStatus.Shortened(client.Faults[0])})");
+        var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.Newest)
+            ? client.Holder
+            : "";
+        if (client.Term == client.Newest && (request.IsGrant ? holder == site : !client.Term.IsGrant))
+            return new OrderAnswered(OperatorOutcome.Done, "", WasSoAlready: true);
+        if (!request.IsGrant) return null;
+        if (holder != "" && holder != site)
+            return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");
+        return client.Newest == TicketTerm.None && !request.IsForced && FindDoubt() is { } doubt
+            ? Refuse($"the first grant checks that all sites have the same ticket, and {doubt}; --force skips that")
+            : null;
+    }
+
+    /// <summary>If each arbiter has seen each site with the same count, all sites have the same arbiters.</summary>
+    private string? FindDoubt() =>
+        client.Faults is [var fault, ..] ? $"an arbiter does not answer ({ResourceStatus.Shortened(fault)})"
+        : client.Answers.FirstOrDefault(each => each.Unseen != "") is { } lacking
+            ? $"'{lacking.Unseen}' has not asked each arbiter for it with these sites and arbiters"
+        : client.Answers.FirstOrDefault(each => each.Differing != "") is { } other
+            ? $"'{other.Differing}' has another 'expire' or 'acquire-after'"
+        : null;
+}

@@ -1,0 +1,160 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What a node does about the lease of its site.</summary>
+internal enum TicketDuty
+{
+    /// <summary>Nothing: it does not coordinate a view with quorum.</summary>
+    Watch,
+
+    /// <summary>It acquires the ticket, and renews it even after a revocation, because resources may run.</summary>
+    Keep,
+
+    /// <summary>It lets a revoked lease expire: the members are idle, and no absent node is to be fenced.</summary>
+    Expire,
+
+    /// <summary>It returns a revoked lease: each node is off, or is idle and knows the term.</summary>
+    Release,
+}
+
+/// <summary>
+/// One node's lease on one ticket (paper 4.2.4). It asks all arbiters in rounds, one at a time. A lease needs a
+/// majority in one round, counts from the start of that round, and is never stored.
+/// </summary>
+internal sealed class TicketClient(string site, ArbitratedTicket ticket)
+{
+    private Round? _round;
+    private TicketAction _lastAction;
+
+    // The rounds in a row in which a majority would have let this site acquire the ticket.
+    private int _vacantRounds;
+
+    public ArbitratedTicket Ticket { get; set; } = ticket;
+
+    /// <summary>The greatest term that this node has seen or proposed.</summary>
+    public TicketTerm Newest { get; private set; } = TicketTerm.None;
+
+    /// <summary>The greatest term that a majority has, so that no lease of an earlier one can be acquired.</summary>
+    public TicketTerm Term { get; private set; } = TicketTerm.None;
+
+    public (TicketTerm Term, Instant Until) Lease { get; private set; } = (TicketTerm.None, default);
+
+    public Instant NextPoll { get; private set; }
+
+    public bool IsAsking => _round is not null;
+
+    /// <summary>Of the last complete round.</summary>
+    public IReadOnlyList<TicketAnswer> Answers { get; private set; } = [];
+
+    /// <summary>The arbiters that gave no answer in that round, each with the reason.</summary>
+    public IReadOnlyList<string> Faults { get; private set; } = [];
+
+    /// <summary>The site that a majority named in that round, or empty for none; null if no majority agreed.</summary>
+    public string? Holder =>
+        Answers.Select(each => each.Holder).FirstOrDefault(holder => IsMajority(each => each.Holder == holder));
+
+    public bool IsHeldElsewhere => Holder is { Length: > 0 } holder && holder != site;
+
+    public LeaseState StateAt(Instant now) =>
+        now >= Lease.Until ? LeaseState.None : Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
+
+    public TicketTerm Propose(bool isGrant) => Newest = new TicketTerm(Newest.Number + 1, isGrant ? site : "");
+
+    public void PollSoon() => NextPoll = default;
+
+    public SharedTicket Share(Instant now, bool isIdle) =>
+        new(Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle);
+
+    /// <param name="askedAt">A time before the peer measured its lease; null if none is known.</param>
+    public void Adopt(SharedTicket shared, Instant? askedAt)
+    {
+        (Term, Newest) = (Term.OrLater(shared.Term), Newest.OrLater(shared.Term));
+        if (askedAt is { } start && shared.Remaining > TimeSpan.Zero)
+            Extend(shared.LeaseTerm, start + shared.Remaining);
+    }
+
+    /// <summary>Begins a round if one is due. An action need not wait for the poll after a query.</summary>
+    /// <param name="lastCall">The id of the caller's last call.</param>
+    public ArbiterCall[] Poll(Instant now, TicketDuty duty, ref long lastCall)
+    {
+        if (IsAsking) return [];
+        var action = Choose(now, duty);
+        if (now < NextPoll && (action == TicketAction.Query || _lastAction != TicketAction.Query)) return [];
+        var request = new TicketRequest(
+            Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
+            Newest, action, action == TicketAction.Renew ? Lease.Term : Term);
+
+        // A renewal that a quarantined arbiter accepts proves nothing once the lease has had a gap. And a longer
+        // acquisition could count an arbiter that was wiped meanwhile, and has renewed the lease of another site.
+        var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
+        var first = lastCall + 1;
+        _round = new Round(first, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
+        (_lastAction, NextPoll, lastCall) = (action, now + Ticket.PollInterval, lastCall + Ticket.Arbiters.Count);
+        return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(first + i, each, request, Ticket.PollInterval))];
+    }
+
+    public void OnReply(Instant now, ArbiterReply reply)
+    {
+        if (_round is not { } round || reply.Id < round.FirstCall || reply.Id >= round.FirstCall + round.Asked.Count)
+            return;
+        if (reply.Answer is TicketAnswer answer)
+        {
+            round.Answers.Add(answer);
+            Newest = Newest.OrLater(answer.Term);
+            if (round.Answers.Count(each => each.Term == answer.Term) >= Ticket.Majority)
+                Term = Term.OrLater(answer.Term);
+            if (round.Answers.Count(each => each.IsLeased) >= Ticket.Majority && now < round.Deadline)
+                Extend(round.Request.Term, round.LeaseEnd);
+        }
+        else
+        {
+            var arbiter = round.Asked[(int)(reply.Id - round.FirstCall)];
+            round.Faults.Add($"{arbiter.Host}: {(reply.Answer as TicketRefused)?.Why ?? reply.Fault}");
+        }
+
+        if (round.Answers.Count + round.Faults.Count < round.Asked.Count) return;
+        (Answers, Faults, _round) = (round.Answers, round.Faults, null);
+
+        // The lease was released, or a clock has stood still. In the second case this limits the harm.
+        if (IsHeldElsewhere && Lease.Until == round.FormerEnd) Lease = (Lease.Term, default);
+        _vacantRounds = IsMajority(each => each.IsAvailable && each.Term == Term)
+            ? Math.Min(_vacantRounds + 1, 4 * ArbitratedTicket.MaxSites)
+            : 0;
+    }
+
+    private bool IsMajority(Func<TicketAnswer, bool> agrees) => Answers.Count(agrees) >= Ticket.Majority;
+
+    /// <summary>
+    /// A site asks only for a ticket that it saw available, and after the sites before it have had their turn.
+    /// Otherwise rivals could keep a minority of the arbiters each.
+    /// </summary>
+    private TicketAction Choose(Instant now, TicketDuty duty)
+    {
+        if (duty == TicketDuty.Watch) return TicketAction.Query;
+        var state = StateAt(now);
+        var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
+        if (state == LeaseState.Held) return renewal;
+        var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
+        if (Term.IsGrant && _vacantRounds > 2 * rank) return TicketAction.Acquire;
+        if (duty == TicketDuty.Release && Answers.Any(each => each.Holder == site && each.HeldIn.Precedes(Term)))
+            return TicketAction.Release;
+        return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
+    }
+
+    private void Extend(TicketTerm term, Instant until)
+    {
+        if (Lease.Term.Precedes(term) || (Lease.Term == term && until > Lease.Until)) Lease = (term, until);
+    }
+
+    private sealed record Round(
+        long FirstCall, TicketRequest Request, Instant Deadline, Instant LeaseEnd, IReadOnlyList<ArbiterAddress> Asked,
+        Instant FormerEnd)
+    {
+        public List<TicketAnswer> Answers { get; } = [];
+
+        public List<string> Faults { get; } = [];
+    }
+}

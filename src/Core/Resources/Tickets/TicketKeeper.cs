@@ -1,0 +1,213 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Holds the arbitrated tickets of this site (paper 4.2.4). Every member watches the arbiters. The coordinator of a
+/// quorate view acquires, renews and releases, and shares the lease with all nodes: each of them ends it by its own
+/// clock, and passes it to the next coordinator.
+/// </summary>
+internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : IComponent, IDescribed, IReported
+{
+    private List<SiteTicket> _tickets = [];
+    private QuorumDecided? _decided;
+    private FencingChanged? _fencing;
+    private IReadOnlyList<string> _idle = [];
+    private TicketLease[] _raised = [];
+
+    // The peers that have answered in this view; those that have since the last exchange began; and its state.
+    private NodeSet _answered;
+    private NodeSet _responsive;
+    private (TicketTerm Term, Instant Until, bool IsIdle)[] _shared = [];
+    private Instant _now;
+    private Instant _timerAt;
+    private long _lastCall;
+
+    public static ComponentKind Kind { get; } = new("tickets", "arbitrated", 42)
+    {
+        RunsOnRemoteNodes = true,
+        Create = node => new TicketKeeper(node.Self, node.Configuration),
+        Messages =
+        [
+            TicketRequest.Wire, TicketAnswer.Wire, TicketRefused.Wire, TicketsShared.Wire, ChangeTicket.Wire,
+            ListTickets.Wire, TicketsListed.Wire,
+        ],
+        Records = [TicketRecord.Wire],
+        Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(TicketsIdle), typeof(Reconfigured)],
+        Raises = [typeof(TicketLeasesChanged)],
+    };
+
+    public IEnumerable<StatusValue> Status => _tickets.Select(each => each.StatusAt(_now)).SelectMany(each =>
+        new StatusValue[] { new(each.Ticket, Text: each.State), new($"{each.Ticket} holder", Text: each.Holder) });
+
+    public IEnumerable<string> Warnings => _tickets.SelectMany(each => each.Warnings).Concat(
+        from each in _tickets
+        where each.Client.StateAt(_now) == LeaseState.Draining && DutyOf(each) == TicketDuty.Keep
+        from node in Undrained(each).Select(cluster.NameOf)
+        select $"keeps the revoked ticket {each.Id} until {node} has stopped its resources, or is off");
+
+    private bool IsCoordinator => _decided?.View.Coordinator == self;
+
+    private bool IsRemote => cluster.RemoteNodes.Contains(self);
+
+    private NodeSet Peers => _decided?.View is not { Level: >= ArbitratedTicket.Level } view ? NodeSet.Empty
+        : IsCoordinator ? view.Nodes - self
+        : NodeSet.Of(view.Coordinator);
+
+    /// <summary>Whether this node may start the resources of that ticket at that time.</summary>
+    public bool Holds(string ticket, Instant now) => Find(ticket)?.Client.StateAt(now) == LeaseState.Held;
+
+    public void Describe(StateText state)
+    {
+        foreach (var lease in _raised) state.Add(lease.Ticket, $"{lease.State} until {lease.Until}");
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        _now = input.Now;
+        switch (input.Event)
+        {
+            case Started:
+                foreach (var each in cluster.ArbitratedTickets)
+                    _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing)));
+                break;
+            case QuorumDecided decided:
+                OnQuorumDecided(decided.WithRemotes());
+                break;
+            case FencingChanged changed:
+                _fencing = changed;
+                break;
+            case TicketsIdle idle:
+                _idle = idle.Tickets;
+                break;
+            case Reconfigured changed:
+                OnReconfigured(changed.Next, effects);
+                break;
+            case ArbiterReply reply:
+                foreach (var each in _tickets) each.Client.OnReply(_now, reply);
+                break;
+            case TicketsShared shared when shared.View == _decided?.View.Id:
+                OnShared(input.From, shared, effects);
+                break;
+            case ChangeTicket request:
+                if (TryBegin(request) is { } why) effects.Answer(request.Call, TicketChange.Refuse(why));
+                break;
+            case ListTickets request:
+                effects.Answer(request.Call, new TicketsListed([.. _tickets.Select(each => each.StatusAt(_now))]));
+                break;
+            case TicketTimer timer when timer.Due == _timerAt:
+                _timerAt = default;
+                break;
+        }
+
+        if (_tickets.Count + _raised.Length > 0) Advance(effects);
+    }
+
+    private SiteTicket? Find(string id) => _tickets.Find(each => each.Id == id);
+
+    private void OnQuorumDecided(QuorumDecided decided)
+    {
+        var isNew = decided.View.Id != _decided?.View.Id;
+        _decided = decided;
+        if (!isNew) return;
+        (_answered, _shared) = (NodeSet.Empty, []);
+        foreach (var each in _tickets) each.OnViewChanged();
+    }
+
+    /// <summary>A node that skips revisions may find another ticket under a name that it knows.</summary>
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
+    {
+        var former = _tickets;
+        (cluster, _tickets, _shared) = (next, [], []);
+        foreach (var ticket in next.ArbitratedTickets)
+        {
+            var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket)) ?? new(next.Name, ticket, default);
+            kept.Client.Ticket = ticket;
+            former.Remove(kept);
+            _tickets.Add(kept);
+        }
+
+        foreach (var each in former) each.OnRemoved(effects);
+    }
+
+    private void OnShared(NodeId from, TicketsShared shared, Effects effects)
+    {
+        Instant? askedAt = shared.Echo is { } echo ? new Instant(echo) : null;
+        Invariant.That(!(askedAt > _now)); // A view has one incarnation of this node, and so one clock.
+        foreach (var each in shared.Tickets)
+        {
+            // A member that was suspended must not bring an old lease back to its site.
+            if (Find(each.Ticket) is { } ticket)
+                ticket.OnShared(from, each, IsCoordinator && ticket.Client.IsHeldElsewhere ? null : askedAt);
+        }
+
+        if (askedAt is not null) (_answered, _responsive) = (_answered + from, _responsive + from);
+        if (!shared.IsLast) effects.Send(from, Share(shared.View, shared.SentAt, isLast: askedAt is not null));
+    }
+
+    private TicketsShared Share(ViewId view, long? echo, bool isLast) => new(
+        view, _now.Ticks, echo, isLast, [.. _tickets.Select(each => each.Client.Share(_now, _idle.Contains(each.Id)))]);
+
+    /// <returns>Why not; null if the command has begun.</returns>
+    private string? TryBegin(ChangeTicket request) =>
+        Find(request.Ticket) is not { } ticket ? $"'tickets' in the cluster file has no '{request.Ticket}'"
+        : IsRemote ? "a remote node does not reach the arbiters; give the command on a member"
+        : request.IsGrant && _decided is not { Quorate: true } ? "this node has no quorum, and could not take it"
+        : ticket.TryBegin(request) ? null
+        : "another command for this ticket is under way; try again";
+
+    private void Advance(Effects effects)
+    {
+        foreach (var each in _tickets)
+        {
+            each.Advance(_now, effects);
+            if (IsRemote) continue;
+            foreach (var call in each.Client.Poll(_now, DutyOf(each), ref _lastCall)) effects.Ask(call);
+        }
+
+        var state = _tickets.Select(
+            each => (each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idle.Contains(each.Id)));
+        if (_decided is not null && !state.SequenceEqual(_shared))
+        {
+            (_shared, _responsive) = ([.. state], NodeSet.Empty);
+            effects.Send(Peers, Share(_decided.View.Id, echo: null, isLast: false));
+        }
+
+        var leases = _tickets.Select(each => each.LeaseAt(_now, IsCoordinator && !_answered.Contains(Peers)));
+        if (!leases.SequenceEqual(_raised)) effects.Raise(new TicketLeasesChanged(_raised = [.. leases]));
+        var next = _raised.Select(each => each.Until).Concat(_tickets.Select(each => each.Client.NextPoll))
+            .Where(time => time > _now).DefaultIfEmpty().Min();
+        if (next > _now && (next < _timerAt || _timerAt <= _now))
+            effects.After((_timerAt = next) - _now, new TicketTimer(next));
+    }
+
+    /// <summary>A planned move needs the same evidence as a local recovery: stopped, or known off.</summary>
+    private TicketDuty DutyOf(SiteTicket ticket)
+    {
+        if (!IsCoordinator || _decided is not { Quorate: true, View: { Level: >= ArbitratedTicket.Level } view })
+            return TicketDuty.Watch;
+
+        // With a stalled disk an isolated coordinator keeps its view (a-ticket-expires-without-quorum-or-disk).
+        var members = view.Nodes & cluster.MemberNodes;
+        if (2 * ((_responsive + self) & members).Count <= members.Count) return TicketDuty.Watch;
+        var undrained = Undrained(ticket);
+        var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
+            && _fencing?.Detached.Nodes.Contains(undrained) != true;
+        if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
+
+        // The other half of such a pair may have started alone since it was off, and have a lease of its own.
+        var mayHaveRival = cluster.Quorum is { TwoNode: true, Waits: false }
+            && !view.Nodes.Contains(cluster.MemberNodes);
+        return undrained.IsEmpty && !mayHaveRival ? TicketDuty.Release : TicketDuty.Expire;
+    }
+
+    private NodeSet Undrained(SiteTicket ticket)
+    {
+        var nodes = cluster.AllNodes - ticket.Drained;
+        if (_fencing is { } fencing && fencing.View == _decided?.View.Id) nodes -= fencing.KnownOff;
+        return _idle.Contains(ticket.Id) ? nodes - self : nodes;
+    }
+}

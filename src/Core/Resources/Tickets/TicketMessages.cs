@@ -1,0 +1,123 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Each grant and each revocation by an operator begins a term. The greater term wins, and a failover stays within one.
+/// </summary>
+/// <param name="Site">Where the ticket was granted; empty if it was revoked.</param>
+[Wire]
+internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxName)] string Site)
+{
+    public static TicketTerm None => new(0, "");
+
+    public bool IsGrant => Site != "";
+
+    public bool Precedes(TicketTerm other) =>
+        Number < other.Number || (Number == other.Number && string.CompareOrdinal(Site, other.Site) < 0);
+
+    public TicketTerm OrLater(TicketTerm other) => Precedes(other) ? other : this;
+}
+
+internal enum TicketAction
+{
+    Query,
+    Acquire,
+
+    /// <summary>The site has a lease, and uses the answer only if that lease lasts until then.</summary>
+    Renew,
+
+    /// <summary>No node of the site uses a lease of an earlier term, and none will.</summary>
+    Release,
+}
+
+/// <summary>From a member to each arbiter of a ticket.</summary>
+/// <param name="Sites">Sorted.</param>
+/// <param name="Arbiters">How many the ticket has.</param>
+/// <param name="Reservation">For how long other sites are to be refused.</param>
+/// <param name="Newest">The greatest term that the sender knows. The arbiter adopts it.</param>
+/// <param name="Term">The term of the action.</param>
+[Wire(42, 0), Since(ArbitratedTicket.Level)]
+internal sealed partial record TicketRequest(
+    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxName)] IReadOnlyList<string> Sites,
+    [Max(5)] int Arbiters,
+    TimeSpan Reservation,
+    TicketTerm Newest,
+    TicketAction Action,
+    TicketTerm Term) : Message;
+
+/// <summary>The state of a ticket at one arbiter, after the request.</summary>
+/// <param name="Holder">The site for which it is reserved; empty for none.</param>
+/// <param name="HeldIn">The term of the last reservation.</param>
+/// <param name="IsLeased">This request has reserved it.</param>
+/// <param name="IsAvailable">The sender could acquire it.</param>
+/// <param name="Quarantine">How much longer this arbiter only renews leases.</param>
+/// <param name="Unseen">A site that has not asked since the arbiter started; empty for none.</param>
+/// <param name="Differing">A site with another reservation time; empty for none.</param>
+[Wire(42, 1), Since(ArbitratedTicket.Level)]
+internal sealed partial record TicketAnswer(
+    TicketTerm Term,
+    [Max(ArbitratedTicket.MaxName)] string Holder,
+    TicketTerm HeldIn,
+    bool IsLeased,
+    bool IsAvailable,
+    TimeSpan Quarantine,
+    [Max(ArbitratedTicket.MaxName)] string Unseen,
+    [Max(ArbitratedTicket.MaxName)] string Differing) : Message;
+
+/// <summary>The arbiter does not serve that ticket to the sender.</summary>
+[Wire(42, 2), Since(ArbitratedTicket.Level)]
+internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
+
+/// <summary>
+/// Between a coordinator and another node of its view. An exchange has three messages, so that each side gets an answer
+/// to one of its own, and can count a lease from a time on its own clock.
+/// </summary>
+/// <param name="SentAt">In ticks of the sender's clock.</param>
+/// <param name="Echo">The time of the message that this one answers; absent in the first.</param>
+[Wire(42, 3), Since(ArbitratedTicket.Level)]
+internal sealed partial record TicketsShared(
+    ViewId View,
+    long SentAt,
+    long? Echo,
+    bool IsLast,
+    [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<SharedTicket> Tickets) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>What a node knows of one ticket.</summary>
+/// <param name="Term">The greatest term that a majority of the arbiters is known to have.</param>
+/// <param name="Remaining">Of the sender's lease; zero without one.</param>
+/// <param name="IsIdle">None of its resources can be active on the sender.</param>
+[Wire]
+internal readonly partial record struct SharedTicket(
+    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    TicketTerm Term,
+    TicketTerm LeaseTerm,
+    TimeSpan Remaining,
+    bool IsIdle);
+
+/// <summary>What an arbiter stores of a ticket. A renewal changes nothing in it.</summary>
+/// <param name="Reservation">How long the holder keeps the ticket after a restart of the arbiter.</param>
+/// <param name="IsQuarantined">A lease may last that this store does not know.</param>
+[Wire(42, 32), Since(ArbitratedTicket.Level)]
+internal sealed partial record TicketRecord(
+    ulong Slot,
+    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxName)] IReadOnlyList<string> Sites,
+    [Max(5)] int Arbiters,
+    TicketTerm Term,
+    [Max(ArbitratedTicket.MaxName)] string Holder,
+    TicketTerm HeldIn,
+    TimeSpan Reservation,
+    bool IsQuarantined) : Record
+{
+    public override ulong Key => Slot;
+}
+
+/// <summary>A poll, or the end of a lease, is due.</summary>
+internal sealed record TicketTimer(Instant Due) : Alarm;

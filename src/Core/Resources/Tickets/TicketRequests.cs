@@ -1,0 +1,48 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Grants an arbitrated ticket to this site, or revokes it from any. It is done when a majority of the arbiters has
+/// stored the command, and is answered by <see cref="OrderAnswered"/>.
+/// </summary>
+/// <param name="IsForced">The first grant does not wait for all sites and arbiters.</param>
+[Wire(42, 4), Since(ArbitratedTicket.Level)]
+public sealed partial record ChangeTicket(
+    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    bool IsGrant,
+    bool IsForced) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string Audited =>
+        $"ticket {(IsGrant ? "grant" : "revoke")} {Ticket}{(IsForced ? " --force" : "")}";
+}
+
+/// <summary>Asks what this node knows of the arbitrated tickets.</summary>
+[Wire(42, 5), Since(ArbitratedTicket.Level)]
+public sealed partial record ListTickets : ClientRequest;
+
+/// <summary>Answers <see cref="ListTickets"/>.</summary>
+[Wire(42, 6), Since(ArbitratedTicket.Level)]
+public sealed partial record TicketsListed(
+    [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<TicketStatus> Tickets) : ClientAnswer
+{
+    internal override bool IsObservation => true;
+}
+
+/// <summary>One arbitrated ticket.</summary>
+/// <param name="State">One of granted, releasing, elsewhere, vacant, revoked and unknown.</param>
+/// <param name="Holder">The site that has it; empty if none has, or that is unknown.</param>
+/// <param name="Detail">For people.</param>
+[Wire]
+public sealed partial record TicketStatus(
+    [Max(ArbitratedTicket.MaxName)] string Ticket,
+    [Max(20)] string State,
+    [Max(ArbitratedTicket.MaxName)] string Holder,
+    [Max(400)] string Detail)
+{
+    public const string Granted = "granted";
+    public const string Revoked = "revoked";
+}

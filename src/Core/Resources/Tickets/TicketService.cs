@@ -1,0 +1,58 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The tickets of an arbiter (paper 4.2.4). It learns each from the first site that asks, and serves it only to the
+/// sites named then. Names are shared by all clusters, so that sites whose files differ meet at one ticket.
+/// </summary>
+internal sealed class TicketService : IArbiterService
+{
+    /// <summary>The tickets that may name one site. Those that it no longer uses count too.</summary>
+    public const int MaxPerSite = 64;
+
+    private readonly SortedDictionary<string, ServedTicket> _tickets = new(StringComparer.Ordinal);
+    private ulong _lastSlot;
+
+    public void Start(Instant now, IReadOnlyList<Record> records)
+    {
+        foreach (var record in records.OfType<TicketRecord>())
+            (_tickets[record.Ticket], _lastSlot) = (new ServedTicket(now, record), Math.Max(_lastSlot, record.Slot));
+    }
+
+    public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
+    {
+        if (request is not TicketRequest asked) return null;
+        var (site, known) = (caller.Cluster, _tickets.GetValueOrDefault(asked.Ticket));
+        if (asked.Reservation <= TimeSpan.Zero || asked.Reservation > 3 * ArbitratedTicket.MaxTime
+            || asked.Newest.Precedes(asked.Term)) return new TicketRefused("the request is invalid");
+        if (!asked.Sites.Contains(site) || known?.Record.Sites.Contains(site) == false)
+            return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
+        if (known is not null && known.Matches(asked)) return known.Answer(now, site, asked, effects);
+        if (known is not null && !(known.IsUnused(now) && asked.Newest == TicketTerm.None))
+            return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
+        if (known is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
+            return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
+
+        if (known is not null) Remove(known.Record, effects);
+        var record = new TicketRecord(
+            ++_lastSlot, asked.Ticket, asked.Sites, asked.Arbiters, TicketTerm.None, "", TicketTerm.None,
+            TimeSpan.Zero, IsQuarantined: true);
+        return (_tickets[asked.Ticket] = new ServedTicket(now, record)).Answer(now, site, asked, effects);
+    }
+
+    /// <summary>The other sites find an arbiter that has lost the ticket, and teach it again.</summary>
+    public void Forget(string cluster, Effects effects)
+    {
+        foreach (var ticket in _tickets.Values.Where(each => each.Record.Sites.Contains(cluster)).ToList())
+            Remove(ticket.Record, effects);
+    }
+
+    private void Remove(TicketRecord record, Effects effects)
+    {
+        _tickets.Remove(record.Ticket);
+        if (record.Term != TicketTerm.None) effects.Delete(new RecordRange(record.Tag, record.Slot, record.Slot));
+    }
+}

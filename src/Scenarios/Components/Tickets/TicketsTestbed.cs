@@ -1,0 +1,86 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Tickets that arbiters lease to one of several clusters.</summary>
+internal static class TicketsTestbed
+{
+    public static Promise OneSite { get; } = new(
+        "S16",
+        "one-site",
+        FailureKind.Safety,
+        "no two sites hold an arbitrated ticket, or run its resources, at once",
+        "A site used a ticket that another one had. Look at its last renewal, and at what delayed its stops.",
+        static truth => new SiteExclusion(truth))
+    {
+        Exemptions = [SiteExclusion.UnresponsiveNode, SiteExclusion.UnstoppableResource, SiteExclusion.SlowClock],
+    };
+
+    public static Promise SiteFailsOver { get; } = new(
+        "L7",
+        "site-fails-over",
+        FailureKind.Liveness,
+        "some site holds a granted ticket, if another site than this one reaches a majority of its arbiters",
+        "No site has taken the ticket. Look for a site that keeps a revoked lease, or a part of the arbiters.",
+        static truth => new VacantTickets(truth));
+
+    public static TestbedSlice Slice { get; } = new("tickets")
+    {
+        Promises = [OneSite, SiteFailsOver],
+        Observes = [typeof(TicketLeasesChanged)],
+        Facts =
+        [
+            Fact.Of(
+                "elsewhere",
+                "elsewhere: another site has an arbitrated ticket, or has yet to stop its resources",
+                static facts => (facts as IServiceTruth)?.Tickets?.Rivals.Any(each => each.IsActive) == true),
+        ],
+        Features = [new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults }],
+    };
+
+    private static void AddTicket(Draft draft)
+    {
+        const string timeouts = "monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s";
+        var (expire, acquireAfter) = draft.Get("timing", "token") switch
+        {
+            "5s" => (42, 39),
+            "2s" => (18, 24),
+            _ => (11, 21),
+        };
+        var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
+        draft.Set("name", "north");
+        draft.Add(
+            "tickets",
+            $"id: geo, sites: [{draft.OneOf("north, south", "south, north", "west, north, south")}], "
+            + $"arbiters: [{string.Join(", ", arbiters.Select(each => $"{{host: {each}}}"))}], "
+            + $"expire: {expire}s, acquire-after: {acquireAfter}s, renewal-freq: 2s");
+        var isPromotable = draft.OneOf("plain", "promotable") != "plain";
+        const string plain = "agent: 'ocf:heartbeat:Dummy'";
+        const string clone = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
+        draft.Add("resources", $"id: leased, {(isPromotable ? clone : plain)}, {timeouts}");
+        draft.Add("resources", $"id: front, {plain}, {timeouts}");
+        draft.Add("constraints", $"order: {(isPromotable ? "promote" : "start")} leased then start front");
+        draft.Add(
+            "constraints",
+            isPromotable ? "ticket: promoted leased needs geo, loss-policy: demote" : "ticket: leased needs geo");
+        draft.AddStep($"at: 1s..3s, {draft.OneOf("grant: {ticket: geo}", "grant: {ticket: geo}", "other-site: take")}");
+
+        // The faults of the swarm are too short for a lease to pass to another site.
+        for (var i = 0; i < 4; i++)
+        {
+            var (name, from) = (draft.OneOf(arbiters), draft.OneOf(draft.Members));
+            draft.AddStep("at: 4s..40s, " + draft.OneOf(
+                "other-site: take",
+                "for: 1s..10s, revoke: {ticket: geo}",
+                $"for: 5s..60s, other-site: {draft.OneOf("cut", "crash")}",
+                $"fail-witness: {{how: wipe, name: {name}}}",
+                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, name: {name}}}",
+                $"for: 5s..60s, fail-witness: {{how: cut, name: {name}, from: {from}}}"));
+        }
+
+        if (draft.OneOf("connected", "isolated") == "connected") return;
+        var members = string.Join(", ", draft.Members);
+        foreach (var name in arbiters)
+            draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {name}, from: [{members}]}}");
+    }
+}

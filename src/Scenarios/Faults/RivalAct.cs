@@ -1,0 +1,9 @@
+namespace Ocf.Scenarios;
+
+/// <summary>What happens at the other sites of the arbitrated tickets.</summary>
+internal enum RivalAct
+{
+    Cut,
+    Crash,
+    Take,
+}

@@ -1,0 +1,52 @@
+namespace Ocf.Scenarios;
+
+/// <summary>A fault or a planned move at the other sites of the arbitrated tickets.</summary>
+internal sealed record OtherSite(RivalAct Does) : DirectVerb
+{
+    private static readonly (string Word, RivalAct Value)[] Acts =
+        [("cut", RivalAct.Cut), ("crash", RivalAct.Crash), ("take", RivalAct.Take)];
+
+    internal static VerbKind Word { get; } = new(
+        "other-site", VerbFamily.Outside,
+        """
+        description: Something happens at the other sites under tickets, of which the simulator runs a model.
+        enum: [cut, crash, take]
+        enumDescriptions:
+          - They reach no arbiter until the end of for.
+          - They lose power until the end of for.
+          - An operator at the first of them revokes each ticket, and grants it there.
+        examples:
+          - take
+        """,
+        (reading, value) => new OtherSite(reading.Values.Word(value, "'other-site'", RivalAct.Cut, Acts)))
+    {
+        For = UseOfFor.Allowed,
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => Does == RivalAct.Take ? Lasting.AtOnce : Lasting.UntilEnded;
+
+    internal override IReadOnlyList<Act> Needs => [Act.OtherSites];
+
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(Acts, Does));
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this];
+
+    internal override Action Do(IStage stage)
+    {
+        stage.Tell(Kind.Name, null, Does switch
+        {
+            _ when stage.Cluster.ArbitratedTickets.Count == 0 => "there is no other site",
+            RivalAct.Cut => "the other sites reach no arbiter",
+            RivalAct.Crash => "the other sites lose power",
+            _ => "an operator moves the tickets to another site",
+        });
+        var end = stage.Acts.AtOtherSites(Does);
+        return () =>
+        {
+            end();
+            if (Does != RivalAct.Take) stage.Tell(null, new Healed("this fault of the other sites ends"));
+        };
+    }
+}

@@ -1,0 +1,123 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Another site of one ticket, as one process around the real <see cref="TicketClient"/>. MODEL: it is as dangerous as
+/// the assumptions allow. It starts its resources at once, needs all of <c>acquire-after</c> to stop them after an
+/// expiry, and has the slowest permitted clock.
+/// </summary>
+internal sealed class RivalSite(World world, string name, ArbitratedTicket ticket) : IRivalSite
+{
+    private const int MaxAttempts = 30;
+
+    private readonly NodeClock _clock = new(0, driftPpm: -90_000);
+    private readonly List<RivalAct> _faults = [];
+
+    // The commands of a planned move: whether each is a grant.
+    private readonly Queue<bool> _commands = new();
+    private TicketClient _client = new(name, ticket);
+    private TicketChange? _change;
+    private int _attempts;
+    private Instant _stoppedAt;
+    private Instant _timerAt;
+    private long _lastCall;
+
+    public string Name => name;
+
+    public string Ticket => ticket.Id;
+
+    public bool IsActive { get; private set; }
+
+    public bool IsCandidate => _faults.Count == 0 && _client.Term.IsGrant && _client.Answers.Count >= ticket.Majority;
+
+    public string? Awaited => _client.Answers.Any(each => each.HeldIn == _client.Term) ? null : _client.Holder;
+
+    private Instant Now => new(_clock.Read(world.Simulation.Now));
+
+    public void Begin(RivalAct act)
+    {
+        if (act == RivalAct.Take)
+        {
+            _commands.Enqueue(false);
+            _commands.Enqueue(true);
+        }
+        else
+        {
+            _faults.Add(act);
+        }
+
+        if (act == RivalAct.Crash) (_client, _change, _stoppedAt) = (new TicketClient(name, ticket), null, default);
+        Advance();
+    }
+
+    public void End(RivalAct act)
+    {
+        if (_faults.Remove(act)) Advance();
+    }
+
+    public void Advance()
+    {
+        var (now, cleanStop) = (Now, Now + TimeSpan.FromSeconds(1));
+        if (_client.StateAt(now) == LeaseState.Held) _stoppedAt = _client.Lease.Until + ticket.AcquireAfter;
+        else if (_client.StateAt(now) == LeaseState.Draining && cleanStop < _stoppedAt) _stoppedAt = cleanStop;
+        if (IsActive != now < _stoppedAt)
+        {
+            IsActive = !IsActive;
+            world.Truth.Changed |= Aspect.Resources;
+            world.Tell(null, new Told("other-site", $"{name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
+        }
+
+        if (_faults.Contains(RivalAct.Crash)) return;
+        AdvanceCommands();
+        foreach (var call in _client.Poll(now, IsActive ? TicketDuty.Keep : TicketDuty.Release, ref _lastCall))
+            Ask(call);
+        var next = IsActive && (_stoppedAt < _client.NextPoll || _client.NextPoll <= now)
+            ? _stoppedAt
+            : _client.NextPoll;
+        if (next > now && next != _timerAt)
+            world.Witnesses.After(_clock.WhenShows((_timerAt = next).Ticks) - world.Simulation.Now, Advance);
+    }
+
+    /// <summary>The operator repeats a command at each poll until it is done.</summary>
+    private void AdvanceCommands()
+    {
+        if (_commands.TryPeek(out var isGrant) && (_attempts == 0 || Now >= _client.NextPoll))
+            _change ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
+        if (_change?.Advance() is not { } answer) return;
+        _change = null;
+        if (answer.Outcome != OperatorOutcome.Done && ++_attempts < MaxAttempts) return;
+        _commands.Dequeue();
+        _attempts = 0;
+        AdvanceCommands();
+    }
+
+    private void Ask(ArbiterCall call)
+    {
+        var (witnesses, host, isOpen) = (world.Witnesses, call.Arbiter.Host, true);
+        witnesses.After(call.Timeout.Ticks, () => Reply(null, "timed out"));
+        witnesses.After(witnesses.DelayOf(host), Arrive);
+
+        void Arrive()
+        {
+            if (_faults.Contains(RivalAct.Cut) || witnesses.Has(WitnessFaultKind.Cut, host)) return;
+            if (witnesses.Has(WitnessFaultKind.Hang, host)) witnesses.Hang(Arrive);
+            else witnesses.Arbiter(host).Receive(new ArbiterCaller(name, default), call.Request, Return);
+        }
+
+        void Return(Message? answer, string fault) =>
+            witnesses.After(witnesses.DelayOf(host), () => Reply(answer, fault));
+
+        void Reply(Message? answer, string fault)
+        {
+            if (!isOpen) return;
+            isOpen = false;
+            _client.OnReply(Now, new ArbiterReply(call.Id, answer, fault));
+            Advance();
+        }
+    }
+}

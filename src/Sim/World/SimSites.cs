@@ -1,0 +1,61 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The other sites of the arbitrated tickets. MODEL: when a run begins the arbiters know each ticket, and are out of
+/// quarantine. Their clocks are exact.
+/// </summary>
+internal sealed class SimSites : ITicketTruth
+{
+    private readonly World _world;
+    private readonly List<RivalSite> _rivals = [];
+
+    public SimSites(World world)
+    {
+        _world = world;
+        foreach (var (slot, ticket) in world.Configuration.ArbitratedTickets.Index())
+        {
+            var record = new TicketRecord(
+                (ulong)slot, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
+                TicketTerm.None, "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
+            foreach (var arbiter in ticket.Arbiters) world.Witnesses.Arbiter(arbiter.Host).Preload(record);
+            foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
+                _rivals.Add(new RivalSite(world, site, ticket));
+        }
+
+        foreach (var rival in _rivals) rival.Advance();
+    }
+
+    public IReadOnlyList<IRivalSite> Rivals => _rivals;
+
+    public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && (node.Clock.IsFrozen
+        || (1_000_000 + node.Clock.DriftPpm) * (100 + ArbitratedTicket.MaxDriftPercent) < 100_000_000));
+
+    public NodeSet HoldersOf(string ticket) => _world.Configuration.AllNodes.Those(
+        id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
+
+    public long? ResponsiveSince(NodeId node) =>
+        _world.Truth.Machines[node.Index] is { IsSound: true } machine ? machine.SoundChangedAt : null;
+
+    /// <summary>The attributes of a node, and the tickets that its site holds as if they were manual ones.</summary>
+    public IReadOnlyList<AttributeValue> WithLeases(IReadOnlyList<AttributeValue> attributes) =>
+    [
+        .. attributes,
+        .. from ticket in _world.Configuration.ArbitratedTickets
+           where !HoldersOf(ticket.Id).IsEmpty
+           select new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted),
+    ];
+
+    /// <summary>Returns how to end it.</summary>
+    public Action Do(RivalAct act)
+    {
+        var rivals = act == RivalAct.Take ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals;
+        foreach (var rival in rivals) rival.Begin(act);
+        return () => rivals.ForEach(rival => rival.End(act));
+    }
+}

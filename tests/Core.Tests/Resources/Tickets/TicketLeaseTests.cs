@@ -1,0 +1,146 @@
+using Ocf.Changes;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Tests;
+
+/// <summary>Sites and one arbiter, without a cluster. The reservation lasts 44 s.</summary>
+public sealed class TicketLeaseTests
+{
+    private static readonly ArbitratedTicket Geo = new(
+        "geo", ["north", "south"], [new ArbiterAddress("a", 1, "")], Seconds(20), Seconds(20), Seconds(10));
+
+    private readonly Dictionary<string, TicketClient> _sites = [];
+    private readonly Dictionary<ulong, TicketRecord> _store = [];
+    private TicketService _arbiter = new();
+    private Instant _now;
+    private long _lastCall;
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void After_a_restart_another_site_waits_a_whole_reservation(bool isWiped)
+    {
+        GrantToNorth();
+        Restart(isWiped);
+        Change("south", isGrant: false);
+        Change("south", isGrant: true);
+        Run(43, "south");
+        Assert.Equal(LeaseState.None, StateOf("south"));
+        Run(5, "south");
+        Assert.Equal(LeaseState.Held, StateOf("south"));
+    }
+
+    [Fact]
+    public void A_wiped_arbiter_renews_a_lease_and_stays_in_quarantine_over_a_restart()
+    {
+        GrantToNorth();
+        Restart(isWiped: true);
+        Run(30, "north", "south");
+        Assert.Equal(LeaseState.Held, StateOf("north"));
+        Restart(isWiped: false);
+        _sites.Remove("north");
+        Run(10, "north");
+        Assert.Equal(LeaseState.None, StateOf("north"));
+    }
+
+    [Fact]
+    public void A_renewal_that_is_answered_after_the_expiry_does_not_count()
+    {
+        GrantToNorth();
+        _now = Site("north").Lease.Until - Seconds(1);
+        Poll("north", delay: 2);
+        Assert.True(Site("north").Answers[0].IsLeased);
+        Assert.Equal(LeaseState.None, StateOf("north"));
+    }
+
+    [Theory]
+    [InlineData("west", "north south", "is no site"), InlineData("west", "north west", "is no site")]
+    [InlineData("south", "south west", "other 'sites'")]
+    public void Only_the_named_sites_are_served(string site, string sites, string why)
+    {
+        GrantToNorth();
+        _sites[site] = new TicketClient(site, Geo with { Sites = sites.Split(' ') });
+        Assert.Contains(why, Change(site, isGrant: false).Why);
+    }
+
+    [Fact]
+    public void A_grant_needs_sites_that_agree_and_no_other_holder()
+    {
+        Assert.Contains("'south' has not asked", Change("north", isGrant: true).Why);
+        Site("south").Ticket = Geo with { Expire = Seconds(30) };
+        Run(1, "south");
+        Assert.Contains("'south' has another 'expire'", Change("north", isGrant: true).Why);
+        Site("south").Ticket = Geo;
+        GrantToNorth();
+        Assert.True(Change("north", isGrant: true).WasSoAlready);
+        Assert.Contains("'north' holds it", Change("south", isGrant: true).Why);
+    }
+
+    [Fact]
+    public void No_change_of_the_file_bypasses_the_arbiters()
+    {
+        var plain = TestConfiguration.Of(1, new());
+        var manual = plain with { Tickets = [new TicketConstraint("c", "geo", "vip", Role.Unknown, "stop", [])] };
+        var (unused, used) = (plain with { ArbitratedTickets = [Geo] }, manual with { ArbitratedTickets = [Geo] });
+        Assert.Empty(CanBeForced(plain, used));
+        Assert.Empty(CanBeForced(unused, plain));
+        Assert.Equal([false], CanBeForced(plain, used, level: 2));
+        Assert.Equal([false], CanBeForced(used, manual));
+        Assert.Equal([true], CanBeForced(manual, used));
+        Assert.Equal([false], CanBeForced(used, With(Geo with { Sites = ["north", "west"] })));
+        Assert.Equal([true], CanBeForced(used, With(Geo with { Arbiters = [new ArbiterAddress("b", 1, "")] })));
+
+        ClusterConfiguration With(ArbitratedTicket ticket) => used with { ArbitratedTickets = [ticket] };
+
+        static List<bool> CanBeForced(ClusterConfiguration now, ClusterConfiguration next, int level = 3) =>
+            [.. TicketChangeRules.Judge(now, next, level).Select(each => each.CanBeForced)];
+    }
+
+    private static TimeSpan Seconds(int count) => TimeSpan.FromSeconds(count);
+
+    private TicketClient Site(string name) => _sites[name] = _sites.GetValueOrDefault(name) ?? new(name, Geo);
+
+    private LeaseState StateOf(string site) => Site(site).StateAt(_now);
+
+    private void GrantToNorth()
+    {
+        Run(50, "north", "south");
+        Assert.Equal(OperatorOutcome.Done, Change("north", isGrant: true).Outcome);
+        Run(4, "south", "north");
+        Assert.Equal((LeaseState.Held, LeaseState.None), (StateOf("north"), StateOf("south")));
+    }
+
+    private void Restart(bool isWiped)
+    {
+        if (isWiped) _store.Clear();
+        (_arbiter = new TicketService()).Start(_now, [.. _store.Values]);
+    }
+
+    private OrderAnswered Change(string site, bool isGrant)
+    {
+        for (var change = new TicketChange(site, Site(site), new ChangeTicket("geo", isGrant, false)); ; Poll(site))
+            if (change.Advance() is { } answer)
+                return answer;
+    }
+
+    private void Run(int seconds, params string[] sites)
+    {
+        for (var i = 0; i < seconds; i++, _now += Seconds(1))
+            foreach (var site in sites)
+                Poll(site);
+    }
+
+    private void Poll(string site, int delay = 0)
+    {
+        foreach (var call in Site(site).Poll(_now, TicketDuty.Keep, ref _lastCall))
+        {
+            var effects = new Effects();
+            var answer = _arbiter.Answer(_now, new ArbiterCaller(site, default), call.Request, effects);
+            if (effects.Count > 0 && effects[0].Event is TicketRecord record) _store[record.Key] = record;
+            Site(site).OnReply(_now += Seconds(delay), new ArbiterReply(call.Id, answer));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Tests;
+
+/// <summary>Two real clusters of one node share a ticket through a real arbiter.</summary>
+[Slow]
+public sealed class SiteTests : ChangingCluster
+{
+    private static readonly string[] Sites = ["north", "south"];
+    private static readonly int Port = 24500 + Environment.ProcessId % 500;
+
+    [Fact]
+    public async Task A_ticket_is_added_and_moved_and_fails_over_and_is_removed()
+    {
+        foreach (var site in Sites)
+        {
+            ClusterKey.Create(Folder.At($"{site}.key"));
+            await StartNodeAsync(site, FileOf(site));
+        }
+
+        var tickets = await StartArbiterAsync();
+        foreach (var site in Sites)
+        {
+            await Patience.UntilAsync(() => File.Exists(SocketOf(site)), $"{site} runs");
+            await new Cluster(SocketOf(site)).WatchMembershipAsync().FirstAsync(each => each.IsQuorate);
+            await ApplyAsync(site, tickets + """
+                constraints: [{ticket: vip needs geo}]
+                resources:
+                  - {id: vip, agent: "ocf:test:still", start-timeout: 4s, stop-timeout: 4s, monitor-timeout: 4s}
+                """);
+        }
+
+        // The first grant is refused until the other site has asked the arbiter.
+        await AtAsync("south", "ticket revoke geo");
+        await AtAsync("north", "ticket grant geo");
+        await UntilRunsAsync("north");
+        using var refused = await OcfProgram.RunAsync(90, "ticket", "grant", "geo", "--socket", SocketOf("south"));
+        Assert.Contains("'north' holds it", refused.Error);
+        Assert.StartsWith("geo elsewhere", await AtAsync("south", "ticket list"));
+
+        await AtAsync("south", "ticket revoke geo");
+        await AtAsync("south", "ticket grant geo");
+        await UntilRunsAsync("south");
+
+        // South keeps its daemon and its quorum, and no longer finds the arbiter.
+        var moved = (await File.ReadAllTextAsync(Folder.At("next"))).Replace("127.43.9.9", "127.43.9.8");
+        await ApplyAsync("south", moved[FileOf("south").Length..]);
+        await UntilRunsAsync("north");
+        Assert.Contains("gets no answer for the ticket geo", await AtAsync("south", "status"));
+        Assert.Equal(
+            ["start vip", "stop vip", "start vip", "stop vip", "start vip"],
+            File.ReadLines(Folder.At("agents.log")).Where(line => line is "start vip" or "stop vip"));
+
+        await ApplyAsync("north", tickets);
+        await ApplyAsync("north", "");
+        Assert.Equal("", await AtAsync("north", "ticket list"));
+    }
+
+    private static string FileOf(string site) => $$$"""
+        name: {{{site}}}
+        key-file: ../{{{site}}}.key
+        properties: {fencing-enabled: false}
+        nodes: { {{{site}}}: {address: 127.43.9.{{{Array.IndexOf(Sites, site) + 1}}}, port: {{{Port}}} }}
+
+        """;
+
+    /// <summary>Returns the lines for the cluster files.</summary>
+    private async Task<string> StartArbiterAsync()
+    {
+        var (data, admitted) = (Folder.At("arbiter"), "");
+        Nodes["arbiter"] = new OcfProgram(
+            new DirectoryInfo(Folder.Path),
+            ["arbiter", "run", "--data", data, "--address", "127.43.9.9", "--port", $"{Port}"]);
+        await Nodes["arbiter"].UntilLoggedAsync("arbiter at");
+        foreach (var site in Sites)
+        {
+            var admit = await Shell.OutputAsync($"ocf arbiter request --config {Folder.At($"{site}/cluster.yaml")}");
+            admitted = await Shell.OutputAsync($"{admit} --data {data}");
+        }
+
+        return "tickets: [{id: geo, sites: [north, south], expire: 12s, renewal-freq: 2s, acquire-after: 16s, "
+            + $"arbiters: [{{host: 127.43.9.9, port: {Port}, "
+            + $"fingerprint: '{Regex.Match(admitted, "[0-9a-f]{64}")}'}}]}}]\n";
+    }
+
+    private async Task ApplyAsync(string site, string lines)
+    {
+        await File.WriteAllTextAsync(Folder.At("next"), FileOf(site) + lines);
+        await AtAsync(site, $"config apply {Folder.At("next")}");
+    }
+
+    private Task<string> AtAsync(string site, string command) =>
+        Shell.OutputAsync($"ocf {command} --socket {SocketOf(site)}");
+
+    private string SocketOf(string site) => Folder.At($"{site}.sock");
+
+    private Task UntilRunsAsync(string site) =>
+        Patience.UntilAsync(() => File.Exists(Folder.At($"{site}/running-")), $"{site} runs the resource", 120);
+}
