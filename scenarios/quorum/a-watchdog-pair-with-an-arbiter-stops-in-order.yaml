@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-watchdog-pair-with-an-arbiter-stops-in-order
-summary: Each node of a pair restarts, then both do, then one does while the arbiter is down. No watchdog resets a node.
+summary: Each node of a pair restarts, the cluster is stopped, and one node restarts while the arbiter is down. No watchdog resets a node.
 tags: [operator, watchdog]
 seeds: 1..50
 
@@ -18,7 +18,7 @@ cluster:
 steps:
   - {at: 10s, id: first, restart: {node: n1, down-for: 10s}}
   - {at: 30s, restart: {node: n2, down-for: 10s}}
-  - {at: 50s, id: both, restart: {node: all, down-for: 10s}}
+  - {at: 50s, id: both, for: 10s, cluster-stop: n1}
   - {at: 70s, fail-witness: {how: down}}
   - {at: 75s, id: last, restart: {node: n1, down-for: 10s}}
 
@@ -28,6 +28,7 @@ expect:
     - {id: peer-goes-on, that: "owner(web) == n2", from: first, until: 29s}
   eventually:
     - {id: moved, that: "not up(n1) and owner(db) == n2", after: first, within: 5s, hold: 5s}
+    - {id: stopped, that: "not up(any) and active(db) == 0 and active(web) == 0", after: both, within: 3s}
     - {id: back, that: "done(last) and running(db) and running(web)", after: last, within: 30s, hold: 5s}
   sometimes:
     - {id: waits-unarmed, that: "not up(n1) and up(n2) and active(web) == 0", from: 82s, until: 85s}
