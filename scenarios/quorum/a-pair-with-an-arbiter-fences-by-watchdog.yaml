@@ -26,3 +26,5 @@ expect:
     - {id: recovered, that: "owner(web) == n1", after: split, within: 17s, hold: 15s}
   sometimes:
     - {id: reset, that: "not up(n2)", from: split}
+  limits:
+    - {metric: failover_seconds, max: "< 14s"}

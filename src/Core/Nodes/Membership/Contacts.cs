@@ -213,8 +213,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public void CountBy(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
 
     /// <param name="winners">See <see cref="Majorities"/>.</param>
-    public void CountBy(ViewQuorum? quorum, NodeSet? winners) =>
+    public bool CountBy(ViewQuorum? quorum, NodeSet? winners)
+    {
+        var before = (_votes.Quorum, _votes.Winners);
         _votes = _votes with { Quorum = quorum?.Ruling.IsLost == false ? quorum : null, Winners = winners };
+        return before != (_votes.Quorum, _votes.Winners);
+    }
 
     public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
 

@@ -138,8 +138,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
                 var needsView = StepQuorum(input, effects);
-                _state.CountByElectorates();
-                return needsView;
+                return _state.CountByElectorates() || needsView;
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:

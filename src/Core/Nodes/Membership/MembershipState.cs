@@ -10,7 +10,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>The protocol level since which a view names remote nodes.</summary>
     public const int RemotesSince = 2;
 
-    private (ulong, int, NodeSet) _told;
+    private (ulong, int, NodeSet, bool) _told;
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
     private ClusterConfiguration? _next;
@@ -186,7 +186,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         return lives;
     }
 
-    public void CountByElectorates() => Contacts.CountBy(Electorates.Quorum, Electorates.HasWon ? View?.Nodes : null);
+    /// <returns>Whether nodes weigh differently now.</returns>
+    public bool CountByElectorates() => Contacts.CountBy(Electorates.Quorum, Electorates.HasWon ? View?.Nodes : null);
 
     public void Adopt(View view)
     {
@@ -321,10 +322,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // A leader that misses the news of a broken link would renew the view in vain with every round trip
         // (a-member-that-loses-packets-is-excluded-alone, a-view-is-not-renewed-again-while-a-link-stays-broken).
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
-        var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused);
+        var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);
+        var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused, isMajority);
         if (telling == _told) return;
         _told = telling;
-        var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);
         effects.Raise(new BeaconSet(telling.Item1, level, Refused, isMajority));
         if (!KeptOut.IsEmpty) effects.Raise(new NodesKeptOut(KeptOut));
     }

@@ -29,6 +29,9 @@ public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife
 /// <summary>Time to ask again.</summary>
 public sealed record LeaseDue(ulong Number) : Alarm;
 
+/// <summary>Time to repeat that request to the members that have not answered it.</summary>
+internal sealed record LeaseRepeatDue(ulong Number) : Alarm;
+
 /// <summary>What a member has counted for a lost node. Sent in each view, and after writing a poison pill.</summary>
 /// <param name="WithoutLease">The sender has granted the node no lease for at least this time.</param>
 /// <param name="HasPill">A pill for the newest incarnation that the view knows is on the disk that it reads.</param>

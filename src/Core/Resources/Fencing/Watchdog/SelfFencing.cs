@@ -17,6 +17,8 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class SelfFencing : IComponent, IDescribed, IReported
 {
+    private const int RequestsPerPeriod = 16;
+
     private readonly NodeId _self;
     private readonly FencingDevice? _watchdog;
     private readonly SharedSentence? _sentence;
@@ -99,6 +101,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 // The last question has been answered, or the lease is in danger and nothing new should begin.
                 if (!_isFed) Hold(false, effects);
                 AskForLease(effects);
+                break;
+            case LeaseRepeatDue due when due.Number == _number && !_isFed:
+                SendRequest(effects);
                 break;
             case PowerReply reply when reply.Id == _lastFeed:
                 _problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
@@ -183,9 +188,19 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _isFed = false;
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
         _sentence?.Ask(++_lastCall, effects);
+        SendRequest(effects);
+    }
+
+    private void SendRequest(Effects effects)
+    {
+        Invariant.That(_watchdog is not null);
         if (_decided is not { Quorate: true, View: var view }) return;
-        if (view.Level >= LeaseAsked.Level) effects.Send(view.Nodes - _self, new LeaseAsked(view.Id, _number));
+        var missing = view.Nodes - _granted - _self;
+        if (view.Level >= LeaseAsked.Level) effects.Send(missing, new LeaseAsked(view.Id, _number));
         OnGranted(_self, effects);
+        // Where each grant is needed, losses would reset both ends (a-lossy-link-does-not-reset-a-whole-pair).
+        if (_quorum is not null && !_isFed)
+            effects.After(WatchdogTimes.Of(_watchdog).Period / RequestsPerPeriod, new LeaseRepeatDue(_number));
     }
 
     private void OnGranted(NodeId by, Effects effects)
