@@ -21,6 +21,8 @@ public sealed class EverythingTests
         ["fencing.cuts=storage"] = "the default of the drawn agents",
         ["nodes.*.address"] = "only real nodes use it",
         ["nodes.*.port"] = "only real nodes use it",
+        ["quorum.device.port"] = "only real nodes use it",
+        ["quorum.device.fingerprint"] = "only real nodes use it",
         ["fencing.params"] = "only real nodes use it",
         ["tickets.arbiters.port"] = "only real nodes use it",
         ["tickets.arbiters.fingerprint"] = "only real nodes use it",
@@ -101,7 +103,11 @@ public sealed class EverythingTests
 
     [Fact]
     public void A_third_of_the_clusters_are_pairs() =>
-        Assert.InRange(Runs.Count(run => run.Cluster.Quorum.TwoNode), Seeds / 3, Seeds / 2);
+        Assert.InRange(Runs.Count(run => run.Cluster.MemberNodes.Count == 2), Seeds / 3, Seeds / 2);
+
+    [Fact]
+    public void About_a_quarter_of_the_clusters_have_a_quorum_rule() =>
+        Assert.InRange(Runs.Count(run => run.Cluster.Quorum.HasRules), Seeds / 5, Seeds / 3);
 
     private static void AssertNone(IEnumerable<string> names)
     {

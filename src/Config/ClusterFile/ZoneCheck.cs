@@ -45,7 +45,7 @@ internal static class ZoneCheck
         }
     }
 
-    private static string? CountsNodes(QuorumOptions quorum) => quorum switch
+    public static string? CountsNodes(QuorumOptions quorum) => quorum switch
     {
         { TwoNode: true } => "'two-node'",
         { LastManStanding: not null } => "'last-man-standing'",

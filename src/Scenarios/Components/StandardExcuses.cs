@@ -67,6 +67,15 @@ internal static class StandardExcuses
             When = (_, quorums) => quorums.IsFoundedAnew,
         },
         new(
+            "A quorum rule or their zones have let some nodes commit by themselves, and all of their disks are "
+            + "replaced before the others have caught up.",
+            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            RestsOnState)
+        {
+            Name = "winners-disks-replaced",
+            When = (_, quorums) => quorums.Winners is { HasLostWriteQuorum: true },
+        },
+        new(
             "A node's disk is replaced without a reboot, while it still runs an instance that its cluster file has "
             + "changed or deleted. No agent can find that instance without its old parameters.",
             verb => verb is DiskFault { How: DiskFaultKind.Replaced },

@@ -35,6 +35,9 @@ public sealed record ClusterChange
     /// <summary>Null leaves <c>wait-for-all</c> as it is, or as <see cref="IsPair"/> makes it.</summary>
     internal bool? WaitsForAll { get; init; }
 
+    /// <summary>Replaces all quorum options; null leaves them.</summary>
+    internal QuorumOptions? Quorum { get; init; }
+
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
@@ -75,11 +78,9 @@ public sealed record ClusterChange
     {
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices = [.. ordered.Select((each, i) => each with { Index = i })];
-        var isPair = IsPair ?? (cluster.Quorum.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
         return Without(Absent, cluster with
         {
-            Quorum = QuorumOptions.Exactly(
-                isPair, WaitsForAll ?? (isPair == cluster.Quorum.TwoNode ? cluster.Quorum.Waits : isPair)),
+            Quorum = QuorumOf(cluster),
             Nodes = NodesOf(cluster),
             Timing = Token == default
                 ? cluster.Timing
@@ -92,6 +93,31 @@ public sealed record ClusterChange
                     level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))])),
             ],
         });
+    }
+
+    /// <summary>The operator removes what the rest of the change rules out.</summary>
+    private QuorumOptions QuorumOf(ClusterConfiguration cluster)
+    {
+        var given = Quorum ?? cluster.Quorum;
+        var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
+        var plain = QuorumOptions.Exactly(isPair, WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair));
+        if (isPair) return plain;
+        return plain with
+        {
+            AutoTieBreaker = given.AutoTieBreaker?.Nodes.Any(IsAbsent) == true
+                ? AutoTieBreakerOptions.Lowest
+                : given.AutoTieBreaker,
+            LastManStanding = Votes.Any(each => each > 1) ? null : given.LastManStanding,
+            Device = WithoutAbsent(given.Device),
+            Disk = WithoutAbsent(given.Disk),
+        };
+
+        bool IsAbsent(string name) => cluster.FindNode(name) is { } node && Absent.Contains(node);
+
+        T? WithoutAbsent<T>(T? witness)
+            where T : WitnessOptions => witness is not null && IsAbsent(witness.TieBreaker)
+            ? witness with { TieBreaker = WitnessOptions.Lowest }
+            : witness;
     }
 
     private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)

@@ -59,7 +59,7 @@ public sealed class PromiseJudge
 
     public void Look(Aspect changed)
     {
-        if ((changed & Aspect.Views) != 0) _exemptions.Quorums.Look(_truth);
+        _exemptions.Quorums.Look(_truth, changed);
         foreach (var (promise, checker, isOn) in _checkers)
         {
             if (!isOn || (checker.Judges & changed) == 0) continue;

@@ -22,7 +22,8 @@ public static class HolderExemptions
         cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled;
 
     internal static bool GrantToSplitPair(this ExemptionLog log, ClusterConfiguration cluster) =>
-        IsUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty && log.Grant(UnfencedPair);
+        log.Quorums.MayBePair(cluster) && !cluster.Properties.FencingEnabled && !log.Quorums.WereAlone.IsEmpty
+        && log.Grant(UnfencedPair);
 
     /// <summary>"Frozen node": it keeps its power when it is fenced, and could not tell its clients in time.</summary>
     /// <param name="ticksSinceFrozen">Since its daemon or clock last stood still or was slow; null for never.</param>

@@ -113,5 +113,7 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Did an action of a resource agent fail there?</summary>
     bool HasFailedAction(NodeId node);
 
-    bool IProgramTruth.OwesAnswers(NodeId node) => WellSince(node) is not null;
+    bool IProgramTruth.OwesAnswers(NodeId node) =>
+        WellSince(node) is not null
+        || (Exemptions.Quorums.Winners is { MayBePair: false } due && due.Calm.Contains(node));
 }

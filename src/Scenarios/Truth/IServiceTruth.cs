@@ -33,6 +33,8 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>So many disks were replaced that a commit may be on none of those that are left.</summary>
     bool MayHaveLostState { get; }
 
+    IWitnessTruth Witness { get; }
+
     /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
     TimingOptions TimingOf(NodeId node);
 

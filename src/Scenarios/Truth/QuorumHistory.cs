@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -20,8 +21,23 @@ internal sealed class QuorumHistory
     /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
     public bool HasLostDefinition { get; set; }
 
-    public void Look(ITruth truth)
+    /// <summary>An operator has recovered or restored the cluster.</summary>
+    public bool IsRevived { get; set; }
+
+    /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
+    public DueWinners? Winners { get; private set; }
+
+    public bool HasRules => Winners is not null;
+
+    /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
+    public bool MayBePair(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || Winners is { MayBePair: true };
+
+    public void Look(ITruth truth, Aspect changed)
     {
+        if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
+        if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
+        Winners?.Look();
+        if ((changed & Aspect.Views) == 0) return;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;

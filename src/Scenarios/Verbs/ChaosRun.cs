@@ -88,11 +88,10 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         return damage with { Nodes = NodeSelector.Of(hit) };
     }
 
-    /// <summary>These can go on without the others.</summary>
+    /// <summary>These can go on without the others, if they win a tie.</summary>
     private bool IsEnough(NodeSet nodes) => _stage.Cluster.Quorum.TwoNode
-
         ? nodes.Overlaps(_stage.Cluster.MemberNodes)
-        : MostVotes.Have(nodes, _stage.Cluster);
+        : MostVotes.Weigh(nodes, _stage.Cluster) >= (_stage.Cluster.Quorum.HasRules ? 0 : 1);
 
     private ChaosKind DrawKind()
     {

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -48,6 +49,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             items: {$ref: "#/definitions/id"}
           two-node: {type: boolean, description: Switches two-node and wait-for-all. A pair without a node has neither.}
           wait-for-all: {type: boolean, description: Switches wait-for-all alone.}
+          quorum:
+            type: object
+            description: Replaces the cluster's quorum, and has the same keys. An empty mapping leaves only the majority.
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,
@@ -86,6 +90,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
+        if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);
         return text.Mapping;
     }
 
@@ -138,6 +143,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             WaitsForAll = given.Take("wait-for-all") is { } waits ? values.Flag(waits, "'wait-for-all'", false) : null,
         };
         if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
+        if (given.Take("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         given.Finish();
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.Error(
@@ -151,6 +157,25 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         else if (votes is not null && change.Votes.Sum() == 0)
             reading.Error(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
         return new Reconfigure(change);
+    }
+
+    private static QuorumOptions ReadQuorum(VerbReading reading, YamlNode value, ClusterChange change)
+    {
+        NodeEntry[] members =
+        [
+            .. from each in reading.Cluster.MemberNodes.Select(id => id).Index()
+               where !change.Absent.Contains(each.Item)
+               let node = reading.Cluster.Nodes[each.Item.Index]
+               let votes = each.Index < change.Votes.Count ? change.Votes[each.Index] : node.Votes
+               select new NodeEntry(node.Name, value.Place, votes, node.Port, ClockModel.Right) { Id = each.Item },
+        ];
+        var rules = new QuorumReader(reading.Values, members, isReal: false).Read(value);
+        if (rules.TwoNode && reading.Cluster.Fencing.Any(device => !device.IsShared))
+            reading.Error(value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
+        var hasZones = change.Zones is { } zones ? zones.Count > 0 : MostVotes.HasZones(reading.Cluster);
+        if (hasZones && ZoneCheck.CountsNodes(rules) is { } option)
+            reading.Error(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
+        return rules;
     }
 
     private static bool ReadPair(VerbReading reading, YamlNode value, ClusterChange change)

@@ -39,7 +39,11 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
     }
 
     /// <summary>A recovery or a restore has made that file of an earlier revision.</summary>
-    public void AddRevived(ClusterConfiguration next, ulong earlier) => Add(next, world.Edited[(int)earlier], _last);
+    public void AddRevived(ClusterConfiguration next, ulong earlier)
+    {
+        world.Exemptions.Quorums.IsRevived = true;
+        Add(next, world.Edited[(int)earlier], _last);
+    }
 
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {

@@ -86,7 +86,7 @@ internal sealed class ConfirmedDecisions(World world)
     /// <summary>Whether the node's partition can act without a member that knows the command.</summary>
     private bool IsExempt(NodeId node, ClusterConfiguration cluster)
     {
-        var (isPair, properties) = (cluster.Quorum.TwoNode, cluster.Properties);
+        var (isPair, properties) = (world.Exemptions.Quorums.MayBePair(cluster), cluster.Properties);
         var actsAlone = properties.NoQuorumPolicy == NoQuorumPolicy.Ignore || (isPair && !properties.FencingEnabled);
         return (actsAlone && Grant(ServiceExemptions.LonePartition))
             || (world.Truth.MayHaveLostState && Grant(ServiceExemptions.StateLost))

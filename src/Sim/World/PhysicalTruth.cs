@@ -59,8 +59,13 @@ internal sealed class PhysicalTruth
 
     public long LastFaultAt { get; private set; }
 
-    public bool MayHaveLostState => ReplacedDisks.Count * 2 >= _world.Configuration.MemberNodes.Count
-        || ReplacedDisks.Overlaps(_world.Exemptions.Quorums.WereAlone) || _world.Exemptions.Quorums.IsFoundedAnew;
+    public bool MayHaveLostState => _world.Exemptions.Quorums switch
+    {
+        { IsFoundedAnew: true } or { Winners.HasLostWriteQuorum: true } => true,
+        { HasRules: true, IsRevived: false } when !_world.Files.Exists(file => file.Quorum.TwoNode) => false,
+        var quorums => ReplacedDisks.Count * 2 >= _world.Configuration.MemberNodes.Count
+            || ReplacedDisks.Overlaps(quorums.WereAlone),
+    };
 
     public NodeSet ReplacedDisks =>
         _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.NumberIn(ulong.MaxValue) > 0);

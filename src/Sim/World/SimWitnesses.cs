@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The arbiters and quorum disks of a world, each made when it is first used, and their faults.</summary>
-internal sealed class SimWitnesses(World world) : IWorldPart
+internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 {
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(8));
@@ -18,13 +18,10 @@ internal sealed class SimWitnesses(World world) : IWorldPart
     private Dice? _dice;
     private ulong _identity;
 
-    /// <summary>When a fault last began or ended; -1 if none has.</summary>
     public long FaultyAt { get; private set; } = -1;
 
-    /// <summary>When a store was last lost; -1 if none was.</summary>
     public long WipedAt { get; private set; } = -1;
 
-    /// <summary>Every vote that was written, whether or not a node has learnt of it.</summary>
     public List<WitnessGrant> Grants { get; } = [];
 
     public Dice Dice => _dice ??= new Dice(world.Choices, "witness", "all");
@@ -37,7 +34,6 @@ internal sealed class SimWitnesses(World world) : IWorldPart
 
     public ulong NewIdentity() => ++_identity;
 
-    /// <summary>Whether no fault lies between that node and the arbiter, or a majority of the quorum disks.</summary>
     public bool Serves(NodeId node)
     {
         var quorum = world.Configuration.Quorum;
@@ -52,7 +48,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart
     /// <summary>Returns how to end the fault.</summary>
     public Action Break(WitnessFault fault)
     {
-        FaultyAt = world.Simulation.Now;
+        OnFaultChanged();
         var wipes = fault.How == WitnessFaultKind.Wipe;
         if (wipes) WipedAt = FaultyAt;
         else _faults.Add(fault);
@@ -64,7 +60,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart
                 disk.Wipe();
         return () =>
         {
-            FaultyAt = world.Simulation.Now;
+            OnFaultChanged();
             _faults.Remove(fault);
             foreach (var request in _hanging) After(0, request);
             _hanging.Clear();
@@ -95,6 +91,13 @@ internal sealed class SimWitnesses(World world) : IWorldPart
         world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: then));
 
     public void Happen(in Occurrence occurrence) => (occurrence.Content as Action)?.Invoke();
+
+    private void OnFaultChanged()
+    {
+        FaultyAt = world.Simulation.Now;
+        world.Truth.FaultChanged();
+        world.Truth.Changed |= Aspect.Machines;
+    }
 
     private WitnessFault? Find(WitnessFaultKind how, string name, NodeId? node)
     {

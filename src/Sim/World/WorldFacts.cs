@@ -245,6 +245,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 
+    public IWitnessTruth Witness => world.Witnesses;
+
     public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 
     public NodeSet ReplacedDisks => world.Truth.ReplacedDisks;

@@ -14,6 +14,9 @@ internal static class ExemptionRuns
     private const string Reckless =
         "nodes: [n1, n2, n3], properties: {no-quorum-policy: ignore, fencing-enabled: false}";
 
+    private const string Shrinking =
+        $"{Trio}, quorum: {{auto-tie-breaker: true, last-man-standing: true, last-man-standing-window: 1s}}";
+
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";
     private const string Later = "{at: 4m, heal: all}";
     private const string Dies = "{at: 5s, fail-resource: {id: app, how: die}}";
@@ -30,6 +33,15 @@ internal static class ExemptionRuns
         ["founded-anew"] = Text(Trio,
             "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: replaced}}, "
             + "{at: 7s, power-on: n3}"),
+        ["winners-disks-replaced"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
+            "{at: 3s, power-off: n2}, {at: 10s, config: {disable: app}}, {at: 15s, disk: {node: n1, how: replaced}}, "
+            + "{at: 20s, power-on: n2}, {at: 40s, standby: n2}"),
+        ["founded-beside-winner"] = Text(Shrinking,
+            "{at: 0s, power-off: n3}, {at: 30s, partition: [n1, [n2, n3]]}, {at: 40s, power-on: all}, "
+            + "{at: 50s, disk: {node: n2, how: replaced}}, " + Later),
+        ["quorum-moved"] = Text(Shrinking,
+            "{at: 5s, power-off: n3}, {at: 15s, power-off: n2}, {at: 25s, power-off: n1}, "
+            + "{at: 26s, power-on: [n2, n3]}"),
         ["definition-lost"] = Text(Trio,
             "{at: 3s, for: 20s, maintenance-mode: true}, "
             + "{at: 7s, edit: resource update app port=2}, {at: 14s, disk: {node: n1, how: replaced}}",

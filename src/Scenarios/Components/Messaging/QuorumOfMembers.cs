@@ -94,7 +94,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         return rules.Quorum switch
         {
             GroupQuorumRule.Cluster => isQuorate,
-            GroupQuorumRule.Majority => MostVotes.Have(nodes, truth.VotesOf(view)),
+            GroupQuorumRule.Majority => MostVotes.Lead(nodes, truth.Nodes, truth.VotesOf(view)) > 0,
             GroupQuorumRule.LastView => _primaries.MayAct(group, nodes),
             GroupQuorumRule.Sets => rules.Own?.Sets.Any(nodes.Contains) == true,
             _ => null,

@@ -35,7 +35,9 @@ internal sealed class VacantEntries(IExactTruth truth)
     {
         if (!truth.Quorate(node) || truth.ViewOf(node) is not { Nodes: var members }) return false;
         var lost = truth.Cluster.MemberNodes - members;
-        return MostVotes.Have(members, truth.Cluster) && members.Those(truth.OwesAnswers) == members
+        var canCommit = MostVotes.Have(members, truth.Cluster)
+            || (truth.Exemptions.Quorums.Winners is { MayBePair: false } && !truth.WaitsForAbsentState(node));
+        return canCommit && members.Those(truth.OwesAnswers) == members
             && (!truth.Cluster.Properties.FencingEnabled || lost.Those(IsFenced) == lost);
     }
 

@@ -6,10 +6,12 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Two nodes that both take their view for quorate share at least one member. Any two majorities do, so this can be
 /// judged by views that were not seen at the same instant. A two-node cluster cannot promise it: there fencing decides,
-/// and S1 and S2 judge it.
+/// and S1 and S2 judge it. Where a rule moves quorum, <see cref="QuorumSuccession"/> says which view is outdated.
 /// </summary>
 internal sealed class DisjointPartitions(ITruth truth) : IChecker
 {
+    private readonly QuorumSuccession _succession = new(truth);
+
     public static Exemption SplitPair { get; } = new(
         "split-pair", "With `two-node` both halves have quorum until one is fenced. S1 and S2 judge the outcome.");
 
@@ -19,6 +21,7 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
 
     public string? Look()
     {
+        if (_succession.Look() is { } offence) return offence;
         foreach (var left in truth.Cluster.AllNodes)
         {
             if (!truth.Quorate(left) || truth.ViewOf(left) is not { } one) continue;
@@ -28,6 +31,7 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } other || one.Nodes.Overlaps(other.Nodes)) continue;
                 if ((SplitsPair(one, other) || SplitsPair(other, one)) && truth.Exemptions.Grant(SplitPair)) continue;
+                if (_succession.Connects(one, other)) continue;
                 return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(one.Nodes)}, and "
                     + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(other.Nodes)}";
             }
@@ -40,7 +44,7 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
     private bool SplitsPair(View one, View other)
     {
         var cluster = truth is IExactTruth exact ? exact.VotesOf(one) : truth.Cluster;
-        return (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode)
+        return (truth.Exemptions.Quorums.Winners?.MayBePair ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode))
             && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
             && ((one.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;
     }

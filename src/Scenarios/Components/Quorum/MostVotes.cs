@@ -8,11 +8,41 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class MostVotes
 {
-    public static bool Have(NodeSet nodes, ClusterConfiguration configuration)
+    public static bool Have(NodeSet nodes, ClusterConfiguration cluster) => Weigh(nodes, cluster) > 0;
+
+    /// <summary>Positive for a majority, zero for a tie.</summary>
+    public static int Weigh(NodeSet nodes, ClusterConfiguration cluster) =>
+        HasZones(cluster) ? ZoneVotes.Weigh(nodes, cluster) : Lead(nodes, cluster.AllNodes, cluster);
+
+    /// <summary>How many more votes these nodes have than the other voters, whatever their zones.</summary>
+    public static int Lead(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster)
     {
-        var (votes, all) = (0, 0);
-        foreach (var node in nodes) votes += configuration.Nodes[node.Index].Votes;
-        for (var i = 0; i < configuration.Nodes.Count; i++) all += configuration.Nodes[i].Votes;
-        return votes * 2 > all;
+        var lead = 0;
+        foreach (var node in voters & cluster.AllNodes)
+            lead += cluster.Nodes[node.Index].Votes * (nodes.Contains(node) ? 1 : -1);
+        return lead;
+    }
+
+    public static bool HasZones(ClusterConfiguration cluster)
+    {
+        for (var i = 0; i < cluster.Nodes.Count; i++)
+            if (cluster.Nodes[i].Zone != "")
+                return true;
+        return false;
+    }
+
+    /// <summary>The node that <c>auto-tie-breaker</c> names after a view of these members; empty for none.</summary>
+    public static NodeSet TieBreaker(NodeSet members, ClusterConfiguration cluster)
+    {
+        var voters = (members & cluster.MemberNodes).Those(node => cluster.Nodes[node.Index].Votes > 0)
+            .Select(NodeSet.Of);
+        return cluster.Quorum.AutoTieBreaker?.Nodes switch
+        {
+            null => NodeSet.Empty,
+            [WitnessOptions.Lowest] => voters.FirstOrDefault(),
+            [WitnessOptions.Highest] => voters.LastOrDefault(),
+            var names => names.SelectMany(name => voters.Where(each => cluster.NameOf(each.Lowest) == name))
+                .FirstOrDefault(cluster.MemberNodes.Those(node => cluster.NameOf(node) == names[0])),
+        };
     }
 }

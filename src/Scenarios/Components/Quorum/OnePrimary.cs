@@ -40,7 +40,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        if (truth.Cluster.Quorum.Waits)
+        if (truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
         if (truth is IServiceTruth services && ScopedStarts.FindOffence(services) is { } start) return start;
@@ -83,7 +83,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         {
             Follow(node);
             if (truth.ViewOf(node) is not { } view) _lives[node.Index] = 0;
-            else if (HasSeenAll(view)) Remember(node, view);
+            else if (HasSeenAll(view) || NeedNotWait(node)) Remember(node, view);
         }
 
         foreach (var node in truth.Cluster.AllNodes)
@@ -105,6 +105,9 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
         return null;
     }
+
+    /// <summary>A change of the rules may bring <c>wait-for-all</c>, which counts from a node's next start.</summary>
+    private bool NeedNotWait(NodeId node) => truth.Exemptions.Quorums.HasRules && !truth.FileOn(node).Quorum.Waits;
 
     private NodeSet MissingIn(View view) => truth.Cluster.MemberNodes - truth.RemovedNodes - view.Nodes;
 

@@ -12,13 +12,14 @@ public static class QuorumTestbed
         static truth => truth is IExactTruth exact ? new OnePrimary(exact)
             : truth.Cluster.Quorum.TwoNode ? null : new DisjointPartitions(truth))
     {
-        Exemptions = [DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored],
+        Exemptions =
+            [DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored, QuorumSuccession.FoundedBesideWinner],
         WhyUnknown = "of two nodes both may have quorum, and no report shows whether each had waited for the other",
     };
 
     public static TestbedSlice Slice { get; } = new("quorum")
     {
-        Features = QuorumFeatures.All,
+        Features = [.. QuorumFeatures.All, .. RuleFeatures.All],
         Promises = [OnePrimary],
         Probes = QuorumProbes.All,
         Facts = LiveFacts.Quorum,

@@ -6,8 +6,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// L1: after the last fault a core that should have quorum forms one view and runs every resource that can run. The
-/// core is the largest group of healthy nodes in contact with each other that has a majority; of two nodes, one that is
-/// quorate will do. One degraded node may or may not be kept, and the others must go on in either case.
+/// core is the largest group of healthy nodes in contact with each other that has a majority, or wins by a quorum rule
+/// (<see cref="DueWinners"/>); of two nodes, one that is quorate will do.
+/// One degraded node may or may not be kept, and the others must go on in either case.
 /// What runs has the configured parameters, and what was deleted has stopped.
 /// <see cref="RunnableNodes"/> says what can run, and <see cref="RecoveryDoubts"/> what is exempt.
 /// </summary>
@@ -64,6 +65,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.NeverJoined)) return null;
         if (LacksVotes(members) && log.Grant(RecoveryExemptions.VotesUnknown)) return null;
+        if (MayLoseByRule(members) && log.Grant(RecoveryExemptions.QuorumMoved)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
@@ -186,8 +188,12 @@ internal sealed class Converges(ITruth truth) : IChecker
         }
 
         remember &= joined;
-        return remember != core && !MostVotes.Have(remember, truth.Cluster);
+        return remember != core && !MostVotes.Have(remember, truth.Cluster)
+            && !(truth.Exemptions.Quorums.Winners is { } due && due.Include(due.Keepers(core)));
     }
+
+    private bool MayLoseByRule(NodeSet core) =>
+        core.Those(truth.Quorate).IsEmpty && truth.Exemptions.Quorums.Winners?.Include(core) == false;
 
     /// <summary>Nodes that are all new found the cluster, and with all nodes present every vote counts.</summary>
     private bool NeedsFirstJoin(NodeSet core)
@@ -198,6 +204,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     }
 
     private bool LacksVotes(NodeSet core) => truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
+        && !truth.Exemptions.Quorums.HasRules
         && core.Those(node => MostVotes.Have(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
         && (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
 

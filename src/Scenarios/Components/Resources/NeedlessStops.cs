@@ -132,11 +132,18 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeavingWithQuorum)
         && truth.Cluster.WatchdogOf(node) is { IsPoisonPill: false };
 
-    /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority.</summary>
+    /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority, or win by a rule.</summary>
     private bool MayLoseQuorum(NodeId node, NodeSet well)
     {
+        var quorums = truth.Exemptions.Quorums;
+        if (quorums.Winners is { } due && due.Survivors.Those(each => !truth.IsLetGo(each)) is var survivors
+            && survivors.Contains(node) && due.Include(survivors)) return IsBeingFenced(node);
+        if (truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
+            && truth is IServiceTruth { Witness.FaultyAt: >= 0 and var faultyAt }
+            && !hasLasted(faultyAt + device.Timeout.Ticks)) return true;
         var counted = well.Those(each => DiskOf(each) == _countedDisk[each.Index]);
-        return !well.Contains(node) || !MostVotes.Have(counted, truth.Cluster) || IsBeingFenced(node);
+        return !well.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
+            || quorums.Winners?.Include(counted) == false || IsBeingFenced(node);
     }
 
     private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet well)

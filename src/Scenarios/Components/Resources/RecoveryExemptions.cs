@@ -14,6 +14,11 @@ internal static class RecoveryExemptions
     public static Exemption VotesUnknown { get; } = new(
         "vote-change-unknown", "The core is a majority only by votes that none of its members has applied.");
 
+    public static Exemption QuorumMoved { get; } = new(
+        "quorum-moved",
+        "The core is a majority, but absent nodes may have gone on by `last-man-standing` or `lms`, the arbiter of "
+        + "`lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.");
+
     public static Exemption WaitsForAll { get; } = new(
         "waits-for-all", "With `wait-for-all` or `two-node`, a node is missing and no member of the core has quorum.");
 
@@ -96,6 +101,6 @@ internal static class RecoveryExemptions
         UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
         AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
         BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule, VotesUnknown, NeverJoined, NeverRegistered,
-        DetachedNode,
+        DetachedNode, QuorumMoved,
     ];
 }

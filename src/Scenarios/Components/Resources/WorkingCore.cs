@@ -5,12 +5,23 @@ namespace Ocf.Scenarios;
 /// <summary>The nodes of which <see cref="Converges"/> demands that they work together.</summary>
 internal sealed class WorkingCore(ITruth truth)
 {
-    /// <summary>Whether some running node, with those from which it is not cut off, has a majority.</summary>
+    /// <summary>Why some nodes should have quorum, the weakest reason first.</summary>
+    private enum Claim
+    {
+        None,
+        Votes,
+        Rule,
+        Quorate,
+    }
+
+    private DueWinners? Winners => truth.Cluster.Quorum.TwoNode ? null : truth.Exemptions.Quorums.Winners;
+
+    /// <summary>Whether some running node, with those from which it is not cut off, can have quorum.</summary>
     public bool IsPossible()
     {
         var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Those(truth.IsUp);
         foreach (var node in up)
-            if (HasMostVotes(up.Those(other => other == node || !truth.AreCutForGood(node, other))))
+            if (ClaimOf(up.Those(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
                 return true;
         return !Find().IsEmpty;
     }
@@ -29,9 +40,10 @@ internal sealed class WorkingCore(ITruth truth)
             foreach (var other in well)
                 if (other != node && truth.AreInContact(node, other))
                     group += other;
-            if (!IsClique(group) || !HasMostVotes(group)) continue;
-            if (!core.IsEmpty && core != group) return NodeSet.Empty;
-            core = group;
+            if (!IsClique(group) || ClaimOf(group) == Claim.None) continue;
+            // A rule must choose between two sides, so the failure of either one to win is reported.
+            if (!core.IsEmpty && core != group && (Winners is null || core.Overlaps(group))) return NodeSet.Empty;
+            if (ClaimOf(group) > ClaimOf(core)) core = group;
         }
 
         // A remote node needs no contact with another one.
@@ -63,6 +75,13 @@ internal sealed class WorkingCore(ITruth truth)
 
         return true;
     }
+
+    private Claim ClaimOf(NodeSet group) =>
+        group.IsEmpty ? Claim.None
+        : Winners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group) ? Claim.Quorate
+        : Winners?.Include(group) == true ? Claim.Rule
+        : HasMostVotes(group) ? Claim.Votes
+        : Claim.None;
 
     private bool IsClique(NodeSet group)
     {

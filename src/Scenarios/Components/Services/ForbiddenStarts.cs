@@ -46,7 +46,8 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
     private Exemption? FindExemption(IssuedOrder order, Prohibition prohibition)
     {
         var (cluster, properties) = (truth.Cluster, truth.Cluster.Properties);
-        var isHalf = cluster.Quorum.TwoNode && !order.Members.Contains(cluster.MemberNodes - truth.RemovedNodes);
+        var isHalf = truth.Exemptions.Quorums.MayBePair(cluster)
+            && !order.Members.Contains(cluster.MemberNodes - truth.RemovedNodes);
         if ((isHalf && !properties.FencingEnabled)
             || (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
             return ServiceExemptions.LonePartition;

@@ -16,7 +16,8 @@ internal static class OutageFeatures
         new("a replaced disk", 8, AddNewDisk)
         {
             IsLate = true,
-            Fits = draft => draft.IsPair,
+            Fits = draft => draft.IsPair || (RuleFeatures.HasRule(draft) && draft.Members is [_, _]
+                && draft.Members.All(node => draft.GetOfNode(node, "votes") == "")),
             Excludes =
             [
                 "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",

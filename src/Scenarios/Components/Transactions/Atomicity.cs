@@ -32,7 +32,7 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
     private bool CanDecide(NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        if (!truth.Cluster.Quorum.TwoNode) return !truth.WaitsForAbsentState(node);
+        if (!truth.Exemptions.Quorums.MayBePair(truth.Cluster)) return !truth.WaitsForAbsentState(node);
         return view.Nodes.Count == 1
             ? truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true
             : truth.IsWell((view.Nodes - node).Lowest);

@@ -1,0 +1,107 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S3 where quorum can move from one half to the other. A frozen node may still believe in a view that has no member in
+/// common with the present winner, so the whole history is judged instead of an instant: ordered by id, each quorate
+/// view shares a member with the next. That member has left the earlier view, and knows what it has committed.
+/// </summary>
+internal sealed class QuorumSuccession(ITruth truth)
+{
+    private const int MaxViews = 10_000;
+
+    private readonly List<View> _views = [];
+    private readonly View?[] _last = new View?[truth.Cluster.Nodes.Count];
+
+    public static Exemption FoundedBesideWinner { get; } = new(
+        "founded-beside-winner",
+        "A quorum rule has let a minority go on, and a majority on empty disks founds an empty cluster beside it.");
+
+    private QuorumHistory History => truth.Exemptions.Quorums;
+
+    /// <summary>Only the simulator sees every view, so elsewhere the views are merely recorded.</summary>
+    public string? Look()
+    {
+        foreach (var node in truth.Cluster.MemberNodes)
+        {
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            if (ReferenceEquals(_last[node.Index], view)) continue;
+            _last[node.Index] = view;
+            if (Add(view) is not { } place || !History.HasRules || truth is not IServiceTruth exact) continue;
+            if (!exact.Configurations.Any(file => IsEntitled(place, file, exact.Witness)))
+                return $"{Describe(view)} has quorum, which no rule gives it";
+            if ((FindGap(place - 1) ?? FindGap(place)) is { } gap && !IsExempt()) return gap;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether quorum has passed from one of the two views to the other, through common members.</summary>
+    public bool Connects(View one, View other)
+    {
+        if (!History.HasRules) return false;
+        var (from, to) = (PlaceOf(one), PlaceOf(other));
+        for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
+            if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
+                return IsExempt();
+        return from >= 0;
+    }
+
+    private bool IsExempt() => History.IsFoundedAnew && truth.Exemptions.Grant(FoundedBesideWinner);
+
+    private int PlaceOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes);
+
+    /// <returns>Null if it is known.</returns>
+    private int? Add(View view)
+    {
+        if (PlaceOf(view) >= 0) return null;
+        if (_views.Count == MaxViews) _views.RemoveAt(0);
+
+        // Ids begin anew below a view that no remaining disk remembers.
+        _views.RemoveAll(each => each.Id.Packed >= view.Id.Packed
+            && !(each.Nodes & view.Nodes).Those(node => DiskIn(each, node) < DiskIn(view, node)).IsEmpty);
+        var place = _views.FindLastIndex(each => each.Id.Packed <= view.Id.Packed) + 1;
+        _views.Insert(place, view);
+        return place;
+    }
+
+    private int DiskIn(View view, NodeId node) => truth.DiskOf(node, view.IncarnationOf(node));
+
+    private string? FindGap(int place)
+    {
+        if (place < 0 || place + 1 == _views.Count) return null;
+        var (earlier, later) = (_views[place], _views[place + 1]);
+        if (earlier.Nodes.Overlaps(later.Nodes)) return null;
+
+        // A recovery begins another history, and skips epochs from a view that need not be the last.
+        if (History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2) return null;
+        var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.Winners is { MayBePair: true };
+        return isPair && truth.Exemptions.Grant(DisjointPartitions.SplitPair)
+            ? null
+            : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
+    }
+
+    private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
+    {
+        var (view, rules) = (_views[place], file.Quorum);
+        var lead = MostVotes.Weigh(view.Nodes, file);
+        if (lead > 0 || rules.TwoNode) return true;
+        if (History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
+            && MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0) return true;
+        if (rules.Witness is not null)
+            return (lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms })
+                && ((place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(
+                    grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed));
+
+        // No electorate is more favourable than the members of an earlier view, with the present ones added.
+        var earlier = _views.Take(place).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
+        if (rules.LastManStanding is not null)
+            lead = earlier.Max(each => MostVotes.Lead(view.Nodes, each | view.Nodes, file));
+        return lead > 0 || (lead == 0 && earlier.Exists(each => view.Nodes.Overlaps(MostVotes.TieBreaker(each, file))));
+    }
+
+    private string Describe(View view) => $"view {view.Id} of {truth.Cluster.NamesOf(view.Nodes)}";
+}

@@ -1,0 +1,153 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The tie-breakers and other quorum rules of the one swarm, and the faults that are aimed at them.</summary>
+internal static class RuleFeatures
+{
+    private static readonly string[] WithoutRules =
+        ["a pair", "a blackout of a pair", "an upgrade", "an upgrade by clean restarts"];
+
+    private static readonly string[] Zoned =
+        ["zones", "quorum scopes", "a site is cut off", "a change of zones", "a change of scope"];
+
+    private static readonly string[] Endings =
+    [
+        "a lost majority", "a restore", "failover without fencing", "a node stays degraded", "a core returns",
+        "a last split", "successive losses",
+    ];
+
+    private static readonly Rule[] Rules =
+    [
+        new("last-man-standing", 5, LastManStanding, [.. Zoned, "unequal votes", "a replaced disk"], CanShrink),
+        new("auto-tie-breaker", 15, AutoTieBreaker, [], _ => true),
+        new("an arbiter with ffsplit", 14, draft => Device(draft, "ffsplit"), [], _ => true),
+        new("an arbiter with lms", 15, draft => Device(draft, "lms"), Zoned, draft => !HasZones(draft)),
+        new("a quorum disk", 14, Disk, [], _ => true),
+    ];
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        .. Rules.Select(rule => new Feature(rule.Name, rule.OneIn, draft => draft.Set("quorum", Section(draft, rule)))
+        {
+            Fits = draft => draft.Members.Length > 1 && rule.Fits(draft),
+            Excludes = [.. WithoutRules, .. rule.Excludes, .. Rules.Select(each => each.Name)],
+        }),
+        new("an added quorum rule", 25, AddChange)
+        {
+            IsLate = true,
+            Fits = draft => draft.Members.Length > 1,
+            Excludes = [.. Rules.Select(each => each.Name)],
+        },
+        Aimed("a change of quorum rules", 4, AddChange),
+        Aimed("alternating halves", 3, AddAlternation, "failover without fencing"),
+        Aimed("a last split", 4, AddLastSplit, Endings),
+        Aimed("successive losses", 4, AddLosses, Endings),
+    ];
+
+    public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);
+
+    private static Feature Aimed(string name, int oneIn, Action<Draft> add, params string[] excludes) =>
+        new(name, oneIn, add)
+        {
+            IsLate = true,
+            Fits = draft => HasRule(draft) && draft.ChoosesFaults,
+            Excludes = [.. WithoutRules, "an added quorum rule", .. excludes],
+        };
+
+    private static bool HasZones(Draft draft) => draft.GetOfNode(draft.Members[0], "zone") != "";
+
+    private static bool CanShrink(Draft draft) => draft.Members.Length > 2 && !HasZones(draft)
+        && draft.Members.All(node => draft.GetOfNode(node, "votes") is "" or "0");
+
+    private static string Section(Draft draft, Rule rule) =>
+        $"{{{rule.Write(draft)}{(draft.Get("quorum", "wait-for-all") == "true" ? ", wait-for-all: true" : "")}}}";
+
+    private static string AutoTieBreaker(Draft draft) => "auto-tie-breaker: true, auto-tie-breaker-node: "
+        + draft.OneOf("lowest", "highest", $"[{string.Join(", ", Shuffled(draft).Take(2))}]");
+
+    private static string LastManStanding(Draft draft) =>
+        $"last-man-standing: true, last-man-standing-window: {draft.OneOf("200ms", "2s", "10s")}"
+        + draft.OneOf("", $", {AutoTieBreaker(draft)}");
+
+    private static string Device(Draft draft, string algorithm) =>
+        $"device: {{host: {draft.OneOf("judge", "judge", "umpire")}, algorithm: {algorithm}, {Witness(draft)}}}";
+
+    private static string Disk(Draft draft) =>
+        $"disk: {{device: {draft.OneOf("/dev/qa", "/dev/qb", "[/dev/qa, /dev/qb, /dev/qc]")}, {Witness(draft)}}}";
+
+    private static string Witness(Draft draft) =>
+        $"tie-breaker: {draft.OneOf("lowest", "highest", draft.OneOf(draft.Members))}, "
+        + $"timeout: {draft.OneOf("2s", "10s")}" + draft.OneOf(
+            "",
+            $", heuristics: {{mode: {draft.OneOf("on", "sync", "off")}, timeout: 1s, interval: 5s, "
+            + "exec: {uplink: /bin/true}}");
+
+    private static void AddChange(Draft draft)
+    {
+        var canPair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetOfNode(node, "votes") == "")
+            && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
+        var other = draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => Section(draft, rule))]);
+        var next = HasRule(draft) ? draft.OneOf(other, "{}", canPair ? "{two-node: true}" : other) : other;
+        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {next}}}");
+    }
+
+    /// <summary>A fence race needs the delay that <see cref="FencingDrawer"/> gives to a pair.</summary>
+    private static bool IsFitForPair(YamlMapping device) =>
+        device.Find("fails") is null && (device.Find("delay") as YamlMapping)?.TextOf("n2") == "3s";
+
+    /// <summary>One half works alone, and is lost about when the other returns, which may lack its writes.</summary>
+    private static void AddAlternation(Draft draft)
+    {
+        var (first, second) = Halves(draft);
+        draft.AddStep("at: 6s..9s, for: 10s, " + draft.OneOf(Split(draft, first), $"power-off: {ListOf(first)}"));
+        draft.AddStep($"at: 16s..19s, power-on: {ListOf(first)}");
+        draft.AddStep("at: 16s..26s, for: 3s..12s, " + draft.OneOf(
+            $"power-off: {ListOf(second)}", $"unplug: {ListOf(second)}", Split(draft, Halves(draft).First)));
+        draft.AddStep("at: 38s, power-on: all");
+    }
+
+    /// <summary>After the swarm the cluster has settled, so L1 knows which half must go on.</summary>
+    private static void AddLastSplit(Draft draft)
+    {
+        var half = Halves(draft).First;
+        draft.AddStep(
+            "at: 140s, " + draft.OneOf(Split(draft, half), $"power-off: {ListOf(half)}", $"unplug: {ListOf(half)}"));
+        if (draft.OneOf("", "", "down", "crash-on-write") is not "" and var how)
+            draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {how}}}");
+    }
+
+    /// <summary>The nodes that were lost first may come back without the last ones.</summary>
+    private static void AddLosses(Draft draft)
+    {
+        var (nodes, gap) = (Shuffled(draft), draft.OneOf("slow", "slow", "fast") == "slow" ? 20 : 3);
+        var lost = nodes[..^(nodes.Length > 2 && draft.OneOf("one", "two") == "two" ? 2 : 1)];
+        foreach (var (i, node) in lost.Index())
+            draft.AddStep($"at: {140 + i * gap}s, {draft.OneOf("power-off", "kill", "leave")}: {node}");
+        if (draft.OneOf("stay", "stay", "return") == "stay") return;
+        var end = 140 + lost.Length * gap;
+        draft.AddStep($"at: {end}s, for: 30s, {Split(draft, lost)}");
+        draft.AddStep($"at: {end}s, power-off: {ListOf(lost)}");
+        draft.AddStep($"at: {end + 1}s, power-on: all");
+    }
+
+    private static string Split(Draft draft, string[] side) =>
+        $"partition: [{ListOf(side)}, {ListOf(draft.Nodes.Except(side))}]";
+
+    private static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
+
+    private static (string[] First, string[] Second) Halves(Draft draft)
+    {
+        var nodes = Shuffled(draft);
+        return (nodes[..(nodes.Length / 2)], nodes[(nodes.Length / 2)..]);
+    }
+
+    private static string[] Shuffled(Draft draft)
+    {
+        var nodes = new List<string>();
+        while (nodes.Count < draft.Members.Length) nodes.Add(draft.OneOf([.. draft.Members.Except(nodes)]));
+        return [.. nodes];
+    }
+
+    /// <param name="Write">Its keys under <c>quorum</c>.</param>
+    private sealed record Rule(
+        string Name, int OneIn, Func<Draft, string> Write, string[] Excludes, Func<Draft, bool> Fits);
+}

@@ -1,0 +1,155 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Which nodes must get quorum under rules that depend on history, judged by views and faults alone. A view is
+/// <em>settled</em> once it has had quorum without a fault for so long that its members have caught up, and have
+/// adapted the electorate. Each later view and cluster file may or may not have changed the electorate again, so a due
+/// winner is one that wins by all of them.
+/// </summary>
+internal sealed class DueWinners(ITruth truth)
+{
+    /// <summary>A link that was faulty may sleep twice for 32 times <c>join</c>.</summary>
+    private const int LinkRecovery = 64;
+
+    // The settled view and the quorate ones since, and the cluster files in force since.
+    private readonly List<View> _views = [];
+    private readonly List<ClusterConfiguration> _files =
+        [.. (truth as IServiceTruth)?.Configurations.SkipLast(1) ?? [], truth.Cluster];
+
+    // By node: the last disk with which it was in a settled view.
+    private readonly int?[] _settledDisks = new int?[truth.Cluster.Nodes.Count];
+    private (View View, long Since)? _calm;
+    private (View View, long Since)? _settled;
+    private ulong _revision;
+
+    /// <summary>The members of the quorate view, if no fault affects them.</summary>
+    public NodeSet Calm => _calm?.View.Nodes ?? NodeSet.Empty;
+
+    /// <summary>What is left of the settled view, if nothing has happened since but that the others died.</summary>
+    public NodeSet Survivors { get; private set; }
+
+    /// <summary>Nodes that could commit by themselves have all lost their disks before a later view settled.</summary>
+    public bool HasLostWriteQuorum { get; private set; }
+
+    /// <summary>A new cluster counts a plain majority until a view has put its zones in force.</summary>
+    public bool IsFounding { get; private set; } = true;
+
+    /// <summary>Whether <c>two-node</c> may still be in force on some node.</summary>
+    public bool MayBePair => _files.Exists(file => file.Quorum.TwoNode);
+
+    private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
+
+    private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
+
+    public void Look()
+    {
+        if (_calm is { } calm && truth.Now - calm.Since >= SettlingTime(_files[^1]).Ticks) Settle(calm);
+        if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
+        foreach (var node in Members)
+            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && !(view.Id.Packed < _settled?.View.Id.Packed)
+                && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes))
+                _views.Add(view);
+        HasLostWriteQuorum |= _views.Exists(IsLost);
+
+        var next = _views.FindLast(view =>
+            view.Nodes.Those(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
+            && IsHealthy(view.Nodes));
+        if (next is null) _calm = null;
+        else if (!ReferenceEquals(next, _calm?.View) || IsChanged()) _calm = (next, truth.Now);
+        var up = Members.Those(truth.IsUp);
+        Survivors = Survivors.Contains(up) && IsHealthy(up) && !IsChanged() ? up : NodeSet.Empty;
+        _revision = truth.Cluster.Agreed.Number;
+    }
+
+    /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
+    public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));
+
+    /// <summary>Those of the nodes that have been in a settled view with their present disks.</summary>
+    public NodeSet Keepers(NodeSet nodes) => nodes.Those(node => _settledDisks[node.Index] == DiskOf(node));
+
+    private static TimeSpan SettlingTime(ClusterConfiguration file) =>
+        LinkRecovery * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
+        + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+
+    private bool IsChanged() => _revision != truth.Cluster.Agreed.Number || Witness?.FaultyAt == truth.Now;
+
+    private void Settle((View View, long Since) calm)
+    {
+        (_settled, Survivors) = (calm, calm.View.Nodes);
+        _views.RemoveAll(each => !ReferenceEquals(each, calm.View));
+        foreach (var member in calm.View.Members)
+            _settledDisks[member.Node.Index] = truth.DiskOf(member.Node, member.Incarnation);
+
+        // Members that would lose by a new file keep the old electorate.
+        if (!MostVotes.Have(calm.View.Nodes, _files[^1])) return;
+        _files.RemoveRange(0, _files.Count - 1);
+        IsFounding = false;
+    }
+
+    private bool IsHealthy(NodeSet nodes)
+    {
+        if (truth is not IServiceTruth exact) return false;
+        foreach (var node in nodes)
+        {
+            if (!truth.IsWell(node) || exact.SoundSince(node) is null
+                || exact.ChangeOn(node) != (int)truth.Cluster.Agreed.Number
+                || (truth.Cluster.Quorum.Witness is not null && !exact.Witness.Serves(node))) return false;
+            foreach (var other in nodes - node)
+                if (!truth.AreInContact(node, other))
+                    return false;
+        }
+
+        return true;
+    }
+
+    private int DiskOf(NodeId node) => truth.DiskOf(node, ulong.MaxValue);
+
+    private NodeSet ReplacedSince(View view) =>
+        view.Nodes.Those(node => DiskOf(node) != truth.DiskOf(node, view.IncarnationOf(node)));
+
+    private bool IsLost(View view) => ReplacedSince(view) is { IsEmpty: false } replaced
+        && (replaced == view.Nodes || _files.Exists(file => MostVotes.Have(replaced, file)
+            || (file.Quorum.LastManStanding is not null && MostVotes.Lead(replaced, view.Nodes, file) > 0)));
+
+    private bool Win(NodeSet nodes, ClusterConfiguration file)
+    {
+        var (rules, keepers) = (file.Quorum, Keepers(nodes));
+        if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
+        if (IsFounding && MostVotes.HasZones(file) && MostVotes.Lead(nodes, file.AllNodes, file) <= 0) return false;
+        if (rules.LastManStanding is not null) return StandLast(_settled is null ? nodes : keepers, file);
+        if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return GetVote(nodes, file);
+        return MostVotes.Have(nodes, file) || (MostVotes.Weigh(keepers, file) == 0
+            && (rules.Witness is null ? BreakTie(keepers, file) : GetVote(nodes, file)));
+    }
+
+    /// <summary>An electorate has the members of one of the views, and perhaps those of the others.</summary>
+    private bool StandLast(NodeSet nodes, ClusterConfiguration file)
+    {
+        var all = _settled is null || _files.Count > 1 ? file.MemberNodes : NodeSet.Empty;
+        foreach (var view in _views) all |= view.Nodes;
+
+        // Without a tie-breaker, two members keep an absent third voter.
+        if (_settled is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null && !nodes.Contains(all)
+            && MostVotes.Lead(settled, settled, file) <= 2) all |= file.MemberNodes;
+        var lead = _views.Select(view => view.Nodes).Append(all)
+            .Min(voters => MostVotes.Lead(nodes, voters | (all - nodes), file));
+        return lead > 0 || (lead == 0 && BreakTie(nodes, file));
+    }
+
+    private bool BreakTie(NodeSet nodes, ClusterConfiguration file) => _settled is not null
+        && _views.TrueForAll(view => (nodes - ReplacedSince(view)).Overlaps(MostVotes.TieBreaker(view.Nodes, file)));
+
+    private bool GetVote(NodeSet nodes, ClusterConfiguration file)
+    {
+        if (_settled is not var (settled, since) || Witness is not { } witness) return false;
+        var keepers = Keepers(nodes).Those(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
+        return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
+            && nodes.Those(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
+            && witness.Grants.TrueForAll(
+                grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
+    }
+}
