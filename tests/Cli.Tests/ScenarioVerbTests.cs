@@ -57,7 +57,7 @@ public sealed class ScenarioVerbTests
         ("It changes no running cluster.",
         [
             "demo", "rehearse", "simulate", "doctor", "import", "status", "why", "query", "wait", "completion",
-            "report",
+            "report", "quorum",
             "node keygen", "node liveness", "resource trace", "constraint list", "property list", "ticket list",
             "fence history", "fence device list", "config check", "config show", "config diff", "config history",
             "state get", "state list", "state watch", "group list", "group report", "event topics", "election leader",
@@ -72,12 +72,13 @@ public sealed class ScenarioVerbTests
         ("It sets up, shows or removes machines, as the world of a scenario does itself.",
         [
             "cluster dev", "cluster dev power", "cluster init", "cluster join", "cluster destroy", "cluster status",
-            "arbiter run", "arbiter status", "arbiter request", "arbiter admit", "arbiter remove",
+            "arbiter run", "arbiter status", "arbiter request", "arbiter admit", "arbiter remove", "quorum disk init",
         ]),
         ("It edits the file in the client. The cluster gets the request of 'config apply'.",
         [
             "cluster invite", "constraint colocation", "constraint order", "fence device add", "fence device update",
-            "fence device delete",
+            "fence device delete", "quorum update", "quorum device add", "quorum device remove", "quorum disk add",
+            "quorum disk remove",
         ]),
         ("Its only change is that of 'fence' with 'for'.", ["fence device test"]),
         ("It is a client. Scenarios have clients as workloads, whose checkers must know every request.",

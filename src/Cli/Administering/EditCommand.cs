@@ -13,9 +13,11 @@ namespace Ocf.Cli;
 internal static class EditCommand
 {
     /// <param name="edit">What is ordered, and the resource or group that it is about, if it is about one.</param>
+    /// <param name="finish">Waits for what else the change needs.</param>
     public static Command Create(
         string name, string description, Argument[] arguments, Terminal terminal,
-        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> edit, Option<bool>? skipsAgents = null)
+        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> edit, Option<bool>? skipsAgents = null,
+        Func<RunningCluster, Task>? finish = null)
     {
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
@@ -36,6 +38,7 @@ internal static class EditCommand
                 });
                 if (await applier.EditAsync(file => Change(order, file)) is not { } change) return;
                 if (parsed.GetValue(noWait)) return;
+                if (finish is not null) await finish(cluster);
                 var shortfall = await change.AwaitCarriedOutAsync(subject);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
             }));

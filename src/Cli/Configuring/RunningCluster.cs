@@ -20,7 +20,10 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
     /// <summary>What is left of the timeout, but enough for one more answer.</summary>
     public TimeSpan Rest => new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
 
-    public Task<ConfigurationRevision> ReadAsync() => LocalNode.CallAsync(socket, ReadAsync, stop);
+    public Task<ConfigurationRevision> ReadAsync() => CallAsync(ReadAsync);
+
+    public Task<T> CallAsync<T>(Func<Cluster, CancellationToken, Task<T>> call) =>
+        LocalNode.CallAsync(socket, call, stop);
 
     public Task<ClusterStatus> StatusAsync() => LocalNode.StatusAsync(socket, stop);
 

@@ -50,12 +50,10 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
 
     private IEnumerable<Finding> OfNodes()
     {
-        var (members, votes) = (cluster.MemberNodes, cluster.Nodes.Sum(node => node.Votes));
+        var members = cluster.MemberNodes;
         if (members.Count < 2) yield break;
-        if (votes % 2 == 0 && !cluster.Quorum.TwoNode)
-            yield return Warning(
-                KeyIn(file, "nodes"), "even-cluster", $"{votes} votes can split into halves, and neither has quorum",
-                votes == 2 ? "write 'two-node: true' under 'quorum'" : "add a node, or change the 'votes' of one");
+        foreach (var (key, kind, problem, remedy) in new QuorumSurvey(cluster).Findings())
+            yield return Warning(KeyIn(file, key), kind, problem, remedy);
         if (cluster.NetworkCount == 1)
             yield return Warning(
                 KeyIn(file, "nodes"), "single-link", "the nodes have one network, so a broken cable costs a node",

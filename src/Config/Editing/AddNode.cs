@@ -17,12 +17,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
             .Add("number", $"{Number}");
         nodes = nodes.Put(Node.Name, entry.Mapping);
         file = file.Put("nodes", nodes);
-        var members = nodes.Entries.Select(each => each.Value).OfType<YamlMapping>()
-            .Where(each => each.TextOf("remote") != "true").ToList();
-        var isPair = members.Count == 2 && members.All(each => each.TextOf("votes") is "" or "1")
-            && file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>()
-                .All(each => each.TextOf("agent") != FencingDevice.WatchdogAgent);
-        file = file.Put("quorum", "two-node", isPair ? "true" : "");
+        file = file.Put("quorum", "two-node", TwoNodeOption.Fits(file) ? "true" : "");
         return null;
     }
 }

@@ -48,7 +48,8 @@ public static class ClusterList
                    let key = each.Key.Value
                    // A file with errors may have a password anywhere. The token is a time.
                    let isMisplaced = Resources.ParameterName.IsPassword(key) && key != "token"
-                   select each with { Value = In(each.Value, key, isParameter || isMisplaced || key == "params") },
+                   let mayBeSecret = isParameter || isMisplaced || key is "params" or "exec"
+                   select each with { Value = In(each.Value, key, mayBeSecret) },
             ],
         };
 

@@ -20,7 +20,8 @@ public readonly partial record struct Setting(
     public const int MaxText = 800;
 
     /// <summary>The value for a log or a screen, which never show a password.</summary>
-    public string Shown => Path.Contains(".params.", StringComparison.Ordinal)
+    public string Shown =>
+        (Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal))
         && (ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..]) || HasCredentials)
             ? ParameterName.Redacted
             : Value;

@@ -31,6 +31,7 @@ public static class Composition
         RemoteAttachment.Kind,
         ClientLease.Kind,
         MembershipWatch.Kind,
+        QuorumWatch.Kind,
         LivenessWatch.Kind,
         LeaveWatch.Kind,
         RouterWatch.Kind,

@@ -51,5 +51,14 @@ internal sealed record CorosyncSection(string Name, int Line)
     /// <summary>By key.</summary>
     public Dictionary<string, int> Lines { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The keys that an import has translated or reported.</summary>
+    public HashSet<string> Taken { get; } = new(StringComparer.Ordinal);
+
     public string? this[string key] => Values.GetValueOrDefault(key);
+
+    public string? Take(string key)
+    {
+        Taken.Add(key);
+        return this[key];
+    }
 }

@@ -48,12 +48,13 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var colocation in _input.Colocations) constraints.Add(colocation);
         foreach (var order in _input.Orders) constraints.Add(order);
         foreach (var ticket in _input.TicketConstraints) constraints.Add(ticket);
-        var twoNode = corosync?.Section("quorum")?["two_node"] == "1" && nodes.Count(node => !node.IsRemote) == 2;
+        var quorum = corosync is null
+            ? new QuorumOptions()
+            : new QuorumImport(corosync, nodes.FindAll(node => !node.IsRemote), remarks).Make();
         string[] formerNames = [.. _input.Nodes.Select(node => node.Name), .. Connections.Select(each => each.Id)];
         var devices = resources.Devices.Select(device => DeviceImport.WithPlugs(device, nodes, formerNames)).ToList();
         return new ClusterConfiguration(
-            PlainName.Of(name), nodes, QuorumOptions.Exactly(twoNode, WaitsForAll(twoNode)), Timing(), properties,
-            devices, constraints.Groups)
+            PlainName.Of(name), nodes, quorum, Timing(), properties, devices, constraints.Groups)
         {
             Networks = rings > 1 ? [.. Enumerable.Range(0, rings).Select(ring => $"ring{ring}")] : [],
             Locations = constraints.Locations,
@@ -98,7 +99,8 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
                     $"the IP address of {name} is not known: replace {address}"));
             }
 
-            var votes = int.TryParse(section["quorum_votes"], CultureInfo.InvariantCulture, out var given) ? given : 1;
+            var weight = section["quorum_votes"] ?? corosync?.Section("quorum")?.Take("votes");
+            var votes = int.TryParse(weight, CultureInfo.InvariantCulture, out var given) ? given : 1;
             nodes.Add(new NodeConfiguration(name, votes, address, NodeConfiguration.DefaultPort)
             {
                 FurtherAddresses =
@@ -166,9 +168,6 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
 
     /// <summary>An address for documentation: no machine has it.</summary>
     private static string Placeholder(int number) => $"192.0.2.{number}";
-
-    private bool WaitsForAll(bool twoNode) =>
-        corosync?.Section("quorum")?["wait_for_all"] is { } flag ? flag == "1" : twoNode;
 
     private TimingOptions Timing()
     {

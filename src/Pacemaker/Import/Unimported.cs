@@ -13,8 +13,7 @@ internal static class Unimported
     private static readonly string[] CorosyncKeys =
     [
         "totem.version", "totem.cluster_name", "totem.transport", "totem.token", "totem.consensus", "node.name",
-        "node.nodeid", "node.ring0_addr", "node.quorum_votes", "quorum.provider", "quorum.two_node",
-        "quorum.wait_for_all",
+        "node.nodeid", "node.ring0_addr", "node.quorum_votes",
     ];
 
     private static readonly string[] Actions =
@@ -23,7 +22,7 @@ internal static class Unimported
     public static IEnumerable<ImportRemark> In(CorosyncFile? file, IReadOnlyList<string> networks) =>
         from section in file?.Sections ?? []
         from key in section.Lines
-        where !CorosyncKeys.Contains($"{section.Name}.{key.Key}")
+        where !CorosyncKeys.Contains($"{section.Name}.{key.Key}") && !section.Taken.Contains(key.Key)
         where !networks.Any(network => key.Key == $"{network}_addr")
         orderby key.Value
         let why = key.Key.StartsWith("ring", StringComparison.Ordinal) && section.Name == "node"

@@ -41,7 +41,7 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
     /// </summary>
     private TimeSpan Hold =>
         5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5 + (long)Restart.TotalSeconds)
-        + Cluster.Properties.PriorityFencingDelay
+        + Cluster.Properties.PriorityFencingDelay + Fault.Latency
         + Cluster.Fencing.SelectMany(each => each.Delays.Append(each.IsWatchdog ? 2 * each.Timeout : default))
             .DefaultIfEmpty().Max();
 
@@ -55,7 +55,8 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
         // Of many equal instances any will do.
         var home = Service.CloneOptions is { IsPromotable: false } or { PromotedMax: > 1 } ? $"any-{homes}" : homes;
         var quiet = 60 + (long)Allowance.TotalSeconds;
-        var steps = Fault.Steps.Replace("WHEN", $"{quiet}s..{quiet + 10}s").Replace("HOME", home).Replace("PART", part);
+        var steps = Fault.Steps.Replace("WHEN", $"{quiet}s..{quiet + 10}s").Replace("HOME", home).Replace("PART", part)
+            .Replace("HANG", RehearsedFault.HangIn(Cluster));
         return $"""
             ocf: 1
             name: {Name}

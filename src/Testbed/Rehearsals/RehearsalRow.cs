@@ -38,7 +38,7 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
         ? ($"It does not hold that {broken.Promise.Sentence}.", broken.Promise.Help)
         : Runs == 0
             ? ("It does not run before any fault.", "Check its nodes, its constraints and its 'start-timeout'.")
-        : cell.Fault.AdviceFor(cell.Service);
+        : cell.Fault.AdviceFor(cell.Service, cell.Cluster);
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
     public string Faster =>

@@ -80,7 +80,7 @@ internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string writte
     /// <summary>The second at which the faults begin.</summary>
     private long Begin => 30 + (long)allowance.TotalSeconds;
 
-    private string Mix => "power-off, kill, suspend, restart, resource-die"
+    private string Mix => $"power-off, kill, {RehearsedFault.HangIn(cluster)}, restart, resource-die"
         + (cluster.AllNodes.Count > 1 ? ", partition" : "");
 
     private static string IdOf(ResourceGroup service) => $"service-{service.Index + 1}";

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -7,7 +8,8 @@ namespace Ocf.Cli;
 /// <param name="Name">For file names.</param>
 /// <param name="Title">What happens, in the table of the report.</param>
 /// <param name="Steps">
-/// Steps of a scenario. WHEN stands for the time, HOME for the node of the service, PART for its last resource.
+/// Steps of a scenario. WHEN stands for the time, HOME for the node of the service, PART for its last resource, and
+/// HANG for <see cref="HangIn"/>.
 /// </param>
 /// <param name="Why">Why a service may stay down then.</param>
 /// <param name="Cure">What would spare the users of the service that.</param>
@@ -41,7 +43,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         new("power", "its node loses power", "- {at: WHEN, id: fault, power-off: HOME}", LostNode, AnotherDevice),
         new("process", "the cluster process of its node dies", "- {at: WHEN, id: fault, kill: HOME}", LostNode,
             AnotherDevice),
-        new("hang", "its node hangs for a minute", "- {at: WHEN, id: fault, suspend: {node: HOME, for: 60s}}",
+        new("hang", "its node hangs for a minute", "- {at: WHEN, id: fault, HANG: {node: HOME, for: 60s}}",
             LostNode, AnotherDevice),
         new("network", "its node loses the network",
             "- {at: WHEN, id: fault, drop: {from: HOME, to: all, both-ways: true}}", LostNode, AnotherDevice),
@@ -56,9 +58,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     ];
 
     private static readonly RehearsedFault Split = new(
-        "split", "the network splits into halves", "- {at: WHEN, id: fault, partition: halves}",
-        "No half has a majority of the votes.",
-        "Use an odd number of votes, so that one part of a split always has the majority.");
+        "split", "the network splits into halves", "- {at: WHEN, id: fault, partition: halves}", LostNode,
+        AnotherDevice);
 
     private static readonly RehearsedFault Blackout = new(
         "blackout", "all nodes lose power for 10 s",
@@ -66,7 +67,12 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         "The nodes did not all come back.", "Look at the run: this should not happen.");
 
     /// <summary>For a service that stays down.</summary>
-    public (string Why, string Cure) AdviceFor(ResourceGroup service) => (IsDeath, service.Members[^1]) switch
+    public (string Why, string Cure) AdviceFor(ResourceGroup service, ClusterConfiguration cluster) =>
+        !Site.IsEmpty && new QuorumSurvey(cluster).IsConfined(service, Site)
+            ? ("It may run only at the lost site.", "Allow it at another site, without a 'quorum-scope'.")
+            : AdviceFor(service);
+
+    private (string Why, string Cure) AdviceFor(ResourceGroup service) => (IsDeath, service.Members[^1]) switch
     {
         (true, { IsWatched: false }) => ("Nothing checks whether it still runs.", "Give it a 'monitor'."),
         (true, { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
@@ -86,17 +92,41 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
             : "";
     }
 
+    /// <summary>How long the fault may go without an effect.</summary>
+    public TimeSpan Latency { get; private init; }
+
     private bool IsDeath => Name == "death";
+
+    private bool IsNodeLoss => Name is "power" or "process" or "hang" or "network" or "stop";
+
+    /// <summary>The nodes of the site that is lost; empty for other faults.</summary>
+    private NodeSet Site { get; init; }
 
     /// <summary>What can happen in this cluster.</summary>
     public static IReadOnlyList<RehearsedFault> For(ClusterConfiguration cluster)
     {
-        var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, Split] : Usual.Take(6));
+        var quorum = new QuorumSurvey(cluster);
+        var split = quorum.HasUndecidedTie ? Split.WithoutQuorum("Neither half has quorum.", quorum) : Split;
+        var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, split] : Usual.Take(6));
+        if (quorum.CriticalNodes is [_, ..] critical)
+        {
+            var why = $"Without {string.Join(" or ", critical)} the other nodes have no quorum.";
+            faults = faults.ConvertAll(each => each.IsNodeLoss ? each.WithoutQuorum(why, quorum) : each);
+        }
+
         faults.Add(Blackout);
+        faults.AddRange(quorum.Arbiters.Select((host, i) =>
+            LossOfWitness($"arbiter-{i + 1}", "arbiter", host) with { Latency = quorum.LongestLease }));
+        faults.AddRange(quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)));
+        faults.AddRange(quorum.Sites.Select(site => LossOfSite(site.Name, site.Nodes, cluster, quorum)));
         foreach (var device in cluster.Fencing.Where(device => !IsBoard(device) && !device.IsKdump).Take(MostDevices))
             faults.Add(FailureOf(device, cluster));
         return faults;
     }
+
+    /// <summary>The verb for a node that hangs. A suspended machine would stop its watchdog too.</summary>
+    public static string HangIn(ClusterConfiguration cluster) =>
+        cluster.Fencing.Any(device => device.IsWatchdog) ? "pause" : "suspend";
 
     /// <summary>What is so from the start: a management board has no power when its node has none.</summary>
     public static string StepsOfDevices(ClusterConfiguration cluster) => string.Concat(
@@ -104,13 +134,40 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         where IsBoard(device)
         select $"  - {{at: 1s, fail-device: {{device: {device.Id}, how: board-dead}}}}\n");
 
+    private RehearsedFault WithoutQuorum(string why, QuorumSurvey quorum) =>
+        this with { Why = why, Cure = $"To keep quorum, {quorum.Remedy}." };
+
+    /// <summary>Quorum outlasts its witness, so only a ticket can take a service down.</summary>
+    private static RehearsedFault LossOfWitness(string name, string kind, string witness) => new(
+        name, $"the {kind} {witness} is lost",
+        $"- {{at: WHEN, id: fault, fail-witness: {{how: down, name: '{witness.Replace("'", "''")}'}}}}",
+        "Its ticket expires without a majority of the arbiters.", "Give the ticket three arbiters at three sites.");
+
+    /// <summary>A device that fences only nodes of the site stands there. A watchdog needs no answer.</summary>
+    private static RehearsedFault LossOfSite(
+        string site, NodeSet nodes, ClusterConfiguration cluster, QuorumSurvey quorum)
+    {
+        var devices = from device in cluster.Fencing
+                      where nodes.Contains(device.Targets) && !device.IsWatchdog
+                      select $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  ";
+        var names = string.Join(", ", nodes.Select(cluster.NameOf));
+        var fault = new RehearsedFault(
+            $"site-{site.Replace('/', '-')}", $"the site {site} is lost with its fence devices",
+            $"{string.Concat(devices)}- {{at: WHEN, id: fault, power-off: [{names}]}}", LostNode,
+            "Add 'fence_watchdog' as the last fence device: it needs no answer from a lost site.")
+        {
+            Site = nodes,
+        };
+        return quorum.Survives(nodes) ? fault : fault.WithoutQuorum("The other sites have no quorum.", quorum);
+    }
+
     /// <summary>A machine with two power supplies survives the loss of one, but is harder to fence then.</summary>
     private static RehearsedFault FailureOf(FencingDevice device, ClusterConfiguration cluster)
     {
         var fails = $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  ";
         return IsRedundantSupply(device, cluster)
             ? new($"hang-with-{device.Id}", $"{device.Id} fails, and then its node hangs",
-                fails + "- {at: WHEN, id: fault, suspend: {node: HOME, for: 24h}}", LostNode, AnotherDevice)
+                fails + "- {at: WHEN, id: fault, HANG: {node: HOME, for: 24h}}", LostNode, AnotherDevice)
             : new($"power-with-{device.Id}", $"{device.Id} fails, and its node loses power with it",
                 fails + Usual[0].Steps, LostNode, WithoutDevice);
     }

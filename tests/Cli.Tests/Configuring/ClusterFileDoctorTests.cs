@@ -27,6 +27,30 @@ public sealed class ClusterFileDoctorTests
         + "9 missing-agent, 10 no-monitor, 11 banned-everywhere, 13 colocation-against-order",
         string.Join(", ", ClusterFileDoctor.Examine("cluster.yaml", File).Select(each => $"{each.Line} {each.Kind}")));
 
+    [Theory]
+    [InlineData("1 1", "", "even-cluster", "two-node")]
+    [InlineData("1 1 1 1", "", "even-cluster", "auto-tie-breaker")]
+    [InlineData("2 2 2", "", "", "")]
+    [InlineData("3 1 1", "", "critical-voter", "spread the 'votes'")]
+    [InlineData("1 1", "auto-tie-breaker: true", "critical-voter", "add an arbiter")]
+    [InlineData("1 1 1 1", "auto-tie-breaker: true", "", "")]
+    [InlineData("1 1", "disk: {device: /a}", "", "")]
+    [InlineData("1 1 1", "disk: {device: [/a, /b]}", "idle-witness two-quorum-disks", "one or three")]
+    [InlineData("1 1", "device: {host: n1, fingerprint: ZEROS}", "unknown-arbiter arbiter-on-node", "outside")]
+    [InlineData("a a b", "", "even-cluster", "at another site")]
+    [InlineData("a a b c", "", "", "")]
+    public void The_advice_fits_the_quorum_rules(string votesOrZones, string quorum, string kinds, string remedy)
+    {
+        var nodes = votesOrZones.Split(' ').Select((word, i) =>
+            $"n{i}: {{address: 10.0.0.{i + 1}, {(char.IsDigit(word[0]) ? "votes" : "zone")}: {word}}}");
+        var text = $"name: web\nkey-file: key\nnodes: {{{string.Join(", ", nodes)}}}\nquorum: {{{quorum}}}\n"
+            + "fencing: [{id: pdu, agent: fence_absent}]";
+        var findings = ClusterFileDoctor.Examine("cluster.yaml", text.Replace("ZEROS", new string('0', 64)))
+            .Where(each => each.Kind is not ("single-link" or "missing-agent")).ToList();
+        Assert.Equal(kinds, string.Join(' ', findings.Select(each => each.Kind)));
+        Assert.Contains(remedy, string.Concat(findings.Select(each => each.Cure)));
+    }
+
     [Fact]
     public async Task An_error_of_the_reader_fails_the_command()
     {

@@ -191,6 +191,24 @@ public sealed class FileEditTests
         Assert.False(Read(text).Cluster.Quorum.TwoNode);
     }
 
+    [Fact]
+    public void A_witness_replaces_two_node_until_it_is_removed()
+    {
+        const string pair = File + "quorum: {two-node: true}\n";
+        var add = new AddWitness("disk", ["device=/a,/b,/c", "heuristics.exec.a.b=test 1,2 = 3"]);
+        var text = Changed(add, pair);
+        Assert.Contains("""device: ["/a", "/b", "/c"]""", text);
+        Assert.Contains("test 1,2 = 3", text);
+        Assert.False(Read(text).Cluster.Quorum.TwoNode);
+        Assert.Null(add.Change(text, out _));
+        Assert.Null(new RemoveWitness("device").Change(text, out _));
+        Assert.DoesNotContain("heuristics", Changed(new UpdateQuorum(["disk.heuristics.exec.a.b="]), text));
+        Assert.Equal(Read(pair).Cluster.Quorum, Read(Changed(new RemoveWitness("disk"), text)).Cluster.Quorum);
+
+        var unfenced = Changed(new SetProperties(["fencing-enabled=false"]), text);
+        Assert.False(Read(Changed(new RemoveWitness("disk"), unfenced)).Cluster.Quorum.TwoNode);
+    }
+
     private static CreateResource Create(string id, string words) =>
         new(id, "ocf:heartbeat:apache", words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 

@@ -27,6 +27,19 @@ public sealed class RehearsalTests
         }
     }
 
+    [Theory]
+    [InlineData("^#", ExitCode.Success, "the arbiter 10.0.3.1 is lost +0.0 s")]
+    [InlineData("^quorum|^  device|host:|fingerprint:", ExitCode.ClaimFailed, "other sites have no quorum")]
+    [InlineData("watchdog", ExitCode.ClaimFailed, "no answer from a lost site")]
+    public async Task A_lost_site_needs_an_arbiter_and_watchdogs(string removed, int exitCode, string expected)
+    {
+        var lines = File.ReadLines(Path.Combine(ProgramRun.Root, "samples/clusters/two-sites.yaml"))
+            .Where(line => !System.Text.RegularExpressions.Regex.IsMatch(line, removed));
+        var run = await ProgramRun.Of(new StringReader(string.Join('\n', lines)), "rehearse", "-", "--seeds", "1");
+        Assert.Matches(expected, $"{run}");
+        Assert.Equal(exitCode, run.ExitCode);
+    }
+
     [Fact]
     public async Task The_results_are_scenarios_without_passwords()
     {

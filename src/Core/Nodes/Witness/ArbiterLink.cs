@@ -19,6 +19,8 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) :
 
     public IEnumerable<string> Warnings => _fault == "" ? [] : [$"does not reach {Name}: {_fault}"];
 
+    public bool Serves(ulong identity) => IsReached && identity == Identity;
+
     public void Poll(Instant now, VotePoll poll, Effects effects) =>
         effects.Ask(new ArbiterCall(nextCall(), arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
 

@@ -16,6 +16,9 @@ internal interface IWitnessLink
 
     IEnumerable<string> Warnings { get; }
 
+    /// <summary>Whether it could vote as that enrolled store now.</summary>
+    bool Serves(ulong identity);
+
     void Poll(Instant now, VotePoll poll, Effects effects);
 
     /// <summary>Null if the reply decides nothing.</summary>

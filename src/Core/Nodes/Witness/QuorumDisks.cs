@@ -37,6 +37,10 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
 
     private bool HasTwins => _devices.Any(one => one.Tag != 0 && _devices.Count(other => other.Tag == one.Tag) > 1);
 
+    public bool Serves(ulong identity) => AreMajority(
+        _devices.Where(each => each.IsReached && TagsOf(identity).Contains(each.Tag)).DistinctBy(each => each.Tag),
+        identity);
+
     public void Poll(Instant now, VotePoll poll, Effects effects)
     {
         if (poll.Report.View != _poll?.Report.View || poll.Report.Claim != _poll.Report.Claim)

@@ -49,6 +49,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             .Append(Heuristics.Result == HeuristicsResult.Failed ? $"fails its heuristics: {Heuristics.Fault}" : "")
             .Where(warning => warning != "");
 
+    /// <summary>Only to be read; null without a witness.</summary>
+    public IWitnessLink? Link => _link;
+
     private HeuristicsRuns Heuristics => field ??= new HeuristicsRuns(NextCall);
 
     private TimingOptions Timing => node.Configuration.Timing;

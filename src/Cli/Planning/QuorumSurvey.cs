@@ -1,0 +1,98 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>What the quorum rules of a file survive while all else is healthy, for the doctor and rehearsals.</summary>
+internal sealed class QuorumSurvey(ClusterConfiguration cluster)
+{
+    private const string AddWitness = "add an arbiter ('device' under 'quorum') or a quorum 'disk'";
+
+    /// <summary>Any identity stands for an enrolled witness.</summary>
+    private readonly Electorate _electorate = Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 };
+
+    /// <summary>The outermost zones that are not the whole cluster.</summary>
+    public IReadOnlyList<(string Name, NodeSet Nodes)> Sites
+    {
+        get
+        {
+            var parts = ZoneTree.PathsOf(cluster.Nodes).Where(zone => NodesIn(zone) != cluster.MemberNodes).ToList();
+            return [.. parts.Where(zone => parts.Count(outer => ZoneTree.IsWithin(zone, outer)) == 1)
+                .Select(zone => (zone, NodesIn(zone)))];
+        }
+    }
+
+    /// <summary>The hosts of all arbiters, also of those for tickets.</summary>
+    public IEnumerable<string> Arbiters => cluster.ArbitratedTickets.SelectMany(each => each.Arbiters)
+        .Prepend(cluster.Quorum.Device?.Arbiter).OfType<ArbiterAddress>().Select(each => each.Host).Distinct();
+
+    /// <summary>How long a service may outlast the arbiters of its ticket.</summary>
+    public TimeSpan LongestLease => cluster.ArbitratedTickets.Select(each => each.Expire).DefaultIfEmpty().Max();
+
+    public IReadOnlyList<string> Disks => cluster.Quorum.Disk?.Devices ?? [];
+
+    /// <summary>Whether a split can leave two halves of which no rule chooses one.</summary>
+    public bool HasUndecidedTie => cluster.Quorum is { TwoNode: false, AutoTieBreaker: null, Witness: null }
+        && _electorate.PlugIn == "" && CanTie;
+
+    /// <summary>The members without which the others have no quorum.</summary>
+    public string[] CriticalNodes => cluster.MemberNodes.Count < 2 ? [] :
+        [.. cluster.MemberNodes.Select(node => node).Where(node => !Survives(NodeSet.Of(node))).Select(cluster.NameOf)];
+
+    /// <summary>What would let the cluster survive a tie, or the loss of a critical node or site.</summary>
+    public string Remedy =>
+        !CanTie || cluster.Quorum.Witness is not null ? "spread the 'votes' evenly over the nodes"
+        : cluster.Quorum.HasRules ? $"{AddWitness} in place of the other quorum rules"
+        : Sites.Count > 0 ? "add an arbiter ('device' under 'quorum') at another site"
+        : cluster.MemberNodes.Count > 2 ? $"{AddWitness}, or write 'auto-tie-breaker: true' there"
+        : cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent) ? AddWitness
+        : $"{AddWitness}, or write 'two-node: true' there";
+
+    /// <summary>With zones only splits between whole sites are considered.</summary>
+    private bool CanTie
+    {
+        get
+        {
+            if (Sites.Count > 0) return Sites.Count(site => _electorate.VotesOf(site.Nodes) > 0) % 2 == 0;
+            var sums = new HashSet<int> { 0 };
+            foreach (var node in cluster.Nodes) sums.UnionWith([.. sums.Select(sum => sum + 2 * node.Votes)]);
+            return sums.Contains(_electorate.VotesOf(cluster.MemberNodes));
+        }
+    }
+
+    public bool Survives(NodeSet lost) =>
+        cluster.Quorum.TwoNode || !_electorate.Decide(cluster.MemberNodes - lost, cluster).IsLost;
+
+    /// <summary>Whether its scope and its scores allow the service on no other nodes.</summary>
+    public bool IsConfined(ResourceGroup service, NodeSet nodes) =>
+        ((NodesIn(service.QuorumScope) & cluster.AllNodes) - nodes)
+        .Select(node => service.Scores.ElementAtOrDefault(node.Index)).All(score => score < 0);
+
+    /// <summary>Each with the key of the file at which it is reported.</summary>
+    public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> Findings()
+    {
+        var size = Sites.Count > 0 ? $"{Sites.Count} sites" : $"{_electorate.VotesOf(cluster.MemberNodes)} votes";
+        var critical = Sites.Where(site => !Survives(site.Nodes)).Select(site => $"the site {site.Name}")
+            .Concat(CriticalNodes).FirstOrDefault();
+        if (HasUndecidedTie)
+            yield return ("nodes", "even-cluster", $"{size} can split into halves, and neither has quorum", Remedy);
+        else if (critical is not null)
+            yield return ("nodes", "critical-voter", $"without {critical} the other nodes have no quorum", Remedy);
+        if (_electorate.Witness == WitnessScope.Ties && Sites.Count == 0 && !CanTie)
+            yield return ("quorum", "idle-witness", $"{size} never tie, so the witness decides nothing",
+                "remove it, or use an arbiter with 'algorithm: lms'");
+        if (Disks.Count == 2)
+            yield return ("quorum", "two-quorum-disks", "a vote needs both quorum disks", "list one or three");
+        if (cluster.Quorum.Device?.Arbiter is not { } arbiter) yield break;
+        if (arbiter.Fingerprint.All(digit => digit == '0'))
+            yield return ("quorum", "unknown-arbiter", "the arbiter's 'fingerprint' is a placeholder",
+                "write the one that 'ocf arbiter status' prints on the arbiter");
+        foreach (var node in cluster.Nodes.Where(each => each.Addresses.Append(each.Name).Contains(arbiter.Host)))
+            yield return ("quorum", "arbiter-on-node", $"the arbiter is lost together with {node.Name}",
+                "run it on a machine outside the cluster");
+    }
+
+    private NodeSet NodesIn(string zone) => ZoneTree.NodesIn(zone, cluster.Nodes);
+}

@@ -1,0 +1,51 @@
+using Ocf.Nodes;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf quorum</c> for people.</summary>
+internal static class QuorumText
+{
+    public static void Write(QuorumReport report, TextWriter output)
+    {
+        var kind = report.Witness?.IsDisk == true ? "quorum disk" : "arbiter";
+        output.WriteLine($"Quorum:     {(report.IsQuorate ? "yes" : "no")}, as {report.Node} sees it");
+        output.WriteLine($"Decided by: {report.Rule}{(report.IsChanging ? "; the rules are changing" : "")}");
+        output.WriteLine($"Votes:      {PresentVotes(report)} of {report.Nodes.Sum(node => node.Votes)}");
+        if (report.Witness is { } witness) output.WriteLine($"Witness:    {kind} {witness.Name}: {StateOf(witness)}");
+        var loss = report.Nodes.Any(node => node.Loss != LossEffect.Unknown) ? "IF IT IS LOST" : "";
+        WriteTable(output, ["NODE", "VOTES", "STATE", loss], report.Nodes.Select(node => new[]
+        {
+            node.Name, $"{node.Votes}",
+            (node.IsMember ? "member" : "absent") + (node.IsTieBreaker ? ", tie-breaker" : ""), Effect(node.Loss),
+        }));
+        if (report.Zones.Count > 0)
+            WriteTable(output, ["ZONE", "QUORUM", loss], report.Zones.Select(
+                zone => new[] { zone.Name, zone.IsQuorate ? "yes" : "no", Effect(zone.Loss) }));
+        if (report.Warnings.Count > 0) output.WriteLine();
+        foreach (var warning in report.Warnings) output.WriteLine($"{report.Node} {warning}");
+
+        string Effect(LossEffect effect) => effect switch
+        {
+            LossEffect.KeepsQuorum => "the others keep quorum",
+            LossEffect.NeedsFencing => "its peer continues after fencing it",
+            LossEffect.NeedsWitness when report.Witness?.IsReached == true => $"the others keep quorum by the {kind}",
+            LossEffect.NeedsWitness => $"quorum is lost unless the others reach the {kind}",
+            LossEffect.LosesQuorum => "quorum is lost",
+            _ => "",
+        };
+    }
+
+    public static int PresentVotes(QuorumReport report) => report.Nodes.Sum(node => node.IsMember ? node.Votes : 0);
+
+    public static string StateOf(WitnessReport witness) =>
+        witness.IsEnrolled ? "enrolled" : witness.IsReached ? "not-enrolled" : "unreachable";
+
+    private static void WriteTable(TextWriter output, string[] heading, IEnumerable<string[]> body)
+    {
+        string[][] rows = [heading, .. body];
+        int[] widths = [.. heading.Select((_, column) => rows.Max(row => row[column].Length))];
+        output.WriteLine();
+        foreach (var row in rows)
+            output.WriteLine(string.Join("  ", row.Zip(widths, (cell, width) => cell.PadRight(width))).TrimEnd());
+    }
+}

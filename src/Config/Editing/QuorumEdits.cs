@@ -1,0 +1,77 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Sets options under <c>quorum</c>, such as <c>device.timeout=5s</c>. An empty value removes one.</summary>
+internal sealed record UpdateQuorum(IReadOnlyList<string> Words) : FileEdit
+{
+    /// <summary>As in <c>device.heuristics.exec.NAME</c>, where the name may have dots.</summary>
+    private const int MaxDepth = 4;
+
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        foreach (var word in Words)
+        {
+            if (word.Split('=', 2) is not [var name, var text] || name.Split('.').Contains(""))
+                return EditFault.Misread($"'{word}' is no option; write NAME=VALUE, such as auto-tie-breaker=true");
+            var value = text == "" ? null
+                : QuorumWriter.OneOrMore(name is "auto-tie-breaker-node" or "disk.device" ? text.Split(',') : [text]);
+            file = Put(file, ["quorum", .. name.Split('.', MaxDepth)], value);
+        }
+
+        return null;
+    }
+
+    private static YamlMapping Put(YamlMapping mapping, string[] path, YamlNode? value)
+    {
+        if (path is [var key]) return mapping.Put(key, value);
+        var found = mapping.Find(path[0]) as YamlMapping;
+        if (found is null && value is null) return mapping;
+        var inner = Put(found ?? new YamlMapping(default, []), path[1..], value);
+        return mapping.Put(path[0], inner.Entries.Count == 0 ? null : inner);
+    }
+}
+
+/// <summary>Adds an arbiter or a quorum disk, which takes the place of <c>two-node</c>.</summary>
+/// <param name="Key"><c>device</c> or <c>disk</c>.</param>
+/// <param name="Words">Its options, each NAME=VALUE.</param>
+internal sealed record AddWitness(string Key, IReadOnlyList<string> Words) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file) =>
+        (file.Find("quorum") as YamlMapping)?.Find(Key) is null
+            ? new UpdateQuorum([.. Words.Select(word => $"{Key}.{word}"), "two-node="]).Change(ref file)
+            : new EditFault(
+                EditFaultKind.Exists,
+                $"there is a quorum {Key} already; change it by 'ocf quorum update {Key}.NAME=VALUE'");
+}
+
+/// <summary>Removes it. A pair returns to <c>two-node</c> if fencing makes that safe.</summary>
+internal sealed record RemoveWitness(string Key) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if ((file.Find("quorum") as YamlMapping)?.Find(Key) is null)
+            return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
+        file = file.Put("quorum", Key, "");
+        if (TwoNodeOption.Fits(file) && (file.Find("properties") as YamlMapping)?.TextOf("fencing-enabled") != "false")
+            file = file.Put("quorum", "two-node", "true");
+        return null;
+    }
+}
+
+/// <summary>When a command sets <c>two-node</c> by itself.</summary>
+internal static class TwoNodeOption
+{
+    public static bool Fits(YamlMapping file)
+    {
+        var members = ((file.Find("nodes") as YamlMapping)?.Entries ?? []).Select(each => each.Value)
+            .OfType<YamlMapping>().Where(each => each.TextOf("remote") != "true").ToList();
+        var hasRules = file.Find("quorum") is YamlMapping quorum
+            && ((quorum.Find("device") ?? quorum.Find("disk")) is not null
+                || quorum.TextOf("auto-tie-breaker") == "true" || quorum.TextOf("last-man-standing") == "true");
+        return !hasRules && members.Count == 2
+            && members.All(each => each.TextOf("votes") is "" or "1" && each.TextOf("zone") == "")
+            && file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>()
+                .All(each => each.TextOf("agent") != FencingDevice.WatchdogAgent);
+    }
+}

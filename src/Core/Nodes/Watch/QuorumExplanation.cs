@@ -1,0 +1,102 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Explains the last decision on quorum, and forecasts the next one by the same rules (paper 4.2.4).</summary>
+/// <param name="decided">Null before the first view.</param>
+internal sealed class QuorumExplanation(Stack stack, QuorumDecided? decided)
+{
+    private readonly ClusterConfiguration _cluster = stack.Context.Configuration;
+    private readonly NodeQuorum? _builtIn = stack.Components.OfType<NodeQuorum>().FirstOrDefault();
+    private readonly NodeSet _members = decided?.View.Nodes ?? NodeSet.Empty;
+
+    private bool IsQuorate => decided?.Quorate == true;
+
+    private bool IsChanging => IsQuorate && _builtIn?.Quorum is { } quorum
+        && (quorum.Target is null || (quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next)));
+
+    /// <summary>During a change several are in force. The one that is worst for the members explains most.</summary>
+    private Electorate Deciding => field ??=
+        _builtIn?.Quorum?.InForce.MinBy(each => each.Decide(_members, _cluster).Outcome)
+        ?? Electorate.PlainOf(_cluster);
+
+    private string Rule => _builtIn switch
+    {
+        null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name,
+        { IsWaiting: true } => "wait-for-all",
+        { Quorum: null } => _cluster.Quorum.TwoNode && _members.Count == 1 ? "two-node" : "majority",
+        _ => Deciding.Decide(_members, _cluster).Rule switch
+        {
+            DecidingRule.PlugIn => Deciding.PlugIn,
+            DecidingRule.AutoTieBreaker => "auto-tie-breaker",
+            DecidingRule.Witness => _cluster.Quorum.Disk is null ? "device" : "disk",
+            _ when Deciding.Zones.Count > 0 => "zones",
+            _ when Deciding.Shrinks && Deciding.Voters != Electorate.PlainOf(_cluster).Voters => "last-man-standing",
+            _ => "majority",
+        },
+    };
+
+    public QuorumReport Report()
+    {
+        var (zones, witness) = (ZoneQuorum.Of(_cluster), Witness());
+        return new QuorumReport(
+            _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, Rule,
+            _cluster.MemberNodes.Select(node => new VoterReport(
+                _cluster.NameOf(node), Deciding.VotesOf(NodeSet.Of(node)), _members.Contains(node),
+                Deciding.TieBreaker.Contains(node), EffectOf(NodeSet.Of(node), witness))),
+            [.. ZoneTree.PathsOf(_cluster.Nodes).Select(zone => new ZoneReport(
+                zone, zones.IsQuorate(zone, _members, IsQuorate), EffectOf(zones.NodesIn(zone), witness)))],
+            witness,
+            [.. Warnings().Take(QuorumReport.MaxWarnings).Select(Truncated)]);
+    }
+
+    /// <summary>A UTF-16 unit takes at most three bytes.</summary>
+    private static string Truncated(string text) => text[..Math.Min(text.Length, QuorumReport.MaxTextBytes / 3)];
+
+    private WitnessReport? Witness()
+    {
+        if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
+        var (device, disk) = (_cluster.Quorum.Device, _cluster.Quorum.Disk);
+        var isEnrolled = _builtIn?.Quorum?.InForce.All(each => link.Serves(each.Identity)) == true;
+        return new WitnessReport(
+            disk is not null, Truncated(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? [])),
+            link.IsReached, isEnrolled, Truncated(string.Join("; ", link.Warnings)));
+    }
+
+    private LossEffect EffectOf(NodeSet lost, WitnessReport? witness)
+    {
+        var rest = _members - lost;
+        if (_builtIn is null || !IsQuorate || rest == _members) return LossEffect.Unknown;
+        if (_cluster.Quorum.TwoNode && _builtIn.Quorum is null && !rest.IsEmpty)
+            return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
+        return (_builtIn.Quorum?.Foresee(rest) ?? Deciding.Decide(rest, _cluster)).Outcome switch
+        {
+            QuorumOutcome.Won => LossEffect.KeepsQuorum,
+            // Another member may reach a witness that this node does not.
+            QuorumOutcome.NeedsWitness when witness is { IsEnrolled: true } or { IsReached: false } =>
+                LossEffect.NeedsWitness,
+            _ => LossEffect.LosesQuorum,
+        };
+    }
+
+    private IEnumerable<string> Warnings()
+    {
+        var own = stack.StatusOf(NodeQuorum.Majority.Role)?.Warnings ?? [];
+        return (IsQuorate || own.Count > 0 ? own : [Shortfall()])
+            .Concat(stack.StatusOf(WitnessClient.Kind.Role)?.Warnings ?? []);
+    }
+
+    private string Shortfall()
+    {
+        if (decided is null) return "has just started, and is in no view yet";
+        if (_builtIn is null) return $"gets no quorum from the plug-in '{Rule}'";
+        if (_builtIn.Ruling?.Rule == DecidingRule.Witness)
+            return $"lacks the vote of the {(_cluster.Quorum.Disk is null ? "arbiter" : "quorum disk")}";
+        var unit = Deciding.Zones.Count > 0 ? "zones" : "votes";
+        return (Deciding.Weigh(_members) == 0 ? $"has half of the {unit}, and no tie-breaker"
+                : $"lacks a majority of the {unit}")
+            + "; start or reconnect the absent nodes, or go on without them by 'ocf cluster recover'";
+    }
+}

@@ -1,0 +1,65 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Why does the partition of this node have quorum, or why not? Answered once, by this node alone.</summary>
+[Wire(43, 0), Since(3)]
+internal sealed partial record GetQuorum : HostedRequest;
+
+/// <summary>The answer to a <see cref="GetQuorum"/>.</summary>
+/// <param name="IsChanging">The members are still storing new rules, and the old ones count too.</param>
+/// <param name="Rule">
+/// What decided: majority, zones, two-node, wait-for-all, last-man-standing, auto-tie-breaker, device, disk, or the
+/// name of a plug-in.
+/// </param>
+/// <param name="Nodes">All but the remote nodes.</param>
+/// <param name="Witness">Absent without an arbiter or a quorum disk.</param>
+/// <param name="Warnings">Sentences about this node, without their subject. At least one if it has no quorum.</param>
+[Wire(43, 1), Since(3)]
+internal sealed partial record QuorumReport(
+    [Max(MemberTold.MaxName)] string Node,
+    bool IsQuorate,
+    bool IsChanging,
+    [Max(MemberTold.MaxName)] string Rule,
+    [Max(NodeSet.Capacity)] IReadOnlyList<VoterReport> Nodes,
+    [Max(Configuration.ZoneTree.MaxZones)] IReadOnlyList<ZoneReport> Zones,
+    WitnessReport? Witness,
+    [Max(QuorumReport.MaxWarnings, QuorumReport.MaxTextBytes)] IReadOnlyList<string> Warnings) : ClientAnswer
+{
+    public const int MaxWarnings = 16;
+    public const int MaxTextBytes = 1500;
+
+    internal override bool IsObservation => true;
+}
+
+/// <summary>The part of one node in quorum.</summary>
+/// <param name="Votes">Those that count now; none for a node that last-man-standing has dropped.</param>
+[Wire, Since(3)]
+internal sealed partial record VoterReport(
+    [Max(MemberTold.MaxName)] string Name, [Max(int.MaxValue)] int Votes, bool IsMember, bool IsTieBreaker,
+    LossEffect Loss);
+
+/// <summary>Whether the partition has the quorum of a zone, and what the loss of the whole zone would do.</summary>
+[Wire, Since(3)]
+internal sealed partial record ZoneReport([Max(MemberTold.MaxName)] string Name, bool IsQuorate, LossEffect Loss);
+
+/// <summary>An arbiter or a quorum disk, as this node sees it.</summary>
+/// <param name="Name">The arbiter's host, or the paths of the disks.</param>
+/// <param name="IsEnrolled">It is reached, and the cluster counts the votes of its present store.</param>
+/// <param name="Fault">Why it, or one of the disks, is not reached; empty before the first attempt has ended.</param>
+[Wire, Since(3)]
+internal sealed partial record WitnessReport(
+    bool IsDisk, [Max(QuorumReport.MaxTextBytes)] string Name, bool IsReached, bool IsEnrolled,
+    [Max(QuorumReport.MaxTextBytes)] string Fault);
+
+/// <summary>What the loss of some members would mean for the quorum of the others.</summary>
+internal enum LossEffect
+{
+    /// <summary>They are absent, there is no quorum to lose, or a plug-in replaces the whole component.</summary>
+    Unknown,
+    KeepsQuorum,
+    NeedsFencing,
+    NeedsWitness,
+    LosesQuorum,
+}

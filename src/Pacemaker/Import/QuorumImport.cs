@@ -1,0 +1,185 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Ocf.Configuration;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Translates the section <c>quorum</c> of corosync.conf, by votequorum(5) and corosync-qdevice(8).
+/// <see cref="Unimported"/> reports each key that is not taken here.
+/// </summary>
+/// <param name="members">Those of the node list come first, in its order.</param>
+internal sealed partial class QuorumImport(
+    CorosyncFile file, IReadOnlyList<NodeConfiguration> members, ImportRemarks remarks)
+{
+    private readonly CorosyncSection _quorum = SectionOf(file, "quorum");
+    private readonly CorosyncSection _device = SectionOf(file, "device");
+    private readonly CorosyncSection _net = SectionOf(file, "net");
+    private readonly CorosyncSection _heuristics = SectionOf(file, "heuristics");
+
+    private readonly (long? Id, string Name)[] _nodes =
+        [.. file.Nodes.Zip(members, (section, node) => (NumberIn(section["nodeid"]), node.Name))];
+
+    private int Votes => members.Sum(node => node.Votes);
+
+    public QuorumOptions Make()
+    {
+        var (tieBreaker, lastMan) = (AutoTieBreaker(), LastManStanding());
+        var device = Device(isDisabled: tieBreaker is not null || lastMan is not null);
+        var twoNode = Flag("two_node");
+        if (twoNode && (members.Count != 2 || tieBreaker is not null || device is not null))
+        {
+            Omit(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
+            twoNode = false;
+        }
+
+        if (twoNode && lastMan is not null) Omit(_quorum, "last_man_standing", "two_node lets one node continue");
+        Expect(_quorum, "expected_votes", $"Ocf expects the {Votes} votes of the nodes", $"{Votes}");
+        Expect(_quorum, "allow_downscale", "remove a node from the file, or use last-man-standing", "0");
+        Expect(_quorum, "expected_votes_tracking", "Ocf always stores the votes", "0", "1");
+        Expect(_quorum, "provider", "Ocf always counts votes", "corosync_votequorum");
+        return QuorumOptions.Exactly(twoNode, _quorum["wait_for_all"] is null ? twoNode : Flag("wait_for_all")) with
+        {
+            AutoTieBreaker = tieBreaker,
+            LastManStanding = twoNode ? null : lastMan,
+            Device = device,
+        };
+    }
+
+    private static CorosyncSection SectionOf(CorosyncFile file, string name) => file.Section(name) ?? new(name, 0);
+
+    private static long? NumberIn(string? text) =>
+        uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    /// <summary>Corosync knows only backslashes and double quotes, and Ocf gives the line to a shell.</summary>
+    private static string ForShell(string line) => string.Join(' ',
+        from word in CommandWord().Matches(line)
+        let plain = string.Concat(word.Groups["c"].Captures.Select(each => each.Value))
+        select plain != "" && plain.All(each => char.IsAsciiLetterOrDigit(each) || "/._-:,@+".Contains(each))
+            ? plain
+            : $"'{plain.Replace("'", @"'\''")}'");
+
+    private AutoTieBreakerOptions? AutoTieBreaker()
+    {
+        const string Key = "auto_tie_breaker_node";
+        if (Flag("auto_tie_breaker")) return new AutoTieBreakerOptions(Preference(_quorum, Key));
+        Omit(_quorum, Key, "auto_tie_breaker is off");
+        return null;
+    }
+
+    private LastManStandingOptions? LastManStanding()
+    {
+        const string Key = "last_man_standing_window";
+        if (Flag("last_man_standing")) return new(Time(_quorum, Key, LastManStandingOptions.Default.Window));
+        Omit(_quorum, Key, "last_man_standing is off");
+        return null;
+    }
+
+    private QuorumDeviceOptions? Device(bool isDisabled)
+    {
+        if (isDisabled || _device.Take("model") != "net" || _net.Take("host") is not { } host)
+        {
+            foreach (var section in new[] { _device, _net, _heuristics })
+            foreach (var key in section.Values.Keys)
+                Omit(section, key, isDisabled
+                    ? "auto_tie_breaker and last_man_standing disable the device, in Corosync too"
+                    : "a device needs the model net and a host");
+            return null;
+        }
+
+        Remark(_net, "host", $"Ocf cannot use corosync-qnetd: run 'ocf arbiter run' on {host}, let it admit this "
+            + "cluster, and replace the zeros of 'fingerprint'");
+        var isLms = _net["algorithm"] is "lms" or "2nodelms";
+        Expect(_net, "algorithm", "ffsplit takes its place", "ffsplit", "lms", "2nodelms");
+        Expect(_device, "votes", "the algorithm alone says what the arbiter decides", $"{(isLms ? Votes - 1 : 1)}");
+        Expect(_net, "tls", "the arbiter always uses TLS", "on", "required");
+        Expect(_net, "keep_active_partition_tie_breaker", "the arbiter always prefers that partition", "on");
+        Omit(_net, "port", $"it is that of corosync-qnetd; the arbiter listens on {ArbiterAddress.DefaultPort}");
+        Omit(_net, "connect_timeout", "the device's 'timeout' covers connecting");
+        foreach (var section in new[] { _device, _heuristics })
+            Omit(section, "sync_timeout", "'timeout' applies to changes of membership too");
+        var timeout = Time(_device, "timeout", WitnessOptions.DefaultTimeout);
+        return new QuorumDeviceOptions(
+            new ArbiterAddress(host, Fingerprint: new string('0', 64)),
+            isLms ? DeviceAlgorithm.Lms : DeviceAlgorithm.FfSplit)
+        {
+            TieBreaker = Preference(_net, "tie_breaker")[0],
+            Timeout = timeout,
+            Heuristics = Heuristics(timeout),
+        };
+    }
+
+    private HeuristicsOptions Heuristics(TimeSpan deviceTimeout)
+    {
+        var commands = new List<KeyValuePair<string, string>>();
+        foreach (var key in _heuristics.Values.Keys.Where(key => key.StartsWith("exec_", StringComparison.Ordinal)))
+            commands.Add(new(PlainName.Of(key["exec_".Length..]), ForShell(_heuristics.Take(key) ?? "")));
+        if (commands.Count == 0)
+        {
+            foreach (var key in _heuristics.Values.Keys) Omit(_heuristics, key, "there is no command");
+            return new HeuristicsOptions();
+        }
+
+        Expect(_heuristics, "mode", "it is on, sync or off", "on", "sync", "off");
+        return new HeuristicsOptions
+        {
+            Mode = _heuristics["mode"] switch
+            {
+                "on" => HeuristicsMode.On,
+                "sync" => HeuristicsMode.Sync,
+                _ => HeuristicsMode.Off,
+            },
+            Timeout = Time(_heuristics, "timeout", deviceTimeout / 2),
+            Interval = Time(_heuristics, "interval", deviceTimeout * 3),
+            Commands = commands,
+        };
+    }
+
+    /// <summary>Ocf numbers the nodes in the order of the list, so ids in another order become names.</summary>
+    private string[] Preference(CorosyncSection section, string key)
+    {
+        var text = section.Take(key) ?? WitnessOptions.Lowest;
+        if (text is WitnessOptions.Lowest or WitnessOptions.Highest)
+        {
+            var byId = _nodes.OrderBy(node => node.Id);
+            return byId.SequenceEqual(_nodes)
+                ? [text]
+                : [.. (text == WitnessOptions.Lowest ? byId : byId.Reverse()).Select(node => node.Name)];
+        }
+
+        var names = new List<string>();
+        foreach (var id in text.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct())
+            if (Array.Find(_nodes, node => $"{node.Id}" == id).Name is { } name) names.Add(name);
+            else Remark(section, key, $"'{id}' in {key} is left out: no node has that nodeid");
+        return [.. names.DefaultIfEmpty(WitnessOptions.Lowest)];
+    }
+
+    private bool Flag(string key)
+    {
+        Expect(_quorum, key, "it is 0 or 1", "0", "1");
+        return _quorum[key] == "1";
+    }
+
+    private TimeSpan Time(CorosyncSection section, string key, TimeSpan otherwise)
+    {
+        if (NumberIn(section.Take(key)) is { } number) return TimeSpan.FromMilliseconds(number);
+        Omit(section, key, "it is no number of milliseconds");
+        return otherwise;
+    }
+
+    private void Expect(CorosyncSection section, string key, string why, params string[] obeyed)
+    {
+        if (section.Take(key) is { } value && !obeyed.Contains(value)) Omit(section, key, why);
+    }
+
+    private void Omit(CorosyncSection section, string key, string why)
+    {
+        if (section.Take(key) is not null) Remark(section, key, $"{key} of '{section.Name}' is left out: {why}");
+    }
+
+    private void Remark(CorosyncSection section, string key, string what) =>
+        remarks.Add(new ImportRemark(file.Name, section.Lines[key], what));
+
+    [GeneratedRegex("""(?:\\(?<c>.)|"(?>\\(?<c>["\\])|(?<c>[^"]))*"|(?<c>\S))+""")]
+    private static partial Regex CommandWord();
+}
