@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ocf.Configuration;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -106,8 +107,9 @@ public sealed class EverythingTests
         Assert.InRange(Runs.Count(run => run.Cluster.MemberNodes.Count == 2), Seeds / 3, Seeds / 2);
 
     [Fact]
-    public void About_a_quarter_of_the_clusters_have_a_quorum_rule() =>
-        Assert.InRange(Runs.Count(run => run.Cluster.Quorum.HasRules), Seeds / 5, Seeds / 3);
+    public void About_a_quarter_of_the_clusters_have_a_quorum_rule() => Assert.InRange(
+        Runs.Select(run => run.Cluster.Quorum).Count(each => each != QuorumOptions.Exactly(each.TwoNode, each.Waits)),
+        Seeds / 5, Seeds / 3);
 
     private static void AssertNone(IEnumerable<string> names)
     {
