@@ -63,6 +63,35 @@ public sealed class ChangeRulesTests
     }
 
     [Fact]
+    public void Quorum_rules_need_level_three_and_members_that_win_by_them()
+    {
+        var pair = WithVotes(1, 1) with { Quorum = new() { AutoTieBreaker = AutoTieBreakerOptions.Lowest } };
+        AssertJudged(new ChangingCluster(WithVotes(1, 1), level: 2), pair, "never: these quorum rules need protocol");
+        var highest = pair with { Quorum = new() { AutoTieBreaker = AutoTieBreakerOptions.Highest } };
+        var nodes = new ChangingCluster(pair);
+        AssertJudged(nodes, WithVotes(1, 1), "with force: no side of any split would have quorum");
+        Lose(nodes, 1);
+        AssertJudged(nodes, highest, null);
+        AssertJudged(nodes, WithVotes(1, 1), "with force: the members would have no quorum by the new rules");
+    }
+
+    [Fact]
+    public void Nodes_that_have_missed_a_rule_never_get_a_majority()
+    {
+        var nodes = new ChangingCluster(WithVotes(1, 1, 1));
+        var rules = new QuorumOptions { AutoTieBreaker = AutoTieBreakerOptions.Lowest };
+        Lose(nodes, 2);
+        foreach (var votes in (int[])[1, 2])
+        {
+            var request = nodes.Request(WithVotes(1, 1, votes) with { Quorum = rules });
+            Assert.Equal(ChangeOutcome.Committed, nodes.Decide(request).Outcome);
+            nodes.Cluster.RunSeconds(10);
+        }
+
+        AssertJudged(nodes, WithVotes(1, 1, 3) with { Quorum = rules }, "never: n2 may not know the quorum rules");
+    }
+
+    [Fact]
     public void Names_numbers_and_fencing_are_judged()
     {
         var now = WithVotes(1, 1, 1);
