@@ -32,4 +32,8 @@ public sealed class SwarmHuntTests
     public void Each_reverted_fix_is_found_within_twenty_thousand_runs() => Assert.All(
         RevertedFixes.All,
         mutant => Assert.True(SwarmTable.Fixes.RowOf(mutant) is { IsFound: true, Runs: <= 20_000 }));
+
+    [Fact]
+    public void Each_mistake_in_a_quorum_rule_is_found() =>
+        Assert.All(QuorumMutants.All, mutant => Assert.True(SwarmTable.Rules.RowOf(mutant)?.IsFound));
 }

@@ -31,7 +31,15 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
         of an invariant that fits the fault counts. A seed that lacks the features for the fault is counted, not run.
         """);
 
-    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes];
+    public static SwarmTable Rules { get; } = new(
+        "quorum-mutants", "scenarios/everything.yaml", QuorumMutants.All,
+        """
+        # Mistakes in the quorum rules against the swarm over all features
+
+        Only a broken safety invariant counts. A seed that lacks the rule is counted, not run.
+        """);
+
+    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules];
 
     private string FileName => Path.Combine(Program.Root, "reports", $"{Name}.csv");
 

@@ -1,0 +1,52 @@
+using Ocf.Configuration;
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>One mistake in each quorum rule, and one in the commit rule that they share.</summary>
+internal static class QuorumMutants
+{
+    private static readonly string[] Safety = ["S1", "S3", "S6"];
+
+    public static IReadOnlyList<SwarmMutant> All { get; } =
+    [
+        new("the-lowest-node-wins-every-tie", "auto-tie-breaker", "Nodes/Electorates/Electorate.cs",
+            "nodes.Contains(TieBreaker),",
+            "nodes.Contains(TieBreaker) || (nodes.Contains(Voters.Lowest) && ON),",
+            "The half with the lowest voter wins, although another node breaks the tie by now.")
+            { Breaks = Safety, Needs = Sets("quorum.auto-tie-breaker") },
+        new("a-majority-of-all-nodes-always-wins", "last-man-standing", "Nodes/Membership/ViewQuorum.cs",
+            "if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
+            "if (ruling.IsLost && InForce[0].Shrinks && 2 * Remembering.Count > _given.Configured.Count && ON) "
+            + "return Ruling.Of(true, DecidingRule.Majority); if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
+            "Returning nodes make a quorum without the last voters.")
+            { Breaks = Safety, Needs = Sets("quorum.last-man-standing") },
+        new("half-of-the-members-commit", "commit rule", "Groups/State/CommitRule.cs",
+            "Quorum.IsWriteQuorum(holders);",
+            "Quorum.IsWriteQuorum(holders) || (2 * holders.Count >= view.Members.Count && ON);",
+            "Half of the nodes can have quorum, so half of the members are taken for a write quorum.")
+            { Breaks = ["S6"], Needs = run => Sets("quorum.device.host")(run) || Sets("quorum.disk.device")(run) },
+        new("a-tied-zone-votes-for-both-sides", "zones", "Configuration/ZoneTree.cs",
+            "sum += Weigh(zones, child, members, votesOf);",
+            "sum += Weigh(zones, child, members, votesOf) is var weight && weight == 0 && ON ? 1 : weight;",
+            "A zone that is split evenly counts for each half.") { Breaks = Safety, Needs = Sets("nodes.n1.zone") },
+        new("an-arbiter-forgets-its-votes", "ffsplit", "Nodes/Witness/VoteService.cs",
+            "if (verdict.Outcome == VoteOutcome.Granted) ledger",
+            "if (verdict.Outcome == VoteOutcome.Granted && (terms.PrefersLarger || !ON)) ledger",
+            "The arbiter votes for the best half that it sees, whichever had the vote before.")
+            { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "ffsplit") },
+        new("the-last-node-needs-no-history", "lms", "Nodes/Witness/VoteContest.cs",
+            "var verdict = ledger.Check(report, identity);",
+            "var verdict = (terms.PrefersLarger && ON ? ledger with { Grants = [] } : ledger).Check(report, identity);",
+            "The last node that reaches the arbiter wins, although others have gone on without it.")
+            { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "lms") },
+        new("a-claimant-reads-only-its-own-ledger", "quorum disk", "Nodes/Witness/QuorumDisks.cs",
+            "each => each.Identity == identity)",
+            "each => each.Identity == identity && (each.Accepted % NodeSet.Capacity == self.Index || !ON))",
+            "The grants in the sectors of other nodes are ignored.")
+            { Breaks = Safety, Needs = Sets("quorum.disk.device") },
+    ];
+
+    private static Func<Scenario, bool> Sets(string path, string? value = null) => run =>
+        SettingList.Of(run.Cluster).All.Any(each => each.Path == path && (value is null || each.Value == value));
+}
