@@ -56,10 +56,9 @@ internal sealed partial record GrantLedger(
     {
         Invariant.That(report.Claim is not null && report.Generation >= Generation);
         if (HasGranted(report)) return this;
-        var (grants, known) = (In(report.Generation).Grants.ToList(), report.Claim.Known);
+        var grants = In(report.Generation).Grants.ToList();
 
-        // The last grant up to Known stays, because the members of this view may never catch up with it.
-        grants.RemoveRange(0, Math.Max(0, grants.FindLastIndex(grant => grant.View.Packed <= known.Packed)));
+        // Grants before Known stay too: only one member need have caught up, and the others may claim without it.
         grants.RemoveAll(grant => grant.Members.Contains(report.Members));
         grants.Add(new WitnessGrant(report.View, report.Members));
         if (grants.Count > MaxGrants)

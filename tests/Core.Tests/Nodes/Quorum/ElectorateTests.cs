@@ -43,6 +43,19 @@ public sealed class ElectorateTests
     public void Nor_has_any_while_nodes_have_files_with_different_rules() =>
         Assert.True(Enumerable.Range(0, 150).Sum(seed => Walk(seed, [.. Names, "", ""])) > 0);
 
+    [Theory, MemberData(nameof(Rules))]
+    public void Nor_has_any_after_small_views_in_which_few_members_catch_up(string rule)
+    {
+        var (random, model) = (new Random(1), new ElectorateModel(ClusterOf(4, rule), 1));
+        for (var i = 0; i < 1000; i++)
+        {
+            var members = i % 50 == 0 ? Set(0, 1, 2, 3) : Set(random.Next(4), random.Next(4));
+            if (model.Form(members, i % 5 == 0 ? int.MaxValue : random.Next(3))) model.CheckEverySplit();
+        }
+
+        Assert.True(model.SmallWinners > 0 || rule == "shrink");
+    }
+
     [Theory]
     [InlineData("lowest", 4, "+01 -23")]
     [InlineData("highest", 4, "-01 +23")]

@@ -32,7 +32,13 @@ public sealed class GrantLedgerTests
     {
         var ledger = Granted.With(Claims.Of(7, 0b0110, known: 6));
         Assert.Equal(new NodeSet(0b0011), ledger.Check(Claims.Of(8, 0b1100), 1).Needed);
-        Assert.Equal(2, ledger.With(Claims.Of(8, 0b1100, known: 7)).Grants.Count);
+    }
+
+    [Fact]
+    public void A_grant_outlasts_later_ones_in_which_only_one_member_has_caught_up()
+    {
+        var ledger = Granted.With(Claims.Of(7, 0b0110, known: 6)).With(Claims.Of(8, 0b1010, known: 7));
+        Assert.Equal(new NodeSet(0b0011), ledger.Check(Claims.Of(9, 0b1100), 1).Needed);
     }
 
     [Fact]
