@@ -133,7 +133,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     /// <summary>
     /// With electorates only successive quorums share a member. So the members account for the lease of an absent node
-    /// only if it was renewed in the directly preceding view, or had expired there.
+    /// only if it was renewed in the directly preceding view, or had expired there
+    /// (a-long-absence-does-not-shorten-the-wait-for-a-lock).
     /// </summary>
     private void PromiseUnknownLeases(Instant now, View view, View? before)
     {

@@ -18,7 +18,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private ViewQuorum? _quorum;
     private ElectorateProposer? _proposer;
     private VoterReady? _ready;
-    private ulong _identity;
+    private WitnessSeen _witness = new(0);
 
     /// <summary>What goes with the answer to the promised proposal.</summary>
     public ElectorateReport? Report => _level >= Electorate.Level && (_stored is not null || Electorate.IsUsedBy(Votes))
@@ -68,7 +68,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         switch (input.Event)
         {
             case WitnessSeen seen:
-                _identity = seen.Identity;
+                _witness = seen;
                 if (_ready is not null) SendReady(_ready.Attempt, effects);
                 break;
             case VoteGranted vote when vote.View == _view?.Id:
@@ -124,7 +124,8 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private void SendReady(uint attempt, Effects effects)
     {
         Invariant.That(_view is not null);
-        effects.Send(_view.Coordinator, _ready = new VoterReady(_view.Id, attempt, _identity));
+        _ready = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded);
+        effects.Send(_view.Coordinator, _ready);
     }
 
     private void Store(ElectorateHistory history, ViewId known, Effects effects) =>

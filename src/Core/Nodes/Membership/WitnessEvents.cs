@@ -23,4 +23,5 @@ internal sealed record VoteMissed(ViewId View) : Event;
 
 /// <summary>The store that the cluster could enrol has changed.</summary>
 /// <param name="Identity">Zero while this node reaches none.</param>
-internal sealed record WitnessSeen(ulong Identity) : Event;
+/// <param name="IsDegraded">It reaches enough quorum disks for a vote, but not all, as enrolment needs.</param>
+internal sealed record WitnessSeen(ulong Identity, bool IsDegraded = false) : Event;

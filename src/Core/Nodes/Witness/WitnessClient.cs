@@ -18,9 +18,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Hears =
         [
             typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
-            typeof(ViewInstalled), typeof(Reconfigured),
+            typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged),
         ],
-        Commands = [typeof(PortClosed)],
+        Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
     };
 
@@ -36,8 +36,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private NodeSet _reachable;
     private ulong _incarnation;
     private ulong _generation;
-    private ulong _seen;
+    private WitnessSeen _seen = new(0);
     private long _lastCall;
+    private bool _hasCarrier = true;
     private bool _isPollArmed;
     private bool _isRetryArmed;
 
@@ -94,6 +95,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 _reachable = changed.Reachable;
                 if (IsChanging != wasChanging) Poll(input.Now, effects);
                 break;
+            case CarrierChanged carrier:
+                _hasCarrier = carrier.IsUp;
+                break;
             case PortClosed closed:
                 (_link as QuorumDisks)?.OnDaemonEnded(closed.Node, input.Now + Interval);
                 break;
@@ -147,7 +151,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             (_, QuorumDiskOptions disk) => new QuorumDisks(node.Self, _incarnation, disk.Devices, NextCall),
             _ => null,
         };
-        if (link != _link && _seen != 0) effects.Raise(new WitnessSeen(_seen = 0));
+        if (link != _link) Report(new WitnessSeen(0), effects);
         (_options, _link, _verdict) = (next, link, null);
         Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
         if (!_isPollArmed) OnPollDue(now, effects);
@@ -177,7 +181,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         if (_link is null) return;
         var verdict = _link.OnReply(now, reply, effects);
-        if (_link.Identity != _seen) effects.Raise(new WitnessSeen(_seen = _link.Identity));
+        Report(new WitnessSeen(_link.Identity, _link is { Identity: 0, IsReached: true }), effects);
         if (verdict is null || verdict.View != ViewId) return;
         _verdict = verdict;
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
@@ -185,6 +189,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var vote = new VoteRelayed(ViewId, verdict.Identity);
         effects.Send(Members - node.Self, vote);
         OnVote(vote, effects);
+    }
+
+    private void Report(WitnessSeen seen, Effects effects)
+    {
+        if (seen != _seen) effects.Raise(_seen = seen);
     }
 
     private void OnVote(VoteRelayed vote, Effects effects)
@@ -225,7 +234,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
             node.Configuration.FindNode(_options.TieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
             _options.TieBreaker == WitnessOptions.Highest);
-        var report = new PartitionReport(_generation, ViewId, Members, state, Heuristics.Result, claim);
+        // An unplugged node still reaches a disk, and would serve no client (an-unplugged-node-loses-the-quorum-disk).
+        var health = _hasCarrier ? Heuristics.Result : HeuristicsResult.Failed;
+        var report = new PartitionReport(_generation, ViewId, Members, state, health, claim);
         _link.Poll(now, new VotePoll(report, terms), effects);
     }
 
