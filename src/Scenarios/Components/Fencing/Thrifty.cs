@@ -36,6 +36,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
 
     private NeedlessStops Stops => field ??= new NeedlessStops(truth, _causes, HasLasted);
 
+    private KeptByZones Kept => field ??= new KeptByZones(truth, _causes);
+
     public string? Look()
     {
         _causes.Look();
@@ -45,7 +47,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         for (var i = entries.Count - fresh; i < entries.Count; i++)
             if (Judge(entries[i]) is { } offence)
                 return offence;
-        return Stops.Look();
+        return Stops.Look() ?? Kept.Look();
     }
 
     private string? Judge(FencingEntry entry) => entry.Kind switch

@@ -1,0 +1,29 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The part of L2 about <c>quorum-scope</c>: losing only the cluster's quorum is no reason to stop.</summary>
+internal sealed class KeptByZones(IExactTruth truth, StopCauses causes)
+{
+    // By node: its last incarnation with quorum. A later one may have stood down after a recovery.
+    private readonly int[] _quorateIn = new int[truth.Cluster.Nodes.Count];
+
+    public string? Look()
+    {
+        var groups = truth.Cluster.Groups;
+        for (var i = 0; i < groups.Count; i++)
+            foreach (var node in groups[i].IsScoped ? truth.Cluster.MemberNodes : NodeSet.Empty)
+                if (truth.Quorate(node)) _quorateIn[node.Index] = truth.LifeOf(node);
+                else if (truth.Resource(groups[i].Members[^1].Index).Stopping.Contains(node)
+                    && !MayStop(groups[i], node))
+                    return $"{truth.Cluster.NameOf(node)} stops {groups[i].Id}, although it has its zone's quorum";
+        return null;
+    }
+
+    /// <summary>A stop that a coordinator has ordered may begin after its quorum has ended.</summary>
+    private bool MayStop(ResourceGroup group, NodeId node) =>
+        causes.HasReason(group, node) || _quorateIn[node.Index] != truth.LifeOf(node) || !truth.HasStorage(node)
+        || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter
+        || (Placers.Of(truth.Cluster, group) & (PlacedBy.Load | PlacedBy.OtherResources)) != 0;
+}
