@@ -10,8 +10,7 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
 {
     private const string AddWitness = "add an arbiter ('device' under 'quorum') or a quorum 'disk'";
 
-    /// <summary>Any identity stands for an enrolled witness.</summary>
-    private readonly Electorate _electorate = Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 };
+    private readonly Electorate _electorate = Electorate.Of(cluster, cluster.MemberNodes);
 
     /// <summary>The outermost zones that are not the whole cluster.</summary>
     public IReadOnlyList<(string Name, NodeSet Nodes)> Sites
@@ -62,8 +61,7 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         }
     }
 
-    public bool Survives(NodeSet lost) =>
-        cluster.Quorum.TwoNode || !_electorate.Decide(cluster.MemberNodes - lost, cluster).IsLost;
+    public bool Survives(NodeSet lost) => default(QuorumForecast).WouldLast(cluster, cluster.MemberNodes - lost);
 
     /// <summary>Whether its scope and its scores allow the service on no other nodes.</summary>
     public bool IsConfined(ResourceGroup service, NodeSet nodes) =>

@@ -119,8 +119,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
             LossOfWitness($"arbiter-{i + 1}", "arbiter", host) with { Latency = quorum.LongestLease }));
         faults.AddRange(quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)));
         faults.AddRange(quorum.Sites.Select(site => LossOfSite(site.Name, site.Nodes, cluster, quorum)));
-        foreach (var device in cluster.Fencing.Where(device => !IsBoard(device) && !device.IsKdump).Take(MostDevices))
-            faults.Add(FailureOf(device, cluster));
+        var shared = cluster.Fencing.Where(device => !IsBoard(device) && !device.IsKdump && !device.IsWatchdog);
+        faults.AddRange(shared.Take(MostDevices).Select(device => FailureOf(device, cluster)));
         return faults;
     }
 
