@@ -30,6 +30,12 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     /// <summary>How long a service may outlast the arbiters of its ticket.</summary>
     public TimeSpan LongestLease => cluster.ArbitratedTickets.Select(each => each.Expire).DefaultIfEmpty().Max();
 
+    /// <summary>How long arbiters may hold a first grant back.</summary>
+    public TimeSpan LongestReservation =>
+        cluster.ArbitratedTickets.Select(each => each.Reservation).DefaultIfEmpty().Max();
+
+    public bool HasWitness => cluster.Quorum.Witness is not null;
+
     public IReadOnlyList<string> Disks => cluster.Quorum.Disk?.Devices ?? [];
 
     /// <summary>Whether a split can leave two halves of which no rule chooses one.</summary>

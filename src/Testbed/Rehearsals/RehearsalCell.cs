@@ -15,7 +15,8 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
     public TimeSpan Restart { get; init; }
 
     /// <summary>Is added to the time before the fault and to the patience. Both have 30 s to spare.</summary>
-    public TimeSpan Allowance => TimeSpan.FromMinutes(Math.Round(Restart.TotalMinutes));
+    public TimeSpan Allowance => TimeSpan.FromMinutes(
+        Math.Round(Restart.TotalMinutes) + Math.Ceiling(new QuorumSurvey(Cluster).LongestReservation.TotalMinutes));
 
     public string Name => $"{Service.Id}-{Fault.Name}";
 
@@ -67,7 +68,7 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
             {cluster.TrimEnd()}
 
             steps:
-            {RehearsedFault.StepsOfDevices(Cluster)}  {steps}
+            {RehearsedFault.InitialSteps(Cluster)}  {steps}
 
             expect:
               sometimes:

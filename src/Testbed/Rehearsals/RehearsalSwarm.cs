@@ -32,7 +32,7 @@ internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string writte
         {{{written.TrimEnd()}}}
 
         steps:
-        {{{RehearsedFault.StepsOfDevices(cluster)}}}  - {at: {{{Begin}}}s, for: 60s, chaos: {mix: [{{{Mix}}}]}}
+        {{{RehearsedFault.InitialSteps(cluster)}}}  - {at: {{{Begin}}}s, for: 60s, chaos: {mix: [{{{Mix}}}]}}
           - {at: {{{Begin + 70}}}s, id: mended, every: 30s, times: 4, power-on: all}
 
         expect:

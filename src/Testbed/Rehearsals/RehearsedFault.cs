@@ -108,6 +108,10 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         var quorum = new QuorumSurvey(cluster);
         var split = quorum.HasUndecidedTie ? Split.WithoutQuorum("Neither half has quorum.", quorum) : Split;
         var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, split] : Usual.Take(6));
+        // A node that lost only its peers could still win the vote, and would count as serving.
+        if (quorum.HasWitness)
+            faults = faults.ConvertAll(each =>
+                each.Name == "network" ? each with { Steps = "- {at: WHEN, id: fault, unplug: HOME}" } : each);
         if (quorum.CriticalNodes is [_, ..] critical)
         {
             var why = $"Without {string.Join(" or ", critical)} the other nodes have no quorum.";
@@ -128,11 +132,13 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     public static string HangIn(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog) ? "pause" : "suspend";
 
-    /// <summary>What is so from the start: a management board has no power when its node has none.</summary>
-    public static string StepsOfDevices(ClusterConfiguration cluster) => string.Concat(
+    /// <summary>A management board has no power when its node has none, and the site has its tickets.</summary>
+    public static string InitialSteps(ClusterConfiguration cluster) => string.Concat(
         from device in cluster.Fencing
         where IsBoard(device)
-        select $"  - {{at: 1s, fail-device: {{device: {device.Id}, how: board-dead}}}}\n");
+        select $"  - {{at: 1s, fail-device: {{device: {device.Id}, how: board-dead}}}}\n") + string.Concat(
+        from ticket in cluster.Tickets.Select(each => each.Ticket).Distinct()
+        select $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n");
 
     private RehearsedFault WithoutQuorum(string why, QuorumSurvey quorum) =>
         this with { Why = why, Cure = $"To keep quorum, {quorum.Remedy}." };

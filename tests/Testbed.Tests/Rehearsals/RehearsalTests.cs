@@ -41,6 +41,26 @@ public sealed class RehearsalTests
     }
 
     [Fact]
+    public async Task A_ticket_does_not_outlast_its_only_arbiter()
+    {
+        var arbiter = $"{{host: x, fingerprint: {new string('a', 64)}}}";
+        var file = new StringReader($$"""
+            name: east
+            key-file: key
+            nodes: {a: {address: 10.0.0.1}, b: {address: 10.0.0.2} }
+            quorum: {device: {{arbiter}} }
+            fencing: [{id: watchdog, agent: fence_watchdog, timeout: 20s}]
+            resources: [{id: web, agent: "ocf:heartbeat:Dummy", monitor: 10s}]
+            constraints: [{ticket: web needs geo}]
+            tickets: [{id: geo, sites: [east, west], arbiters: [{{arbiter}}]}]
+            """);
+        var run = await ProgramRun.Of(file, "rehearse", "-", "--seeds", "1");
+        Assert.Matches("the arbiter x is lost +until repaired", run.Output);
+        Assert.Contains("three arbiters", run.Output);
+        Assert.Matches(@"loses the network +2\d\.\d s", run.Output);
+    }
+
+    [Fact]
     public async Task The_results_are_scenarios_without_passwords()
     {
         var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;
