@@ -27,7 +27,7 @@ internal sealed class ViewQuorum
     /// <summary>The target, if the members would not lose by it. They establish no other.</summary>
     public Electorate? ReachableTarget => Target?.Decide(Members, _cluster).IsLost == false ? Target : null;
 
-    /// <summary>The nodes that may count a plain majority by their files, although that is no longer in force.</summary>
+    /// <summary>The nodes that may count a plain majority by their files, which is no longer in force.</summary>
     public NodeSet Uninformed => _given.History.HasPlain ? NodeSet.Empty : _given.Configured - _given.History.Informed;
 
     /// <summary>
