@@ -13,7 +13,7 @@ internal enum TicketDuty
     /// <summary>It acquires the ticket, and renews it even after a revocation, because resources may run.</summary>
     Keep,
 
-    /// <summary>It lets a revoked lease expire: the members are idle, and no absent node is to be fenced.</summary>
+    /// <summary>It lets a revoked lease expire: the members are idle, but an absent node may have it.</summary>
     Expire,
 
     /// <summary>It returns a revoked lease: each node is off, or is idle and knows the term.</summary>

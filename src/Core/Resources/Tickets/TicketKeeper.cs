@@ -197,12 +197,16 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && _fencing?.Detached.Nodes.Contains(undrained) != true;
         if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
-
-        // The other half of such a pair may have started alone since it was off, and have a lease of its own.
-        var mayHaveRival = cluster.Quorum is { TwoNode: true, Waits: false }
-            && !view.Nodes.Contains(cluster.MemberNodes);
-        return undrained.IsEmpty && !mayHaveRival ? TicketDuty.Release : TicketDuty.Expire;
+        var isOver = undrained.IsEmpty && !(cluster.AllNodes - view.Nodes).Select(MayHaveLeaseWhileOff).Contains(true);
+        return isOver ? TicketDuty.Release : TicketDuty.Expire;
     }
+
+    /// <summary>
+    /// Fabric fencing leaves a node running (a-move-waits-for-the-lease-of-a-node-that-keeps-its-power). And half of a
+    /// pair that waits for nobody may have started alone since it was off.
+    /// </summary>
+    private bool MayHaveLeaseWhileOff(NodeId node) => cluster.Quorum is { TwoNode: true, Waits: false }
+        || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 
     private NodeSet Undrained(SiteTicket ticket)
     {
