@@ -12,7 +12,6 @@ public sealed class EverythingTests
     /// <summary>What is never drawn, by the beginning of its path, and why.</summary>
     private static readonly Dictionary<string, string> NeverDrawn = new()
     {
-        ["name"] = "a label",
         ["revision"] = "a label",
         ["nodes.count"] = "another spelling",
         ["nodes.name"] = "another spelling",
