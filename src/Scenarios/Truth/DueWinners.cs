@@ -65,6 +65,9 @@ internal sealed class DueWinners(ITruth truth)
         _revision = truth.Cluster.Agreed.Number;
     }
 
+    /// <summary>An operator has recovered the cluster without these nodes, and so given up their disks.</summary>
+    public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
+
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
     public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));
 

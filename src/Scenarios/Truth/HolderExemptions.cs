@@ -21,9 +21,12 @@ public static class HolderExemptions
     public static bool IsUnfencedPair(ClusterConfiguration cluster) =>
         cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled;
 
+    /// <summary>Also while a quorum rule replaces <c>two-node</c>.</summary>
+    internal static bool MayBeUnfencedPair(this ExemptionLog log, ClusterConfiguration cluster) =>
+        IsUnfencedPair(cluster) || (log.Quorums.Winners is { MayBePair: true } && !cluster.Properties.FencingEnabled);
+
     internal static bool GrantToSplitPair(this ExemptionLog log, ClusterConfiguration cluster) =>
-        log.Quorums.MayBePair(cluster) && !cluster.Properties.FencingEnabled && !log.Quorums.WereAlone.IsEmpty
-        && log.Grant(UnfencedPair);
+        log.MayBeUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty && log.Grant(UnfencedPair);
 
     /// <summary>"Frozen node": it keeps its power when it is fenced, and could not tell its clients in time.</summary>
     /// <param name="ticksSinceFrozen">Since its daemon or clock last stood still or was slow; null for never.</param>

@@ -51,7 +51,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           wait-for-all: {type: boolean, description: Switches wait-for-all alone.}
           quorum:
             type: object
-            description: Replaces the cluster's quorum, and has the same keys. An empty mapping leaves only the majority.
+            description: Replaces the cluster's quorum, with the same keys. An empty mapping leaves only the majority.
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,

@@ -32,7 +32,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public SimQuorumDisk Disk(string path) =>
         _disks.TryGetValue(path, out var disk) ? disk : _disks[path] = new SimQuorumDisk(world, path);
 
-    public ulong NewIdentity() => ++_identity;
+    /// <summary>Real ones are random. A disk's tag is its identity plus one, which must not be an arbiter's.</summary>
+    public ulong NewIdentity() => _identity += 2;
 
     public bool Serves(NodeId node)
     {

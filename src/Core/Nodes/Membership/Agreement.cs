@@ -292,7 +292,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     private NodeSet StrangersTo(View view)
     {
         var (remembering, strangers) = (view.Nodes - view.Newcomers, NodeSet.Empty);
-        if (!state.Contacts.HaveMostVotes(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
+        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
         foreach (var node in state.AllNodes - view.Nodes - view.Remotes)
             if (remembering.IsEmpty || view.LastLifeOf(node) == 0)
                 strangers += node;

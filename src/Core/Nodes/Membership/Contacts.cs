@@ -222,6 +222,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
 
+    /// <summary>Zones count only once established (one-large-site-founds-a-cluster-that-commits).</summary>
+    public bool CanFound(NodeSet nodes) => _votes.Votes.AreMostlyWith(nodes);
+
     private NodeSet BestGroupOf(NodeSet nodes)
     {
         var group = NodeSet.Empty;

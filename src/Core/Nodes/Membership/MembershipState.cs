@@ -179,7 +179,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
         }
 
-        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members)
+        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members) || Contacts.CanFound(members)
             || Electorates.Quorum?.Decide(members).IsLost == false)
             foreach (var remote in _remotes & RemotesFor(members))
                 lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;

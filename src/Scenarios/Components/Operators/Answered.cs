@@ -50,7 +50,7 @@ internal sealed class Answered(ITruth truth) : IChecker
     {
         if (truth is IServiceTruth { MayHaveLostState: true }) return ServiceExemptions.StateLost;
         var actsAlone = truth.Quorate(coordinator)
-            ? HolderExemptions.IsUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
+            ? truth.Exemptions.MayBeUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
             : truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return actsAlone ? ServiceExemptions.LonePartition : null;
     }

@@ -11,7 +11,8 @@ internal static class ServiceExemptions
     public static Exemption StateLost { get; } = new(
         "replicated-state-lost",
         "At least half of the members had an empty disk, or one that had quorum alone; with quorum rules or "
-        + "zones, all nodes of a write quorum. So a committed attribute or decision may be gone.");
+        + "zones, all nodes of a write quorum, or a recovery gave up the last winners. So a committed attribute or "
+        + "decision may be gone.");
 
     public static Exemption ReturnedSurvivor { get; } = new(
         "survivor-just-returned",
