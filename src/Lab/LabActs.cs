@@ -64,6 +64,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public Action BreakSwitch(int device, DeviceFault fault) => lab.Switches.Break(device, fault);
 
+    public Action BreakWitness(WitnessFault fault) => lab.Witnesses.Break(fault);
+
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
         lab.Truth.Broke(fault.Resource);
@@ -104,8 +106,6 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void KillAgent(NodeId node) => throw Impossible(Act.KillAgent);
 
     public Action AtOtherSites(RivalAct act) => throw Impossible(Act.OtherSites);
-
-    public Action BreakWitness(WitnessFault fault) => throw Impossible(Act.BreakWitness);
 
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);
 

@@ -53,7 +53,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         if (_wanted is not { } wish || FindSpeaker() is not { } speaker) return;
         _wanted = null;
         var file = Path.Combine(folder, "next.yaml");
-        File.WriteAllText(file, LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited)) + Comment(wish.Change));
+        var text = LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited), lab.Witnesses);
+        File.WriteAllText(file, text + Comment(wish.Change));
         File.Delete(PidFile);
         _runs = true;
         shell.Start(

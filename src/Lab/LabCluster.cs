@@ -40,9 +40,11 @@ internal sealed class LabCluster : IDisposable
         Programs = new LabPrograms(this);
         Switches = new LabSwitches(this, scenario);
         _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
-        File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Cluster));
+        var key = Path.Combine(folder, "key");
+        ClusterKey.Create(key);
+        Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(key, LabClusterFile.NameOf(Cluster)));
+        File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Cluster, Witnesses));
         foreach (var node in Nodes) File.Copy(Path.Combine(folder, "cluster.yaml"), FileOf(node), overwrite: true);
-        ClusterKey.Create(Path.Combine(folder, "key"));
         foreach (var node in Nodes) node.DaemonEnded += ended => Loop.Post(() => OnDaemonEnded(ended));
     }
 
@@ -78,6 +80,8 @@ internal sealed class LabCluster : IDisposable
     public LabTruth Truth { get; }
 
     public LabSwitches Switches { get; }
+
+    public LabWitnesses Witnesses { get; }
 
     public LabNode this[NodeId node] => Nodes[node.Index];
 

@@ -8,11 +8,14 @@ namespace Ocf.Lab;
 /// <summary>Writes the cluster of a scenario as the <c>cluster.yaml</c> that its nodes in the lab read.</summary>
 internal static class LabClusterFile
 {
-    public static string Write(ClusterConfiguration cluster)
+    public static string NameOf(ClusterConfiguration cluster) => cluster.Name == "" ? "lab" : cluster.Name;
+
+    public static string Write(ClusterConfiguration cluster, LabWitnesses witnesses)
     {
         var real = cluster with
         {
-            Name = cluster.Name == "" ? "lab" : cluster.Name,
+            Name = NameOf(cluster),
+            Quorum = witnesses.Provide(cluster.Quorum),
             Nodes = [.. cluster.Nodes.Select((node, i) => node with
             {
                 Address = LabNetwork.AddressOf(new NodeId((byte)i), 0),

@@ -36,9 +36,8 @@ public static class LabLimits
                 refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
-                foreach (var act in verb.Needs)
-                    if (WhyNot(act) is { } reason)
-                        refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
+                foreach (var reason in ReasonsAgainst(verb, scenario).OfType<string>())
+                    refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
             if (!PortableWorkloads.Has(workload.Kind))
                 refused.Add(
@@ -64,10 +63,12 @@ public static class LabLimits
         Act.FillDisk => "the nodes share the machine's disk, and no one of them can fill it alone",
         Act.BreakDisk => "it needs a block device of its own for each node, and the kernel's device mapper to break it",
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
-        Act.BreakWitness => "a lab has no arbiter and no shared disk",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
         Act.OtherSites => "a lab has one cluster",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,
     };
+
+    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario) =>
+        verb is FailWitness fail ? [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)] : verb.Needs.Select(WhyNot);
 }

@@ -12,6 +12,8 @@ namespace Ocf.Lab;
 /// </summary>
 internal sealed class LabNetwork
 {
+    public const string ArbiterHost = "10.77.0.253";
+
     private const string Gateway = "10.77.0.254";
 
     private readonly LabShell _shell;
@@ -79,7 +81,7 @@ internal sealed class LabNetwork
         rules.Append("}\nchain routers { type filter hook input priority 0; policy accept;\n");
         foreach (var node in _all)
             if (!Cables.HasRoute(node))
-                rules.Append($"ip saddr {AddressOf(node, 0)} drop\n");
+                rules.Append($"ip saddr {AddressOf(node, 0)} ip daddr != {ArbiterHost} drop\n");
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
         var before = _unplugged;

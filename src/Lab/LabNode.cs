@@ -13,6 +13,9 @@ namespace Ocf.Lab;
 internal sealed class LabNode(
     NodeId id, string name, LabShell shell, Action<NodeId, int> plug, string folder, LabProgram installed)
 {
+    /// <summary>Where the machine finds <see cref="Shared"/>.</summary>
+    public const string SharedInside = "/run/lab";
+
     private static readonly TimeSpan BootPatience = TimeSpan.FromSeconds(20);
 
     private readonly object _gate = new();
@@ -28,6 +31,9 @@ internal sealed class LabNode(
 
     /// <summary>The data directory of the node.</summary>
     public string Disk => Path.Combine(folder, "data");
+
+    /// <summary>A folder that the lab fills for this machine alone, also while it has no power.</summary>
+    public string Shared => Path.Combine(folder, "shared");
 
     /// <summary>Process 1 of the machine, as the lab sees it; 0 without power.</summary>
     public int Machine { get; private set; }
@@ -64,7 +70,7 @@ internal sealed class LabNode(
         var dark = new ManualResetEventSlim(false);
         _dark = dark;
         var script = $"hostname {Name}; mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; " +
-            "touch /run/booted; while :; do sleep 86400 & wait $!; done";
+            $"ln -s {Shared} {SharedInside}; touch /run/booted; while :; do sleep 86400 & wait $!; done";
         var pidFile = Path.Combine(folder, "power");
         shell.Start(
             $"echo $$ > {pidFile}; " +
@@ -184,7 +190,7 @@ internal sealed class LabNode(
         Children(unshare).Find(machine => File.Exists($"/proc/{machine}/root/run/booted") && InOtherMounts(machine));
 
     /// <summary>The number in a file, once all of it is there; 0 before.</summary>
-    private static int WrittenIn(string file)
+    public static int WrittenIn(string file)
     {
         var text = File.Exists(file) ? File.ReadAllText(file) : "";
         return text.EndsWith('\n') ? int.Parse(text, CultureInfo.InvariantCulture) : 0;

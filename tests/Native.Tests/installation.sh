@@ -41,6 +41,11 @@ for machine in n2 n3; do
     on $machine test -s /srv/rehearsal/index.html
 done
 
+on n2 systemctl enable --now ocf-arbiter
+expect 'the arbiter is unprivileged' 'CapEff:0000000000000000' \
+    "$(on n2 grep CapEff "/proc/$(main_pid n2 ocf-arbiter)/status" | tr -d '\t')"
+on n2 sh -c "$(on n1 ocf arbiter request)"
+
 for machine in n1 n2 n3; do on $machine systemctl start --no-block ocf; done
 eventually serves n1
 await 'running(vip) and running(nginx)'

@@ -50,7 +50,8 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
             AllowTlsResume = false,
             ClientCertificateRequired = true,
             CertificateChainPolicy = Offline,
-            RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null,
+            RemoteCertificateValidationCallback = (_, certificate, _, _) =>
+                certificate is not null || Refuse("it has no certificate"),
         };
         await _stream.AuthenticateAsServerAsync(options, _closed.Token).ConfigureAwait(false);
         return TlsIdentity.FingerprintOf(_stream.RemoteCertificate);
@@ -67,11 +68,8 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
             AllowTlsResume = false,
             CertificateChainPolicy = Offline,
             RemoteCertificateValidationCallback = (_, certificate, _, _) =>
-            {
-                if (TlsIdentity.FingerprintOf(certificate) == pinned) return true;
-                Close("its fingerprint is not that of the cluster file; compare with 'ocf arbiter status' there");
-                return false;
-            },
+                TlsIdentity.FingerprintOf(certificate) == pinned
+                || Refuse("its fingerprint is not that of the cluster file; compare with 'ocf arbiter status' there"),
         };
         return _stream.AuthenticateAsClientAsync(options, _closed.Token);
     }
@@ -138,6 +136,13 @@ internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDis
         _reason ?? (fault is EndOfStreamException ? "the connection was closed" : fault.GetBaseException().Message);
 
     public void Dispose() => _stream.Dispose();
+
+    /// <summary>Keeps the reason, which the exception of the handshake lacks.</summary>
+    private bool Refuse(string reason)
+    {
+        Close(reason);
+        return false;
+    }
 
     private async Task WriteWaitingAsync()
     {

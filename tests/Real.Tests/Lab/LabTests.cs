@@ -112,6 +112,16 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
+    [Fact]
+    public async Task An_arbiter_of_the_lab_decides_a_split()
+    {
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("arbiter.yaml"));
+        output.WriteLine(run.ToString());
+        Assert.Equal(0, await run.EndAsync(0));
+        Assert.Matches("held +eventually +decided", run.Output);
+        Assert.Empty(LeftBy(run));
+    }
+
     /// <summary>CM1, LV1.</summary>
     [Fact]
     public async Task Each_of_two_networks_fails_and_no_member_is_lost()

@@ -40,12 +40,23 @@ internal sealed class NodeNamespaces : IDisposable
     /// <summary>Changes the node's port of the bridge, with the words of <c>ip link set</c>.</summary>
     public void SetPort(string node, string setting) => Ip($"-n {_bridge} link set port-{node} {setting}");
 
+    /// <summary>Drops all packets between the two sets of nodes, besides those that are dropped already.</summary>
+    public void Cut(IEnumerable<string> some, IEnumerable<string> others)
+    {
+        var pairs = some.Select(AddressOf).SelectMany(
+            one => others.Select(AddressOf).Select(other => $"{one} . {other}, {other} . {one}"));
+        Ip($"netns exec {_bridge} nft table bridge cut {{ chain cut {{ type filter hook forward priority 0; "
+            + $"ip saddr . ip daddr {{ {string.Join(", ", pairs)} }} drop; }}; }}");
+    }
+
+    public void Heal() => Ip($"netns exec {_bridge} nft delete table bridge cut");
+
     public void Dispose()
     {
         foreach (var name in _made) Ip($"netns del {name}");
     }
 
-    private static string AddressOf(string node) => $"10.79.0.{node[0] - 'a' + 1}";
+    public static string AddressOf(string node) => $"10.79.0.{node[0] - 'a' + 1}";
 
     private static void Ip(string arguments)
     {

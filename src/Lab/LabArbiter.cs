@@ -1,0 +1,58 @@
+using Ocf.Configuration;
+using Ocf.Real;
+
+namespace Ocf.Lab;
+
+/// <summary>A process <c>ocf arbiter run</c> in the lab's own namespace, which has admitted the cluster.</summary>
+internal sealed class LabArbiter
+{
+    private readonly LabShell _shell;
+    private readonly string _folder;
+    private Task _ended = Task.CompletedTask;
+    private int _process;
+
+    public LabArbiter(LabShell shell, string folder, int port, ClusterKey key)
+    {
+        (_shell, _folder) = (shell, folder);
+        Directory.CreateDirectory(folder);
+        new Admissions(Path.Combine(folder, "clusters")).Set(key.Name, TlsIdentity.Of(key).Fingerprint);
+        Address = new ArbiterAddress(LabNetwork.ArbiterHost, port, ArbiterProcess.IdentityIn(folder).Fingerprint);
+        shell.Run($"ip addr replace {Address.Host}/24 dev lab0");
+    }
+
+    public ArbiterAddress Address { get; }
+
+    /// <summary>Starts the process unless it lives.</summary>
+    public void Run(bool isPaused)
+    {
+        if (_ended.IsCompleted) Start();
+        _ = Libc.Signal(_process, isPaused ? Libc.Stop : Libc.Continue);
+    }
+
+    public void Kill()
+    {
+        if (!_ended.IsCompleted) _ = Libc.Signal(_process, Libc.Kill);
+        _ended.Wait();
+    }
+
+    /// <summary>The key and the admission stay, as if an operator had restored them.</summary>
+    public void Wipe()
+    {
+        Kill();
+        _shell.Run($"rm -rf {_folder}/votes");
+    }
+
+    private void Start()
+    {
+        var (pidFile, ended) = (Path.Combine(_folder, "pid"), new TaskCompletionSource());
+        File.Delete(pidFile);
+        _ended = ended.Task;
+        _shell.Start(
+            $"echo $$ > {pidFile}; exec {LabProgram.Ours.ForShell} arbiter run --data {_folder} "
+            + $"--address {Address.Host} --port {Address.Port} 2>> {_folder}/log",
+            _ => ended.SetResult());
+        while ((_process = LabNode.WrittenIn(pidFile)) == 0)
+            if (_ended.Wait(1))
+                throw new IOException("the arbiter does not start");
+    }
+}

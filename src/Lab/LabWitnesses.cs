@@ -1,0 +1,137 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>
+/// The arbiters, quorum disks and heuristics that stand in for those of a scenario, and their faults. A disk is a file,
+/// which each node reaches by a link of its own. No host, device or command that a scenario names is ever used.
+/// </summary>
+internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folder, ClusterKey key)
+{
+    private const string FailingHeuristics = "heuristics-fail";
+
+    private readonly Dictionary<string, LabArbiter> _arbiters = [];
+    private readonly Dictionary<string, string> _disks = [];
+    private readonly List<WitnessFault> _faults = [];
+
+    /// <summary>Null for a fault that a lab can make.</summary>
+    public static string? WhyNot(WitnessFault fault, ClusterConfiguration cluster) => fault.How switch
+    {
+        WitnessFaultKind.Slow => "nothing here delays packets or disks; 'how: cut' can be done",
+        WitnessFaultKind.CrashOnWrite => "nothing here stops a witness just after a write; 'how: down' can be done",
+        WitnessFaultKind.Hang when cluster.Quorum.Device is null => "no disk hangs here; 'how: cut' can be done",
+        _ => null,
+    };
+
+    /// <summary>The options with the lab's witnesses, each of which is made when it is first named.</summary>
+    public QuorumOptions Provide(QuorumOptions quorum)
+    {
+        if (quorum.Device is { } device)
+            quorum = quorum with
+            {
+                Device = device with { Arbiter = ArbiterFor(device.Arbiter.Host), Heuristics = HeuristicsOf(device) },
+            };
+        if (quorum.Disk is { } disk)
+            quorum = quorum with
+            {
+                Disk = disk with { Devices = [.. disk.Devices.Select(DiskFor)], Heuristics = HeuristicsOf(disk) },
+            };
+        if (quorum.Witness is not null) Apply();
+        return quorum;
+    }
+
+    /// <returns>What ends the fault.</returns>
+    public Action Break(WitnessFault fault)
+    {
+        if (fault.How == WitnessFaultKind.Wipe)
+        {
+            foreach (var (_, arbiter) in _arbiters.Where(each => fault.Affects(each.Key))) arbiter.Wipe();
+            foreach (var (_, file) in _disks.Where(each => fault.Affects(each.Key))) Initialise(file);
+        }
+        else
+        {
+            _faults.Add(fault);
+        }
+
+        Apply();
+        return () =>
+        {
+            if (_faults.Remove(fault)) Apply();
+        };
+    }
+
+    private static HeuristicsOptions HeuristicsOf(WitnessOptions witness) => witness.Heuristics with
+    {
+        Commands =
+        [
+            .. from command in witness.Heuristics.Commands
+               select KeyValuePair.Create(command.Key, $"test ! -L {LabNode.SharedInside}/{FailingHeuristics}"),
+        ],
+    };
+
+    private static void SetLink(LabNode node, string name, string target, bool exists)
+    {
+        var link = new FileInfo(Path.Combine(Directory.CreateDirectory(node.Shared).FullName, name));
+        if (!exists) link.Delete();
+        else if (link.LinkTarget is null) link.CreateAsSymbolicLink(target);
+    }
+
+    private ArbiterAddress ArbiterFor(string host)
+    {
+        var number = _arbiters.Count;
+        if (!_arbiters.ContainsKey(host))
+            _arbiters[host] = new(shell, $"{folder}/arbiter-{number}", ArbiterAddress.DefaultPort + number, key);
+        return _arbiters[host].Address;
+    }
+
+    private string DiskFor(string device)
+    {
+        if (_disks.TryAdd(device, $"{folder}/quorum-disk-{_disks.Count}"))
+        {
+            File.WriteAllBytes(_disks[device], new byte[QuorumDiskFile.MinBytes]);
+            Initialise(_disks[device]);
+        }
+
+        return $"{LabNode.SharedInside}/{Path.GetFileName(_disks[device])}";
+    }
+
+    private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(replaces: true);
+
+    private bool Has(WitnessFaultKind how, string name, NodeId? node = null) =>
+        _faults.Exists(fault => fault.How == how && fault.Affects(name, node));
+
+    /// <summary>TCP repeats what is dropped, so for single nodes a cut serves as a hang.</summary>
+    private bool IsCut(string host, NodeId node) => Has(WitnessFaultKind.Cut, host, node)
+        || (Has(WitnessFaultKind.Hang, host, node) && !Has(WitnessFaultKind.Hang, host));
+
+    private void Apply()
+    {
+        var rules = "";
+        foreach (var (host, arbiter) in _arbiters)
+        {
+            if (Has(WitnessFaultKind.Down, host)) arbiter.Kill();
+            else arbiter.Run(isPaused: Has(WitnessFaultKind.Hang, host));
+            foreach (var node in nodes.Where(node => IsCut(host, node.Id)))
+            {
+                var (address, port) = (LabNetwork.AddressOf(node.Id, 0), arbiter.Address.Port);
+                rules += $"ip saddr {address} tcp dport {port} drop; ip daddr {address} tcp sport {port} drop; ";
+            }
+        }
+
+        shell.Run(
+            "nft 'table ip arbiters; delete table ip arbiters; table ip arbiters { "
+            + $"chain in {{ type filter hook input priority 0; {rules}}}; "
+            + $"chain out {{ type filter hook output priority 0; {rules}}}; }}'");
+        foreach (var node in nodes)
+        {
+            var own = _faults.Where(fault => fault.From?.Contains(node.Id) ?? true)
+                .ToLookup(fault => fault.How == WitnessFaultKind.Heuristics);
+            SetLink(node, FailingHeuristics, "/dev/null", own[true].Any());
+            foreach (var (device, file) in _disks)
+                SetLink(node, Path.GetFileName(file), file, !own[false].Any(fault => fault.Affects(device, node.Id)));
+        }
+    }
+}
