@@ -32,7 +32,7 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
         """);
 
     public static SwarmTable Rules { get; } = new(
-        "quorum-mutants", "scenarios/everything.yaml", QuorumMutants.All,
+        "quorum-mutants", "scenarios/everything.yaml", [.. QuorumMutants.All, .. ScopeMutants.All],
         """
         # Mistakes in the quorum rules against the swarm over all features
 
