@@ -53,7 +53,7 @@ internal static class ZoneCheck
         _ => null,
     };
 
-    /// <summary>A node beside zones would weigh as much as each of them, which a forgotten key must not cause.</summary>
+    /// <summary>A node whose key was forgotten would weigh as much as a whole zone.</summary>
     private static string? FaultOf(NodeEntry node, IReadOnlyList<string> zones)
     {
         if (node.IsRemote)

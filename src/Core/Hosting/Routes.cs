@@ -88,7 +88,9 @@ public sealed class Routes
         foreach (var raised in kind.Raises)
         {
             var hearers = FindHearers(raised);
-            if (hearers.Length == 0 && raised != typeof(Arrived))
+            // A plug-in cannot name the internal events of the component that it replaces.
+            var isInternal = !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly;
+            if (hearers.Length == 0 && raised != typeof(Arrived) && !isInternal)
                 throw new CompositionFault($"{kind} raises {raised.Name}, and no component hears it");
             routes.Add(new Route(raised, hearers));
         }

@@ -30,7 +30,8 @@ internal sealed class ElectorateProposer(View view)
     {
         var reaching = NodeSet.Empty;
         foreach (var node in view.Nodes)
-            if (enrolled != 0 && _reports[node.Index] is { } report && (report.Identity == enrolled || report.IsDegraded))
+            if (enrolled != 0 && _reports[node.Index] is { } report
+                && (report.Identity == enrolled || report.IsDegraded))
                 reaching += node;
         if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
     }
