@@ -5,8 +5,6 @@ namespace Ocf.Nodes;
 /// <summary>A message of the change of electorates within one view.</summary>
 internal abstract record ElectorateMessage : Message
 {
-    public abstract ViewId View { get; init; }
-
     public override Channel Channel => Channel.Reliable;
 }
 
