@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-watchdog-pair-with-an-arbiter-stops-in-order
-summary: Each node of a pair restarts, the cluster is stopped, and one node restarts while the arbiter is down. No watchdog resets a node.
+summary: Each node of a pair restarts, one restarts while the arbiter is down, and the cluster is stopped. No watchdog resets a node.
 tags: [operator, watchdog]
 seeds: 1..50
 
@@ -18,9 +18,9 @@ cluster:
 steps:
   - {at: 10s, id: first, restart: {node: n1, down-for: 10s}}
   - {at: 30s, restart: {node: n2, down-for: 10s}}
-  - {at: 50s, id: both, for: 10s, cluster-stop: n1}
-  - {at: 70s, fail-witness: {how: down}}
+  - {at: 70s, for: 25s, fail-witness: {how: down}}
   - {at: 75s, id: last, restart: {node: n1, down-for: 10s}}
+  - {at: 110s, id: both, for: 10s, cluster-stop: n1}
 
 expect:
   always:

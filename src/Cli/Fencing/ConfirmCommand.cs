@@ -37,6 +37,7 @@ internal static class ConfirmCommand
             ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
                 + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "
                 + $"writes. In that case move the data directory of {target} away before it starts again."
-            : "this ends wait-for-all, but gives no votes; if a majority is permanently lost, run: ocf cluster recover";
+            : "this gives no votes, and at most ends wait-for-all; if the absent nodes are permanently lost, "
+                + "run: ocf cluster recover";
     }
 }

@@ -95,7 +95,8 @@ internal static class QuorumCommand
             if (now.Witness is { IsEnrolled: false, Fault: not "" } witness)
                 throw new CommandFailure(
                     ExitCode.Unsatisfied,
-                    $"the change is in force, but {now.Node} {witness.Fault}. It keeps trying: fix the cause and "
+                    $"the change is in force, but {now.Node} {witness.Fault}. Meanwhile neither half of the cluster "
+                    + "has quorum alone. Fix the cause, as with 'ocf quorum update', and "
                     + $"check 'ocf quorum', or run 'ocf quorum {(witness.IsDisk ? "disk" : "device")} remove'");
             if (cluster.IsOverdue)
                 throw new CommandFailure(

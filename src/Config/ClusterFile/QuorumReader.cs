@@ -39,10 +39,12 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     private (string Key, string Reason)? ConflictIn(QuorumOptions options)
     {
         var witness = options.Device is null ? "'disk'" : "'device'";
+        var rule = options.Witness is not null ? witness
+            : options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
         return options switch
         {
             { TwoNode: true, HasRules: true } => ("two-node",
-                "gives quorum to both nodes of a split pair, whatever another rule decides; remove one of the two"),
+                $"gives quorum to both nodes of a split pair, whatever {rule} decides; remove one of the two"),
             { Device: not null, Disk: not null } =>
                 ("disk", "and 'device' could each choose another half; remove one of the two"),
             { Witness: not null, AutoTieBreaker: not null } => ("auto-tie-breaker",

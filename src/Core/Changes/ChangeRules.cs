@@ -191,7 +191,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (_now.MemberNodes.Count > 1 && HasWinningSplit(_now) && !HasWinningSplit(next))
             yield return new Objection(
                 "no side of any split would have quorum, so the loss of one node would stop the others; " +
-                "add a node, or set 'two-node: true' under 'quorum'", true);
+                "add a node or an arbiter, or set 'two-node: true' under 'quorum' in a pair without zones", true);
     }
 
     /// <summary>Whether the others keep their quorum without some member.</summary>

@@ -105,11 +105,38 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 Overruled?.Invoke();
                 break;
             default:
+                OnVoting(raised);
                 OnLeaving(raised);
                 break;
         }
 
         Changed?.Invoke();
+    }
+
+    private void OnVoting(Event raised)
+    {
+        var witness = configuration.Quorum.Disk is null ? "the arbiter" : "the quorum disk";
+        switch (raised)
+        {
+            case VoteWanted wanted:
+                log.Notice("quorum", $"view {wanted.View} needs the vote of {witness}");
+                break;
+            case VoteGranted vote:
+                log.Notice("quorum", $"view {vote.View} has the vote of {witness}");
+                break;
+            case WitnessWarningChanged { Warning: "" }:
+                log.Notice("quorum", $"the warning about {witness} is cleared");
+                break;
+            case WitnessWarningChanged changed:
+                log.Warning("quorum", $"this node {changed.Warning}");
+                break;
+            case ElectorateEstablished { Electorate: var now }:
+                var known = configuration.AllNodes; // An earlier attempt may name a node that is removed now.
+                log.Notice("quorum", $"the voters are {Names(now.Voters & known)}"
+                    + (now.TieBreaker.IsEmpty ? "" : $"; {Names(now.TieBreaker & known)} wins a tie")
+                    + (now.Identity == 0 ? "" : $"; {witness} is enrolled"));
+                break;
+        }
     }
 
     private void OnLeaving(Event raised)

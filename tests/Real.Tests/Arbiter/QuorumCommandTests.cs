@@ -25,6 +25,8 @@ public sealed class QuorumCommandTests : ChangingCluster
         await QuorumAsync(0, "done", "update disk= auto-tie-breaker=true auto-tie-breaker-node=b");
         Assert.Equal("keeps-quorum loses-quorum", await LossesAsync());
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+        Assert.Contains("the voters are a, b; the quorum disk is enrolled", Nodes["a"].Error);
+        Assert.Contains("this node cannot use the quorum disk", Nodes["a"].Error);
     }
 
     private Task QuorumAsync(int exitCode, string text, string words) =>

@@ -71,7 +71,8 @@ public abstract class EveryRequestRules : AskedWorld
         using var program = await ConnectAloneAsync();
         var (last, view, over) = (1UL, 0UL, new HashSet<ulong>());
         await program.AskAsync(last, new WatchMembership());
-        foreach (var request in Empty) await program.AskAsync(++last, request);
+        // Some requests are refused on a connection that has many open calls.
+        foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await program.AskAsync(++last, request);
         StartOtherNodes();
         ClientTold next;
         do next = await NextAsync();
@@ -199,7 +200,8 @@ public abstract class EveryRequestRules : AskedWorld
     {
         using var program = await ConnectAloneAsync();
         var last = 0UL;
-        foreach (var request in Empty) await program.AskAsync(++last, request);
+        // Some requests are refused on a connection that has many open calls.
+        foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await program.AskAsync(++last, request);
         await program.AskAsync(++last, new WatchMembership());
         ClientTold? told;
         do Assert.False((told = await program.HearAsync())?.Standing.IsQuorate);

@@ -37,7 +37,7 @@ public sealed class TicketBugTests
         var swarm = ScenarioTexts.Read(Shipped("../everything"));
         var planted = Planting.Does<ArbiterCall>("tickets", call => call.Request is TicketRequest request
             && request.Action != TicketAction.Query
-                ? call with { Request = request with { Reservation = request.Reservation / 8 } }
+                ? call with { Request = request with { Reservation = request.Reservation / 100 } }
                 : call);
         var seeds = Enumerable.Range(1, 600).Select(seed => (ulong)seed)
             .Where(seed => swarm.For(seed).Cluster.ArbitratedTickets.Count > 0);

@@ -39,7 +39,7 @@ public sealed class ChaosRunTests
         foreach (var row in result.Coverage.Rows.Where(row => row.Group == "fault"))
             Assert.Equal(
                 StandardVerbs.All.Faults.First(kind => kind.Name == row.Name)
-                    is { IsSafe: true, IsOnRequest: false, Needs: not ChaosNeeds.Networks },
+                    is { IsSafe: true, IsOnRequest: false, Needs: not (ChaosNeeds.Networks or ChaosNeeds.Witness) },
                 row.Count > 0);
     }
 

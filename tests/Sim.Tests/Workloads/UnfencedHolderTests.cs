@@ -12,6 +12,7 @@ public sealed class UnfencedHolderTests
     [Theory]
     [InlineData(Thawed)]
     [InlineData(Swarm)]
+    [InlineData("a-long-absence-does-not-shorten-the-wait-for-a-lock")]
     [InlineData("a-pair-without-fencing-promotes-its-survivor")]
     public void One_holder_remains(string name)
     {

@@ -25,3 +25,6 @@ internal sealed record VoteMissed(ViewId View) : Event;
 /// <param name="Identity">Zero while this node reaches none.</param>
 /// <param name="IsDegraded">It reaches enough quorum disks for a vote, but not all, as enrolment needs.</param>
 internal sealed record WitnessSeen(ulong Identity, bool IsDegraded = false) : Event;
+
+/// <summary>For the log: what the status reports about the witness now; empty for nothing.</summary>
+internal sealed record WitnessWarningChanged(string Warning) : Event;

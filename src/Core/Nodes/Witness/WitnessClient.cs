@@ -22,6 +22,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
+        Tells = [typeof(WitnessWarningChanged)],
     };
 
     // For this view, and for later ones whose Install they have overtaken.
@@ -37,6 +38,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private ulong _incarnation;
     private ulong _generation;
     private WitnessSeen _seen = new(0);
+    private string _warning = "";
     private long _lastCall;
     private bool _hasCarrier = true;
     private bool _isPollArmed;
@@ -117,6 +119,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 break;
             case Reply reply:
                 OnReply(input.Now, reply, effects);
+                ReportWarning(effects);
                 break;
             case VoteRelayed vote:
                 OnVote(vote, effects);
@@ -194,6 +197,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private void Report(WitnessSeen seen, Effects effects)
     {
         if (seen != _seen) effects.Raise(_seen = seen);
+    }
+
+    private void ReportWarning(Effects effects)
+    {
+        var warning = string.Join("; ", Warnings);
+        if (warning != _warning) effects.Raise(new WitnessWarningChanged(_warning = warning));
     }
 
     private void OnVote(VoteRelayed vote, Effects effects)

@@ -1,4 +1,3 @@
-# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-long-absence-does-not-shorten-the-wait-for-a-lock
 summary: Without fencing, quorum passes from n1 and n2 through n2 to n3 alone within one lease. The clients of n3 wait until those of n1 have lost their locks.
