@@ -4,8 +4,8 @@ namespace Ocf.Tests;
 
 public sealed class ChaosTests
 {
-    private static IEnumerable<ChaosKind> Unasked =>
-        StandardVerbs.All.Faults.Where(kind => !kind.IsOnRequest && kind.Needs != ChaosNeeds.Networks);
+    private static IEnumerable<ChaosKind> Unasked => StandardVerbs.All.Faults
+        .Where(kind => !kind.IsOnRequest && kind.Needs is not (ChaosNeeds.Networks or ChaosNeeds.Witness));
 
     [Fact]
     public void Without_a_mix_every_safe_kind_is_in_it()
