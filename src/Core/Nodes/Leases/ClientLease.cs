@@ -24,6 +24,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
     private ViewQuorum? _quorum;
+    private NodeSet _reachable;
     private NodeSet _knownOff;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
@@ -42,7 +43,11 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),
         Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
-        Hears = [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured)],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured),
+            typeof(ContactsChanged),
+        ],
         Raises =
         [
             typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
@@ -78,6 +83,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(now, decided, effects);
+                break;
+            case ContactsChanged contacts:
+                _reachable = contacts.Reachable;
                 break;
             case NodesKnownOff off when off.Nodes != _knownOff:
                 _knownOff = off.Nodes;
@@ -147,6 +155,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Request(Instant now, Effects effects)
     {
         if (!_isInUse || _decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
+        // A stalled disk keeps an outdated view installed (a-stalled-node-loses-its-locks-during-an-upgrade).
+        var contacts = view.Nodes & (_reachable + self);
+        if (IsOldLevel(view) && contacts != view.Nodes && !_majority.IsQuorate(contacts)) return;
         if (!_isNeeded && AreEnough(_waitingForFencing + self, view))
         {
             (_isInUse, _lease) = (false, null);
@@ -237,7 +248,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool AreEnough(NodeSet nodes, View view) => _quorum?.IsWriteQuorum(nodes)
         ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes));
 
-    /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its own view.</summary>
+    /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its contacts.</summary>
     private static bool IsOldLevel(View view) => view.Level < ClientLeaseWanted.Level;
 
     /// <param name="Request">Its last one.</param>
