@@ -34,7 +34,10 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
 
 /// <summary>Something that an administrator must look at.</summary>
 /// <param name="Line">From 1; zero if it concerns the whole file.</param>
-public sealed record ImportRemark(string File, int Line, string What);
+public sealed record ImportRemark(string File, int Line, string What)
+{
+    public ImportImpact Impact { get; init; } = ImportImpact.Placement;
+}
 
 /// <summary>Collects remarks, and finds the lines that they are about.</summary>
 internal sealed class ImportRemarks(string file, string text)
