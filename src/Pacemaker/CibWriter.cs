@@ -36,7 +36,9 @@ public sealed class CibWriter
             "configuration",
             new XElement("crm_config", Block("cluster_property_set", input.Options)),
             new XElement("nodes", input.Nodes.Select(node =>
-                Element("node", ("id", node.Id), ("uname", node.Name), Block("utilization", node.Utilization)))),
+                Element(
+                    "node", ("id", node.Id), ("uname", node.Name), Block("instance_attributes", node.Attributes),
+                    Block("utilization", node.Utilization)))),
             new XElement("resources", input.Resources.Select(Resource)),
             Constraints(input),
             topology),

@@ -1,19 +1,34 @@
 using System.Globalization;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
 /// <summary>Dates and lengths of time as a CIB writes them.</summary>
-internal static class Durations
+public static class Durations
 {
-    public static string[] DateParts { get; } =
+    internal static string[] DateParts { get; } =
     [
         "years", "months", "monthdays", "yeardays", "weekdays", "weeks", "weekyears", "hours", "minutes", "seconds",
     ];
 
-    public static DateTimeOffset? Date(string? text) => DateTimeOffset.TryParse(
-        text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date) ? date : null;
+    /// <summary>A calendar, ordinal or week date of ISO 8601, perhaps with a time and an offset; else null.</summary>
+    public static DateTimeOffset? Date(string? text)
+    {
+        if (text?.Split('T', ' ')[0] is not { } day) return null;
+        var extended = day.Contains('-') ? day : day switch
+        {
+            [_, _, _, _, 'W', _, _, _] => $"{day[..4]}-{day[4..7]}-{day[7..]}",
+            { Length: 8 } => $"{day[..4]}-{day[4..6]}-{day[6..]}",
+            { Length: 7 } => $"{day[..4]}-{day[4..]}",
+            _ => day,
+        };
+        if (DateText.ReadDay(extended) is { } start) text = CivilTime.Write(start) + text[day.Length..];
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
+            ? date
+            : null;
+    }
 
-    public static DateTimeOffset Add(DateTimeOffset date, CibElement duration)
+    internal static DateTimeOffset Add(DateTimeOffset date, CibElement duration)
     {
         int Part(string name) => int.TryParse(duration[name], CultureInfo.InvariantCulture, out var part) ? part : 0;
         return date.AddYears(Part("years")).AddMonths(Part("months")).AddDays(7 * Part("weeks") + Part("days"))

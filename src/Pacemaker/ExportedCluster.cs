@@ -19,10 +19,16 @@ internal static class ExportedCluster
         var whole = input with
         {
             Options = [.. input.Options, Block([("cluster-name", cluster.Name), .. options])],
+            Nodes = [.. input.Nodes.Select(WithAttributes)],
             Resources = [.. cluster.Fencing.Select(each => Device(each, cluster)), .. input.Resources.Select(WithMeta)],
         };
         return cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>().Where(each => each.Number == 0)
             .Aggregate(whole, (all, first) => new ExportedInstances(cluster, first.Owner).Into(all));
+
+        NodeDefinition WithAttributes(NodeDefinition node) => node with
+        {
+            Attributes = [new("", 0, null, cluster.Nodes.First(each => each.Name == node.Name).Attributes)],
+        };
 
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
         {

@@ -57,18 +57,23 @@ internal static class AttributeCommand
     private static async Task ShowAsync(
         Cluster cluster, AttributeName meant, Terminal terminal, CancellationToken stop)
     {
-        var found = false;
+        var found = new HashSet<string>();
         foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
         {
             if (AttributeName.Of(entry.Key) is not { } name || name.Owner != meant.Owner) continue;
             if (name.Scope is not (AttributeName.Transient or AttributeName.Permanent)) continue;
             if (meant.Name != "" && name.Name != meant.Name) continue;
-            found = true;
+            found.Add(name.Name);
             var lasts = name.Scope == AttributeName.Transient ? " (until boot)" : "";
             terminal.Output.WriteLine(meant.Name == "" ? $"{name.Name} = {entry.Value}{lasts}" : entry.Value);
         }
 
-        if (!found && meant.Name != "")
+        var running = await cluster.Configuration.GetAsync(stop);
+        var nodes = Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Nodes ?? [];
+        foreach (var (name, value) in nodes.Where(each => each.Name == meant.Owner).SelectMany(each => each.Attributes))
+            if ((meant.Name == "" || name == meant.Name) && found.Add(name))
+                terminal.Output.WriteLine(meant.Name == "" ? $"{name} = {value} (cluster file)" : value);
+        if (found.Count == 0 && meant.Name != "")
             throw new CommandFailure(ExitCode.NoSuchObject, $"{meant.Owner} has no attribute '{meant.Name}'");
     }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 
 namespace Ocf.Cli;
 
@@ -77,7 +76,7 @@ internal sealed class TransitionOptions
     public long Time(ParseResult parsed)
     {
         if (parsed.GetValue(_date) is not { } text) return 0;
-        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
+        return Pacemaker.Durations.Date(text) is { } date
             ? date.ToUnixTimeSeconds()
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no time, such as 2026-01-31T12:00:00Z");
     }

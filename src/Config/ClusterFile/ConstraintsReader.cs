@@ -73,7 +73,7 @@ internal sealed class ConstraintsReader(
     {
         var score = ScoreText.Read(values, constraint.Take("score"), "'score'", Score.Infinity);
         var attribute = values.Scalar(constraint.Take("node-attribute"), "'node-attribute'")?.Value;
-        bool? influence = values.Flag(constraint.Take("influence"), "'influence'", true) ? null : false;
+        bool? influence = constraint.Take("influence") is { } flag ? values.Flag(flag, "'influence'", true) : null;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
         var parts = Split(text, "with");
         if (parts.Length != 2)
@@ -96,9 +96,10 @@ internal sealed class ConstraintsReader(
                     text.Place,
                     Codes.Contradiction,
                     $"'{primary.Id}' cannot depend on its own place; name another resource");
+            var isDefault = influence == true && groups.Any(group => group.IsCritical(dependent.Id));
             _colocations.Add(new ColocationConstraint(
                 $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
-                attribute, influence, []));
+                attribute, isDefault ? null : influence, []));
         }
     }
 

@@ -13,6 +13,8 @@ internal sealed record NodeEntry(string Name, Place Place, int Votes, int Port, 
 
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 
+    public IReadOnlyList<KeyValuePair<string, string>> Attributes { get; init; } = [];
+
     public bool IsRemote { get; init; }
 
     public string Zone { get; init; } = "";
@@ -21,6 +23,7 @@ internal sealed record NodeEntry(string Name, Place Place, int Votes, int Port, 
     {
         FurtherAddresses = Addresses.Skip(1).ToArray(),
         Utilization = Utilization,
+        Attributes = Attributes,
         IsRemote = IsRemote,
         Zone = Zone,
     };
@@ -126,13 +129,15 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var clock = ReadClock(node.Take("clock"));
         var utilization = UtilizationText.Read(values, node.Take("utilization"));
         var zone = ZoneCheck.Read(values, node.Take("zone"));
-        node.NotYet("disk", "attributes");
+        var attributes = NodeAttributesText.Read(values, node.Take("attributes"), name.Value);
+        node.NotYet("disk");
         node.Finish();
         return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
         {
             Addresses = addresses,
             Id = new NodeId((byte)number),
             Utilization = utilization,
+            Attributes = attributes,
             IsRemote = isRemote,
             Zone = zone,
         };

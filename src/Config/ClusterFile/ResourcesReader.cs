@@ -132,7 +132,7 @@ internal sealed class ResourcesReader(
     private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
-        meta?.NotYet("critical", "allow-unhealthy-nodes", "container-attribute-target");
+        meta?.NotYet("allow-unhealthy-nodes", "container-attribute-target");
         meta?.Finish();
         return resource;
     }

@@ -31,7 +31,7 @@ internal static class ConstraintsText
         .Add("colocation", colocation.Id)
         .AddUnless(colocation.Score == Score.Infinity, "score", ScoreText.Write(colocation.Score))
         .AddUnless(colocation.NodeAttribute is null, "node-attribute", colocation.NodeAttribute ?? "")
-        .AddFlag("influence", colocation.Influence ?? true, true)
+        .AddUnless(colocation.Influence is null, "influence", colocation.Influence == true ? "true" : "false")
         .Mapping;
 
     private static YamlMapping Write(OrderConstraint order) => new MappingBuilder()

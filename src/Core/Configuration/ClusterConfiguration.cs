@@ -218,6 +218,9 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
     /// <summary>What it has to offer to resources, such as memory.</summary>
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 
+    /// <summary>The values of its attributes while the replicated state has none of the same name.</summary>
+    internal IReadOnlyList<KeyValuePair<string, string>> Attributes { get; init; } = [];
+
     /// <summary>See <see cref="ClusterConfiguration.RemoteNodes"/>. Such a node has no votes.</summary>
     public bool IsRemote { get; init; }
 

@@ -208,6 +208,7 @@ public sealed class SettingList
         if (node.IsRemote) Vital($"{path}.remote", Text(true));
         if (node.Zone != "") Vital($"{path}.zone", node.Zone);
         foreach (var (name, amount) in node.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
+        foreach (var (name, value) in node.Attributes) Vital($"{path}.attributes.{name}", value);
         if (node.Address == "") return;
         Lesser($"{path}.address", string.Join(' ', node.Addresses));
         Lesser($"{path}.port", Text(node.Port));
@@ -273,7 +274,7 @@ public sealed class SettingList
         {
             var path = $"constraints.colocation.{each.Id}";
             Vital(path, Text(each.Score));
-            if (each.Influence == false) Vital($"{path}.influence", Text(false));
+            if (each.Influence is { } influence) Vital($"{path}.influence", Text(influence));
             if (each.NodeAttribute is { } attribute) Vital($"{path}.node-attribute", attribute);
         }
 

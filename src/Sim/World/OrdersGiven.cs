@@ -26,6 +26,7 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
             if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
                 || one.Stickiness != other.Stickiness || !one.Scores.SequenceEqual(other.Scores)
                 || one.StartedMembers != other.StartedMembers || one.QuorumScope != other.QuorumScope
+                || one.StaysUnpromoted != other.StaysUnpromoted || one.CriticalMembers != other.CriticalMembers
                 || !one.Members.Zip(other.Members, RunningCopies.AreEqual).All(isEqual => isEqual)
                 || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next)))
                 _off[one.Index] = cluster.AllNodes;

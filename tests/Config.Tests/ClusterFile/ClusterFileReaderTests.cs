@@ -137,7 +137,8 @@ public sealed class ClusterFileReaderTests
         "'is-managed' concerns a whole group; write it in the meta of the group")]
     [InlineData("target-role: Stopped", "target-role: Promoted", "'Promoted' as 'target-role' is not supported yet")]
     [InlineData(
-        "target-role: Stopped", "critical: true", "'critical' in 'meta' of resource 'solo' is not supported yet")]
+        "target-role: Stopped", "allow-unhealthy-nodes: true",
+        "'allow-unhealthy-nodes' in 'meta' of resource 'solo' is not supported yet")]
     [InlineData(
         "\"ocf:heartbeat:Dummy\"",
         "\"ocf:../..:Dummy\"",

@@ -39,7 +39,7 @@ public static class ClusterDescription
             IsWanted = [.. groups.Select(each => each.Started)],
             IsManaged = [.. groups.Select(each => each.IsLookedAfter)],
             Preferred = new NodeId?[groups.Count], Banned = new NodeSet[groups.Count],
-            LastTargets = new NodeId?[groups.Count],
+            LastTargets = new NodeId?[groups.Count], Facts = new NodeFacts(configuration).All,
         };
     }
 

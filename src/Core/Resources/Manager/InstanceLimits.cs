@@ -52,10 +52,11 @@ internal static class InstanceLimits
     /// that other instances have filled, for ever (instances-do-not-chase-the-resource-that-they-run-with).
     /// </summary>
     public static bool? InfluenceOf(ColocationConstraint colocation, ClusterConfiguration configuration) =>
-        configuration.FindGroupWith(colocation.Dependent) is >= 0 and var group
-        && configuration.Groups[group].Instance is not null
-            ? false
-            : colocation.Influence;
+        configuration.Groups[configuration.FindGroupWith(colocation.Dependent)] switch
+        {
+            { Instance: not null } => false,
+            var group => colocation.Influence ?? (group.IsCritical(colocation.Dependent) ? null : false),
+        };
 
     /// <summary>Of <c>ordered</c> clones. No instance needs another one, so the orders are optional.</summary>
     public static IEnumerable<OrderConstraint> Orders(IReadOnlyList<ResourceGroup> groups) =>

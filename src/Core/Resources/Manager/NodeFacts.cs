@@ -24,13 +24,13 @@ internal sealed class NodeFacts
         Invariant.That(configuration.Locations.All(location => location.Rules.Count <= 1));
         _configuration = configuration;
         _all = new SortedDictionary<(string, string), string>?[configuration.Nodes.Count];
-        All = Array.ConvertAll(_all, Listed);
         foreach (var location in configuration.Locations)
             if (location.Rules is [var rule])
                 _askedFor.UnionWith(AttributesOf(rule));
         for (var i = 0; i < configuration.Colocations.Count; i++)
             if (configuration.Colocations[i].NodeAttribute is { } attribute)
                 _askedFor.Add(attribute);
+        All = [.. _all.Select(Listed)];
     }
 
     /// <summary>By node; another list after each change.</summary>
@@ -57,12 +57,16 @@ internal sealed class NodeFacts
             else (_all[node.Index] ??= [])[(name.Scope, name.Name)] = value;
         }
 
-        if (isNews) All = Array.ConvertAll(_all, Listed);
+        if (isNews) All = [.. _all.Select(Listed)];
         return isNews;
     }
 
-    private static (string, string)[] Listed(SortedDictionary<(string Scope, string Name), string>? facts) =>
-        facts is null ? [] : [.. facts.Select(fact => (fact.Key.Name, fact.Value))];
+    /// <summary>The first value of a name counts, so those of the cluster file are defaults.</summary>
+    private (string, string)[] Listed(SortedDictionary<(string Scope, string Name), string>? facts, int node) =>
+    [
+        .. facts?.Select(fact => (fact.Key.Name, fact.Value)) ?? [],
+        .. from each in _configuration.Nodes[node].Attributes where IsAskedFor(each.Key) select (each.Key, each.Value),
+    ];
 
     private bool IsAskedFor(string name) => _askedFor.Contains(name)
         || (_configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None

@@ -238,7 +238,7 @@ internal sealed class SchedulerModel
                 // Else that of its clone would count, which is about the instances.
                 Meta = [Block(("ordered", "true"))],
             };
-        if (group.CloneOptions is not { } clone) return inner;
+        if (group.CloneOptions is not { } clone) return WithRole(inner, group);
         var outer = new ResourceDefinition(ResourceKind.Clone, NameOf(group))
         {
             Children = [inner],
@@ -249,8 +249,11 @@ internal sealed class SchedulerModel
                     ("promoted-max", Text(clone.PromotedMax)), ("clone-min", Text(clone.Min))),
             ],
         };
-        return With(outer, ResourceOptions.Clone, clone);
+        return WithRole(With(outer, ResourceOptions.Clone, clone), group);
     }
+
+    private static ResourceDefinition WithRole(ResourceDefinition definition, ResourceGroup group) =>
+        group.StaysUnpromoted ? With(definition, "target-role", "Unpromoted") : definition;
 
     private static ResourceDefinition Define(Resource resource, int stickiness)
     {

@@ -61,6 +61,10 @@ internal static class SchedulerStatus
                 (changed ??= [.. model.Definitions])[group.Index] = definition;
             foreach (var node in BannedFor(model, situation, group))
                 locations.Add(model.Wish(group, node, Score.MinusInfinity));
+            for (var i = group.CriticalMembers; i < enabled; i++)
+                foreach (var node in BannedFor(model, situation, group.Members[i]))
+                    locations.Add(
+                        model.Wish(group, node, Score.MinusInfinity) with { Resources = [group.Members[i].Id] });
             if (situation.Unsteady.Overlaps(situation.Members))
                 foreach (var node in situation.Members - situation.Unsteady)
                     if (group.Scores[node.Index] >= 0)
@@ -113,8 +117,8 @@ internal static class SchedulerStatus
         task, task, 0, code, expected, OperationStatus.Done, call, 0, null, null, null, null, null);
 
     /// <summary>
-    /// A group runs as a whole, so it keeps off each node that cannot run one of its enabled members. Where no node
-    /// can, none of them runs.
+    /// A group runs as a whole, so it keeps off each node that cannot run one of its enabled, critical members.
+    /// Where no node can, none of them runs.
     /// </summary>
     private static NodeSet BannedFor(SchedulerModel model, in Situation situation, ResourceGroup group)
     {
@@ -126,13 +130,10 @@ internal static class SchedulerStatus
         if (!model.Stale.Allows(AgentAction.Start, group))
             nodes |= situation.CatchingUp & situation.Table.In(group.Members[0].Index, ResourceState.Stopped);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
-        for (int i = 0, enabled = situation.EnabledMembersOf(group); i < enabled; i++)
+        for (int i = 0, count = Math.Min(situation.EnabledMembersOf(group), group.CriticalMembers); i < count; i++)
         {
-            var member = group.Members[i].Index;
-            nodes |= situation.Table.BannedOn(member) | StepRules.HeldByRivals(model, situation, member);
-            if (situation is { IsStale: false, FailedBefore: { } before }) nodes |= before[member];
-            if (group.CloneOptions is null && situation.Table.InvalidSays(member).Overlaps(situation.Members))
-                return situation.Members;
+            if (IsInvalid(situation, group.Members[i])) return situation.Members;
+            nodes |= BannedFor(model, situation, group.Members[i]);
         }
 
         // What is blocked cannot leave, and would only push away the resources that it follows.
@@ -140,6 +141,17 @@ internal static class SchedulerStatus
             nodes -= situation.Table.Demanding(group.Members[i].Index, OnFail.Block);
         return nodes & situation.Members;
     }
+
+    private static NodeSet BannedFor(SchedulerModel model, in Situation situation, Resource member)
+    {
+        if (IsInvalid(situation, member)) return situation.Members;
+        var nodes = situation.Table.BannedOn(member.Index) | StepRules.HeldByRivals(model, situation, member.Index);
+        if (situation is { IsStale: false, FailedBefore: { } before }) nodes |= before[member.Index];
+        return nodes & situation.Members;
+    }
+
+    private static bool IsInvalid(in Situation situation, Resource member) =>
+        member.CloneOptions is null && situation.Table.InvalidSays(member.Index).Overlaps(situation.Members);
 
     /// <summary>
     /// What would have to wait for a lost node before it can start elsewhere is not stopped for a better place. Nor

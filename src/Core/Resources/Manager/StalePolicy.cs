@@ -45,7 +45,7 @@ internal sealed class StalePolicy
     public bool HoldsBack(ResourceGroup group, in Situation situation) =>
         (_isConfined[group.Index] && situation.EnabledMembersOf(group) is > 0 and var enabled
             && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty)
-        || (group.IsPromotable && situation.HomesOf(group).IsEmpty);
+        || (group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty);
 
     /// <summary>The promotion score with which an instance keeps its role.</summary>
     public static int ScoreOf(ResourceState state) =>

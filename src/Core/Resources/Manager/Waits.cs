@@ -46,6 +46,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             if (picture.WhyNotAsWanted(group) is not "" and var why)
                 yield return Wait(group.Id, why, RemediesFor(obstacle, group, now));
             else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
+                && !group.StaysUnpromoted
                 && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared))
                 yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now));
         }

@@ -41,6 +41,9 @@ public sealed record Resource(
     /// <summary>What this member adds to <see cref="ResourceGroup.Stickiness"/> while it runs.</summary>
     public int Stickiness { get; init; }
 
+    /// <summary>False stops it rather than move what it runs with (<c>critical</c>).</summary>
+    internal bool IsCritical { get; init; } = true;
+
     public Requirement Requires { get; init; }
 
     /// <summary>It does not run on a node that a fence device has cut off from its storage or network.</summary>

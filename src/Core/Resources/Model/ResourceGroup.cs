@@ -42,6 +42,23 @@ public sealed record ResourceGroup(
 
     public bool IsPromotable => Members is [{ IsPromotable: true }, ..];
 
+    /// <summary>Its instances run, and none is promoted (<c>target-role: Unpromoted</c>).</summary>
+    internal bool StaysUnpromoted { get; init; }
+
+    /// <summary>How many members decide its node. The first that is not critical, and those behind it, follow.</summary>
+    internal int CriticalMembers
+    {
+        get
+        {
+            var count = 1;
+            while (count < Members.Count && (Members[count].IsCritical || CloneOptions is not null)) count++;
+            return count;
+        }
+    }
+
+    /// <summary>Whether the group, or its member of that id, has a say in the place of what it runs with.</summary>
+    internal bool IsCritical(string id) => Members.Any(member => member.IsCritical && (id == Id || id == member.Id));
+
     /// <summary>How many members precede the first one whose own <c>target-role</c> is <c>Stopped</c>.</summary>
     public int StartedMembers
     {

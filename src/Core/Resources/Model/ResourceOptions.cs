@@ -20,6 +20,15 @@ internal static class ResourceOptions
         Unsupported = ["Promoted", "Unpromoted"],
     };
 
+    private static readonly ChoiceType<(bool Runs, bool IsUnpromoted)> GroupRoles = new(
+    [
+        .. Roles.Rows.Select(row => (row.Word, (row.Value, false), row.Meaning)),
+        ("Unpromoted", (true, true), "The resource runs, and no instance is promoted. Not for a member of a group."),
+    ])
+    {
+        Unsupported = ["Promoted"],
+    };
+
     private static readonly ChoiceType<Requirement> Requirements = new(
         ("unfencing", Requirement.Unfencing, "Its shared storage. The resource starts only on a node that has it."),
         ("network", Requirement.Network, "Its network, as for an address."),
@@ -75,6 +84,11 @@ internal static class ResourceOptions
             + "the actions migrate_to and migrate_from. In a group the members before it need it too.",
             OptionTraits.Vital)
         .Add(
+            "critical", Flag, it => it.IsCritical, (it, value) => it with { IsCritical = value },
+            "With false the resource stops where it cannot run, and does not move the earlier members of its group "
+            + "or what it is colocated with. It is the default of 'influence'.",
+            OptionTraits.Vital | OptionTraits.Scheduled)
+        .Add(
             "requires", Requirements, it => it.Requires, (it, value) => it with { Requires = value },
             "What a lost node must have lost at least, before the resource is recovered from it.",
             OptionTraits.Vital | OptionTraits.NotImported);
@@ -88,7 +102,8 @@ internal static class ResourceOptions
             + "cluster.",
             OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
         .Add(
-            "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
+            "target-role", GroupRoles, it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
+            (it, value) => it with { Started = value.Runs, StaysUnpromoted = value.IsUnpromoted },
             "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
             "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },

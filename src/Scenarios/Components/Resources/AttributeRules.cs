@@ -108,5 +108,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
     /// <summary>Permanent attributes first, because they win.</summary>
     private IEnumerable<AttributeValue>? Of(NodeId node) => attributes
         ?.Where(each => each.Name.Owner == cluster.NameOf(node))
-        .OrderBy(each => each.Name.Scope != AttributeName.Permanent);
+        .OrderBy(each => each.Name.Scope != AttributeName.Permanent)
+        .Concat(cluster.Nodes[node.Index].Attributes.Select(
+            each => new AttributeValue(new(AttributeName.Permanent, cluster.NameOf(node), each.Key), each.Value)));
 }

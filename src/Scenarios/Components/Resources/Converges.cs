@@ -106,6 +106,8 @@ internal sealed class Converges(ITruth truth) : IChecker
                 ? $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}"
             : truth.IsWanted(group.Index) && !member.Started && truth.ActiveOn(member.Index).Overlaps(left)
                 ? $"{member.Id} runs, although its target-role is Stopped"
+            : truth.IsWanted(group.Index) && group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(left)
+                ? $"{member.Id} is promoted, although its target-role is Unpromoted"
             : truth.IsWanted(group.Index) && group.IsScoped && truth.ViewOf(core.Lowest) is { } view
                 && truth.ActiveOn(member.Index)
                     .Overlaps(left - ZoneVotes.Admitted(group, view.Nodes, isQuorate: true, truth.Cluster))
@@ -116,7 +118,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindIdle(ResourceGroup group, RunnableNodes runnable, RecoveryDoubts doubts)
     {
         var nodes = runnable.For(group);
-        return Demand(nodes, doubts.About(group, nodes, Role.Started), left => FindStopped(group, left))
+        return Demand(nodes, doubts.About(group, nodes, Role.Started), left => FindStopped(group, left, runnable))
             ?? Demand(
                 runnable.ForPromotion(group, nodes), doubts.About(group, nodes, Role.Promoted),
                 left => FindUnpromoted(group, left));
@@ -140,11 +142,11 @@ internal sealed class Converges(ITruth truth) : IChecker
     }
 
     /// <summary>A clone may also run on nodes on which it is not demanded.</summary>
-    private string? FindStopped(ResourceGroup group, NodeSet nodes)
+    private string? FindStopped(ResourceGroup group, NodeSet nodes, RunnableNodes runnable)
     {
         var first = group.Members[0];
         var (home, wanted) = (truth.ActiveOn(first.Index), Math.Min(nodes.Count, first.MaxActive));
-        var isWhole = group.Members.Take(group.StartedMembers).All(member => truth.ActiveOn(member.Index) == home);
+        var isWhole = runnable.MembersOn(home, group).All(member => truth.ActiveOn(member.Index) == home);
         if (isWhole && home.Count >= wanted && home.Count <= first.MaxActive) return null;
         var where = wanted == 1 ? "exactly one node" : $"{wanted} nodes";
         return $"{group.Id} does not run as a whole on {where}, although it can";

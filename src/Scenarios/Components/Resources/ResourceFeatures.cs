@@ -65,6 +65,7 @@ internal static class ResourceFeatures
     private static void AddAttributes(Draft draft)
     {
         draft.Add("resources", $"id: ruled, {Dummy}");
+        draft.SetOnNode(draft.OneOf(draft.Nodes), "attributes", draft.OneOf("{weak: 1}", "{weak: 2}", "{rack: a}"));
         draft.Add("constraints", draft.OneOf(
             "location: ruled if not_defined weak, score: -INFINITY",
             "location: ruled if defined weak, score-attribute: weak",
@@ -116,6 +117,9 @@ internal static class ResourceFeatures
         draft.Add("resources", "id: rare, " + draft.OneOf(
             $"{Dummy}, meta: {{is-managed: false}}",
             $"{Dummy}, meta: {{maintenance: true}}",
+            $"{Stateful}, clone: {{promotable: true}}, meta: {{target-role: Unpromoted}}",
+            $"group: [{{id: vital, {Dummy}}}, {{id: minor, {Dummy}}}], "
+            + "meta: {critical: false, migration-threshold: 1}",
             $"{Dummy}, meta: {{allow-migrate: true}}, migrate-timeout: 5s, process: {{at-once: 1}}",
             $"{Stateful}, clone: {{globally-unique: true, promotable: true, clone-max: 3, clone-node-max: 2, "
             + "promoted-max: 2, promoted-node-max: 2}",

@@ -35,7 +35,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     /// <param name="nodes">Those on which it can run.</param>
     public NodeSet ForPromotion(ResourceGroup group, NodeSet nodes)
     {
-        if (!group.IsPromotable) return NodeSet.Empty;
+        if (!group.IsPromotable || group.StaysUnpromoted) return NodeSet.Empty;
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
         if (truth is IServiceTruth services) active &= services.Candidates(group);
@@ -57,10 +57,18 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
             .All(need => load[need.Key].Sum() <= capacity.FirstOrDefault(each => each.Key == need.Key).Value);
     }
 
+    /// <summary>The members that must run there. One that is not critical stops where it is banned.</summary>
+    public IEnumerable<Resource> MembersOn(NodeSet home, ResourceGroup group) =>
+        group.Members.Take(group.StartedMembers).TakeWhile(
+            (member, place) => place < group.CriticalMembers || home.Those(node => IsBanned(member, node)).IsEmpty);
+
+    private bool IsBanned(Resource member, NodeId node) =>
+        _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);
+
     private bool Admits(NodeId node, ResourceGroup group) =>
         NamedNodes.Admit(truth.Cluster, group, node) && rules.Forbid(group, node, Role.Started) != true
         && !truth.IsStandby(node) && _exact?.IsInMaintenance(node) != true
-        && !group.Members.Any(each => _exact?.IsBarred(each.Index, node) == true || truth.IsBanned(each.Index, node))
+        && !group.Members.Any(each => IsBanned(each, node))
         && (truth.ActiveOn(group.Members[^1].Index).Contains(node)
             || !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax))
         && HasRoom(node, group, each => truth.ActiveOn(each.Index).Contains(node));

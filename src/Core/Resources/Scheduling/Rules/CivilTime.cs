@@ -33,6 +33,18 @@ internal readonly struct CivilTime
         return isMoment ? DayOf(year, month, day) * SecondsOfDay + hour * 3600 + minute * 60 + second : null;
     }
 
+    /// <summary>The start of a day of the year, counted from 1; null if the year has none such.</summary>
+    public static long? AtOrdinal(int year, int day) =>
+        year > 0 && day > 0 && day <= LengthsOf(year).Sum() ? (ToDays(year) + day - 1) * SecondsOfDay : null;
+
+    /// <summary>The start of a day of an ISO week, of which the first has the fourth of January.</summary>
+    public static long? AtWeek(int year, int week, int day)
+    {
+        if (AtOrdinal(year, 4) is not { } fourth || day is < 1 or > 7) return null;
+        var start = fourth + (7L * (week - 1) + day - new CivilTime(fourth).WeekDay) * SecondsOfDay;
+        return new CivilTime(start).WeekYear == year ? start : null;
+    }
+
     /// <summary>As <c>2026-12-24</c>, or with the time if that is not midnight.</summary>
     public static string Write(long seconds)
     {
@@ -102,7 +114,7 @@ internal readonly struct CivilTime
 
     private static (int Year, int Month, int Day) FromDays(long day)
     {
-        var year = 1970 + Floor(day, 366);
+        var year = 1970 + Floor(day, day < 0 ? 365 : 366);
         while (ToDays(year + 1) <= day) year++;
         var left = (int)(day - ToDays(year));
         Invariant.That(left is >= 0 and < 366);

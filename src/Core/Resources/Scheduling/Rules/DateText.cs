@@ -76,17 +76,29 @@ internal static class DateText
         return parts;
     }
 
-    /// <summary>As <c>2026-12-24</c> or <c>2026-12-24T18:00:00</c>, perhaps with a Z.</summary>
+    /// <summary>A day, perhaps with a time and a Z, as in <c>2026-12-24T18:00:00</c>.</summary>
     public static long? ReadDate(string word)
     {
         var halves = word.TrimEnd('Z').Split('T');
-        int?[] day = [.. halves[0].Split('-').Select(ReadNumber)];
         int?[] time = halves.Length > 1 ? [.. halves[1].Split(':').Select(ReadNumber)] : [0, 0];
-        if (halves.Length > 2 || day is not [{ } year, { } month, { } date]) return null;
-        return time switch
+        return halves.Length > 2 ? null : ReadDay(halves[0]) + time switch
         {
-            [{ } hour, { } minute] => CivilTime.At(year, month, date, hour, minute, 0),
-            [{ } hour, { } minute, { } second] => CivilTime.At(year, month, date, hour, minute, second),
+            [{ } hour, { } minute] => CivilTime.At(1970, 1, 1, hour, minute, 0),
+            [{ } hour, { } minute, { } second] => CivilTime.At(1970, 1, 1, hour, minute, second),
+            _ => null,
+        };
+    }
+
+    /// <summary>The three forms of ISO 8601: <c>2026-12-24</c>, <c>2026-358</c> and <c>2026-W52-4</c>.</summary>
+    public static long? ReadDay(string text)
+    {
+        var parts = text.Split('-');
+        return Array.ConvertAll(parts, ReadNumber) switch
+        {
+            [{ } year, { } month, { } day] => CivilTime.At(year, month, day, 0, 0, 0),
+            [{ } year, { } day] when parts[1].Length == 3 => CivilTime.AtOrdinal(year, day),
+            [{ } year, null, { } day] when parts[1] is ['W', .. var rest] && ReadNumber(rest) is { } week =>
+                CivilTime.AtWeek(year, week, day),
             _ => null,
         };
     }
