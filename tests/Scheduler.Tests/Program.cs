@@ -15,6 +15,9 @@ internal static class Program
                               reports/scheduler-speed.*; crm_simulate has SECONDS for each, and is not asked with 0
         write SEED            print a random cluster
         compare SEED N DIR    compare N random clusters with crm_simulate, and write those that differ to DIR
+        mutate FOLDER SEED N [DIR]
+                              compare N mutants of the cases with crm_simulate, and write those that differ to DIR
+        oracle FOLDER         list the cases for which crm_simulate does not give the recorded result
         show FILE...          show how the plans for these clusters differ from those of crm_simulate
         """;
 
@@ -37,10 +40,14 @@ internal static class Program
                 return 0;
             case ["compare", var seed, var count, var folder, .. var shown]:
                 return Differences.Count(Number(seed), Number(count), folder, shown is [var most] ? Number(most) : 10);
+            case ["mutate", var folder, var seed, var count, .. var kept]:
+                return new MutantScore(folder).Write(Number(seed), Number(count), kept.FirstOrDefault());
+            case ["oracle", var folder]:
+                return new MutantScore(folder).CheckOracle();
             case ["show", .. var files]:
                 foreach (var file in files) Differences.Show(file);
                 return 0;
-            case ["score" or "speed"] or ["compare", ..]:
+            case ["score" or "speed"] or ["compare" or "mutate" or "oracle", ..]:
                 await Console.Error.WriteLineAsync(Usage).ConfigureAwait(true);
                 return 64;
             default:

@@ -14,14 +14,26 @@ internal static class CrmSimulate
 
     /// <summary>What the program prints; null if it refuses the cluster.</summary>
     /// <remarks>Answers are kept in the folder that <c>OCF_ORACLE_CACHE</c> names, if it names one.</remarks>
-    public static string? Ask(string cluster)
+    public static string? Ask(string cluster) => Cached(cluster, "", Run);
+
+    /// <summary>The CIB after the transition; null if the program refuses the cluster.</summary>
+    public static string? After(string cluster) => Cached(cluster, ".xml", _ =>
     {
-        if (Environment.GetEnvironmentVariable("OCF_ORACLE_CACHE") is not { Length: > 0 } folder) return Run(cluster);
-        var path = Path.Combine(folder, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(cluster))));
+        var path = Path.GetTempFileName();
+        var isDone = Run(cluster, ["--simulate", "--save-output", path], Timeout.InfiniteTimeSpan).Answer is not null;
+        var after = File.ReadAllText(path);
+        File.Delete(path);
+        return isDone ? after : null;
+    });
+
+    private static string? Cached(string cluster, string ending, Func<string, string?> ask)
+    {
+        if (Environment.GetEnvironmentVariable("OCF_ORACLE_CACHE") is not { Length: > 0 } folder) return ask(cluster);
+        var path = Path.Combine(folder, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(cluster))) + ending);
         if (!File.Exists(path))
         {
             var draft = Path.Combine(Directory.CreateDirectory(folder).FullName, Path.GetRandomFileName());
-            File.WriteAllText(draft, Run(cluster));
+            File.WriteAllText(draft, ask(cluster));
             File.Move(draft, path, overwrite: true);
         }
 
@@ -31,21 +43,22 @@ internal static class CrmSimulate
     /// <summary>How long the program takes to read a cluster and to plan; it is ended after the given time.</summary>
     public static (TimeSpan Time, bool HasEnded) TimeToPlan(string cluster, TimeSpan patience)
     {
-        var (answer, time) = Run(cluster, "--run", patience);
+        var (answer, time) = Run(cluster, ["--run"], patience);
         return answer is null && time < 0.9 * patience
             ? throw new InvalidOperationException("crm_simulate refuses the cluster")
             : (time, answer is not null);
     }
 
-    private static string? Run(string cluster) => Run(cluster, "--simulate", Timeout.InfiniteTimeSpan).Answer;
+    private static string? Run(string cluster) => Run(cluster, ["--simulate"], Timeout.InfiniteTimeSpan).Answer;
 
-    private static (string? Answer, TimeSpan Time) Run(string cluster, string mode, TimeSpan patience)
+    private static (string? Answer, TimeSpan Time) Run(string cluster, string[] mode, TimeSpan patience)
     {
         var path = Path.GetTempFileName();
         try
         {
             File.WriteAllText(path, cluster);
-            var start = new ProcessStartInfo("crm_simulate", [mode, "-x", path, "-t", "1970-01-12T13:46:40Z"])
+            string[] date = cluster.Contains("execution-date=") ? [] : ["-t", "1970-01-12T13:46:40Z"];
+            var start = new ProcessStartInfo("crm_simulate", [.. mode, "-x", path, .. date])
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,

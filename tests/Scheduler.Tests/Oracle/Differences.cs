@@ -41,7 +41,9 @@ internal static class Differences
     {
         var cluster = File.ReadAllText(file);
         if (CrmSimulate.Ask(cluster) is { } summary)
-            SuiteScore.Show(new SuiteCase(Path.GetFileNameWithoutExtension(file), cluster, summary, Date));
+            SuiteScore.Show(new SuiteCase(
+                Path.GetFileNameWithoutExtension(file), cluster, summary,
+                cluster.Contains("execution-date=") ? 0 : Date));
         else Console.WriteLine($"{file}: refused");
     }
 

@@ -29,6 +29,9 @@ internal static class SuiteReport
         ("Unfencing", [22]),
     ];
 
+    public static string FeatureOf(string group) =>
+        Features.First(each => each.Groups.Contains(int.Parse(group, CultureInfo.InvariantCulture))).Feature;
+
     public static string Write(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, string reasons, string time)
     {
         var text = new StringBuilder($"""
@@ -41,6 +44,9 @@ internal static class SuiteReport
             `tests/Scheduler.Tests/bin/Release/net10.0/Ocf.Scheduler.Tests score FOLDER`.
 
             Places: {Share(cases, each => each.HasEqualPlaces)}. Actions: {Share(cases, each => each.HasEqualActions)}.
+
+            **These cases were known**: the scheduler was fitted to them, so the figures do not predict its results on
+            other clusters. For that see the [held-out mutants](scheduler-mutants.md).
 
             This measures `ocf simulate` on a CIB. A running cluster of Ocf uses [a part](#what-a-cluster-runs) of that.
 

@@ -65,7 +65,7 @@ internal static class SuiteScore
 
     private static int Digit(bool isEqual) => isEqual ? 1 : 0;
 
-    private static IEnumerable<(string Name, string Group, string Arguments)> Groups(string folder) =>
+    public static IEnumerable<(string Name, string Group, string Arguments)> Groups(string folder) =>
         File.ReadLines(Path.Combine(folder, "index.tsv")).Skip(1).Select(line => line.Split('\t'))
             .Select(cells => (cells[0], cells[1], cells.Length > 3 ? cells[3] : ""));
 
