@@ -70,7 +70,7 @@ internal static class FenceCommand
             if (status.IsOfEarlierRelease) throw new CommandFailure(ExitCode.Unsatisfied, status.Warnings.First());
             var target = parsed.GetValue(node);
             foreach (var device in status.Details.Devices)
-                if (target is null || device.Targets.Contains(target))
+                if (target is null || device.Targets.Contains(status.Spell(target)))
                     terminal.Output.WriteLine(StatusText.Of(device));
             return ExitCode.Success;
         });

@@ -11,6 +11,7 @@ internal static class FenceTrial
         var running = new RunningCluster(socket, LocalNode.Patience, stop);
         var cluster = ConfigurationApplier.Read((await running.ReadAsync()).File, "the running configuration").Cluster;
         var status = await LocalNode.StatusAsync(socket, stop);
+        target = status.Spell(target);
         var levels = cluster.FindNode(target) is { } node
             ? cluster.LevelsOf(node)
             : throw new CommandFailure(ExitCode.Unsatisfied, $"there is no node '{target}'");

@@ -43,6 +43,7 @@ internal sealed class PowerCycle
             throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");
         var device = site.Devices(id)[0];
         var target = site.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
+        node = site.Cluster.NameOf(target);
         var level = site.Cluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(one => one.Id == id))
             ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))

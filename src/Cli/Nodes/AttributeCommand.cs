@@ -30,7 +30,9 @@ internal static class AttributeCommand
         var command = ClientCommand.Create(
             "attribute", "Show or set node attributes", [name, value], async (parsed, cluster, stop) =>
             {
-                var owner = parsed.GetValue(node) ?? (await cluster.GetMembershipAsync(stop)).Node;
+                var owner = parsed.GetValue(node) is { } given
+                    ? (await LocalNode.StatusAsync(parsed.GetValue<string?>("--socket"), stop)).Spell(given)
+                    : (await cluster.GetMembershipAsync(stop)).Node;
                 var scope = parsed.GetValue(transient) ? AttributeName.Transient : AttributeName.Permanent;
                 var meant = new AttributeName(scope, owner, parsed.GetValue(name) ?? "");
                 var wanted = parsed.GetValue(value);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Resources;
 
@@ -23,6 +24,10 @@ internal static class LocalNode
 
     public static ClusterStatus Status(string? socket, CancellationToken stop = default) =>
         StatusAsync(socket, stop).GetAwaiter().GetResult();
+
+    /// <summary>The name of a node as the cluster spells it.</summary>
+    public static string Spell(this ClusterStatus status, string node) =>
+        NodeName.AsIn(status.Nodes.Select(each => each.Name), node);
 
     /// <summary>Asks what a node answers at once, and turns a failure into its exit code.</summary>
     public static async Task<T> CallAsync<T>(

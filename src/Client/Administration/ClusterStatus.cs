@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
@@ -61,7 +62,7 @@ public sealed record ClusterStatus(
     public string NameOf(NodeId node) => Nodes.FirstOrDefault(each => each.Number == node.Index).Name ?? "";
 
     /// <summary>Whether that node is in the view, as a member or as a remote node.</summary>
-    public bool HasMember(string node) => Nodes.Any(each => each.IsMember && each.Name == node);
+    public bool HasMember(string node) => Nodes.Any(each => each.IsMember && NodeName.Same(each.Name, node));
 
     /// <summary>What keeps a resource, group, clone or bundle from being as it is wanted; else null.</summary>
     public string? ShortfallOf(string id) =>

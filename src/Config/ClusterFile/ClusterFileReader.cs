@@ -37,6 +37,9 @@ public static class ClusterFileReader
                 ? new ClusterReader(values, []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration
                 : null).Value;
 
+    /// <summary>Such a key at the top of a file only holds anchors, as in a Compose file.</summary>
+    internal static bool IsExtension(string key) => key.StartsWith("x-", StringComparison.Ordinal);
+
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
     {
         if (values.Mapping(node, "'access'") is not { } access) return new AccessOptions();
@@ -54,6 +57,7 @@ public static class ClusterFileReader
         var keyFile = values.Scalar(file.Require("key-file"), "'key-file'");
         var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
         file.Require("name");
+        foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
         var access = ReadAccess(values, file.Take("access"));
         var parts = new ClusterReader(values, []).Read(file, "", addressesNeeded: true);
         return parts is null

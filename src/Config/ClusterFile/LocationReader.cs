@@ -28,15 +28,20 @@ internal sealed class LocationReader(
         List<LocationConstraint> read = [];
         if (end < 0 && attribute is null && words is [.. var named, "on", var name])
         {
-            if (nodes.Find(name, text.Place) is not null)
+            if (nodes.Find(name, text.Place) is { } found)
                 read = subjects.Read(text, named, Subject.WordsOfRoles).ConvertAll(
-                    subject => On(subject, name, score, discovery));
+                    subject => On(subject, nodes.NameOf(found), score, discovery));
         }
         else if (end >= 0 && RuleText.Read(words.AsSpan(end + 1)) is { } rule && RuleText.Write(rule) is { } asked)
         {
             rule = rule with { Score = score, ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value };
             read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject => new LocationConstraint(
                 $"{subject} if {asked}", [subject.Id], null, 0, subject.Role, discovery, [rule]));
+        }
+        else if (RuleText.IsTooDeep(text.Value))
+        {
+            values.Diagnostics.Error(
+                text.Place, Codes.TooLarge, $"this rule has more than {RuleText.MaxDepth} levels of parentheses");
         }
         else
         {

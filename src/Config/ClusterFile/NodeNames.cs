@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -11,10 +12,12 @@ internal sealed class NodeNames(IReadOnlyList<NodeEntry> nodes, Diagnostics diag
 
     public IEnumerable<string> All => nodes.Select(node => node.Name);
 
+    public string NameOf(NodeId id) => nodes.First(node => node.Id == id).Name;
+
     public NodeId? TryFind(string name)
     {
         foreach (var node in nodes)
-            if (node.Name == name)
+            if (NodeName.Same(node.Name, name))
                 return node.Id;
         return null;
     }

@@ -154,7 +154,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
 
     private List<NodeEntry> Check(List<NodeEntry> entries)
     {
-        var seen = new SortedSet<string>(StringComparer.Ordinal);
+        var seen = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
         var addresses = new SortedSet<string>(StringComparer.Ordinal);
         var numbers = new string?[NodeSet.Capacity];
         foreach (var entry in entries)

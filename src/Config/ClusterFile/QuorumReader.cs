@@ -147,6 +147,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         string[] ends = isAlone ? [WitnessOptions.Lowest, WitnessOptions.Highest] : [];
         var words = ends.Concat(members.Select(each => each.Name));
+        if (node is YamlScalar given) node = given with { Value = NodeName.AsIn(words, given.Value) };
         return values.Word(node, $"'{key}'", WitnessOptions.Lowest, [.. words.Select(word => (word, word))]);
     }
 

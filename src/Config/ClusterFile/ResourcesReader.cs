@@ -31,7 +31,7 @@ internal sealed class ResourcesReader(
         var members = reader.Take("group");
         var scores = ReadScores(reader, id);
         var cloneNode = reader.Take("clone");
-        var isUnique = cloneNode is YamlMapping options && options.TextOf("globally-unique") == "true";
+        var isUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
         var clone = isUnique ? null : CloneReader.Read(values, cloneNode, where, nodes.Count);
         // The scheduler and its reports call the clone so.
         if (cloneNode is not null && !_ids.Add($"{id}-clone"))
@@ -105,7 +105,7 @@ internal sealed class ResourcesReader(
             foreach (var id in instance.Members.Select(member => member.Id).Union([instance.Id]))
                 if (Names.CheckReferable(id, "instance's id") is { } wrong)
                     values.Diagnostics.Error(place, Codes.BadName, wrong);
-                else if (!_ids.Add(id) || nodes.TryFind(id) is not null)
+                else if (!_ids.Add(id) || nodes.All.Contains(id))
                     values.Diagnostics.Error(
                         place, Codes.DuplicateName, $"'{id}' is an instance of '{clone.Id}'; rename the other one");
         }
@@ -160,7 +160,7 @@ internal sealed class ResourcesReader(
             values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
         if (!_ids.Add(id.Value))
             values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"resource '{id.Value}' is listed twice");
-        if (nodes.TryFind(id.Value) is not null)
+        if (nodes.All.Contains(id.Value))
             values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"'{id.Value}' is the name of a node already");
         return id.Value;
     }
@@ -202,7 +202,7 @@ internal sealed class ResourcesReader(
                 scores[found.Index] = Score.Add(scores[found.Index], sign * score);
                 // In an opt-in cluster a score of zero admits the resource, and no score does not.
                 if (scores[found.Index] == 0 && !properties.SymmetricCluster)
-                    _admitted.Add(LocationReader.On(new Subject("", id), key.Value, 0, LocationConstraint.Always));
+                    _admitted.Add(LocationReader.On(new("", id), nodes.NameOf(found), 0, LocationConstraint.Always));
             }
         }
     }

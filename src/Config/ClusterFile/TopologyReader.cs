@@ -47,7 +47,7 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
         {
             if (found.Find(device => !device.Targets.Contains(target)) is { } other)
                 values.Diagnostics.Error(
-                    node.Place, Codes.BadCluster, $"'{other.Id}' does not have {NameOf(target)} among its 'targets'");
+                    node.Place, Codes.BadCluster, $"'{other.Id}' does not have {nodes.NameOf(target)} among its 'targets'");
             levels.Add(new FencingLevel(target, found));
         }
 
@@ -63,6 +63,4 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
         values.Diagnostics.Error(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
         return null;
     }
-
-    private string NameOf(NodeId node) => nodes.All.First(name => nodes.TryFind(name) == node);
 }

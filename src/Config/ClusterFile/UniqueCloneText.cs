@@ -48,7 +48,7 @@ public static class UniqueCloneText
         var promoted = CloneReader.ReadPromotedMax(values, clone, where, max);
         var promotedOnNode = values.Number(clone.Take("promoted-node-max"), "'promoted-node-max'", 1, 1, nodeMax);
         foreach (var key in (string[])["notify", "interleave", "clone-min"])
-            if (clone.Take(key) is { } given and not YamlScalar { Value: "false" })
+            if (clone.Take(key) is { } given and not YamlScalar { Flag: false })
                 values.Diagnostics.Error(
                     given.Place, Codes.Contradiction,
                     $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");

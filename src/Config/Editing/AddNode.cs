@@ -8,7 +8,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
     internal override EditFault? Change(ref YamlMapping file)
     {
         var nodes = file.Find("nodes") as YamlMapping ?? new YamlMapping(default, []);
-        if (nodes.Find(Node.Name) is not null)
+        if (nodes.KeyOfNode(Node.Name) is not null)
             return new EditFault(EditFaultKind.Exists, $"there is a node '{Node.Name}' already");
         var addresses = MappingBuilder.Words(Node.Addresses);
         var entry = new MappingBuilder().Add("address", addresses.Items is [var one] ? one : addresses)

@@ -38,7 +38,11 @@ public static class ClusterList
     /// <param name="replace">Gets the name and the value of each parameter.</param>
     public static string? WithParameters(string text, Func<string, string, string> replace)
     {
-        return Read(text) is { } file ? YamlWriter.Write(InMapping(file, isParameter: false)) : null;
+        return Read(text) is { } file ? YamlWriter.Write(InMapping(Settings(file), isParameter: false)) : null;
+
+        // Whether an anchored value is a secret shows only where it is used.
+        static YamlMapping Settings(YamlMapping root) =>
+            root with { Entries = [.. root.Entries.Where(each => !ClusterFileReader.IsExtension(each.Key.Value))] };
 
         YamlMapping InMapping(YamlMapping mapping, bool isParameter) => mapping with
         {

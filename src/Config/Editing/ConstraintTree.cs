@@ -111,8 +111,9 @@ internal static class ConstraintTree
             {
                 var name = node.Split('=')[0];
                 var score = name == node ? "INFINITY" : node[(name.Length + 1)..];
-                if (score == "" && (resource.Find(key) as YamlMapping)?.Find(name) is null) missing = name;
-                resource = resource.Put(key, name, score);
+                var known = (resource.Find(key) as YamlMapping)?.KeyOfNode(name);
+                if (score == "" && known is null) missing = name;
+                resource = resource.Put(key, known ?? name, score);
             }
 
             return resource;

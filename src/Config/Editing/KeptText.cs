@@ -16,12 +16,14 @@ internal sealed class KeptText
     public static string Write(string text, YamlMapping file, YamlMapping changed)
     {
         var kept = new KeptText(text);
-        if (kept.IsFlow(file)) return YamlWriter.Write(changed);
-        kept.WriteParts(file, changed, 0, kept._lines.Length);
+        var folded = AliasFolding.Fold(file);
+        if (file.IsFlow || !IsInOrder(PartsOf(folded), 0)) return YamlWriter.Write(changed);
+        kept.WriteParts(folded, AliasFolding.Fold(changed), 0, kept._lines.Length);
         var written = string.Join('\n', kept._written);
         var source = new SourceText("", written);
+        var diagnostics = new Diagnostics(source);
         // Some layouts cannot be taken apart by lines. What such a file says counts more than how.
-        return YamlTree.Read(source, new Diagnostics(source))?.Means(changed) == true
+        return YamlTree.Read(source, diagnostics)?.Means(changed) == true && !diagnostics.HasErrors
             ? written
             : YamlWriter.Write(changed);
     }
@@ -30,11 +32,14 @@ internal sealed class KeptText
     private void WriteParts(YamlNode old, YamlNode changed, int start, int end)
     {
         var parts = PartsOf(old);
+        var dash = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
         int[] starts = [.. parts.Select(StartOf)];
         var last = end;
         // Comments below the last part are about no part, and stay below what is added.
         while (IsComment(last - 1) || _lines[last - 1].Trim() == "") last--;
+        if (dash != "") starts[0] = parts[0].Place.Line - 1;
         Copy(start, starts[0]);
+        var begin = _written.Count;
         foreach (var part in PartsOf(changed))
         {
             var index = parts.FindIndex(each => each.Place == part.Place);
@@ -43,22 +48,37 @@ internal sealed class KeptText
             else WritePart(old, parts[index], part, starts[index], next);
         }
 
+        if (_written.FindIndex(begin, line => line.TrimStart() is [not '#', ..]) is >= 0 and var first)
+            _written[first] = dash + _written[first][dash.Length..];
         Copy(last, end);
+    }
+
+    /// <summary>The first key of an item shares its line with the dash, which must stay if that key goes.</summary>
+    private string RemoveDash(Place key)
+    {
+        var line = _lines[key.Line - 1];
+        var before = line[..Math.Min(line.Length, key.Column - 1)];
+        if (before.Trim() != "-") return "";
+        _lines[key.Line - 1] = before.Replace('-', ' ') + line[before.Length..];
+        return before;
     }
 
     private void WritePart(YamlNode container, Part old, Part part, int start, int end)
     {
-        if (ReferenceEquals(old.Value, part.Value))
+        if (old.Value.Means(part.Value))
         {
             Copy(start, end);
             return;
         }
 
-        var isKept = !IsFlow(old.Value) && (old.Value, part.Value) is
+        var (before, after) = (old.Value, part.Value) is (YamlAnchored one, YamlAnchored other)
+            ? (one.Value, other.Value)
+            : (old.Value, part.Value);
+        var isKept = before is { IsFlow: false, Alias: null } && IsInOrder(PartsOf(before), start) && (before, after) is
             (YamlMapping { Entries.Count: > 0 }, YamlMapping) or (YamlSequence { Items.Count: > 0 }, YamlSequence);
         if (isKept)
         {
-            WriteParts(old.Value, part.Value, start, end);
+            WriteParts(before, after, start, end);
             return;
         }
 
@@ -106,8 +126,9 @@ internal sealed class KeptText
 
     private int Indent(int line) => _lines[line].Length - _lines[line].TrimStart().Length;
 
-    private bool IsFlow(YamlNode node) => node.Place.Line > 0 && node.Place.Column <= _lines[node.Place.Line - 1].Length
-        && _lines[node.Place.Line - 1][node.Place.Column - 1] is '{' or '[';
+    /// <summary>False for a merge that could not be folded: its entries have their lines elsewhere.</summary>
+    private static bool IsInOrder(List<Part> parts, int start) =>
+        parts.Index().All(each => each.Item.Place.Line > (each.Index == 0 ? start : parts[each.Index - 1].Place.Line));
 
     /// <summary>An entry of a mapping, or an item of a list.</summary>
     /// <param name="Key">Null for an item.</param>

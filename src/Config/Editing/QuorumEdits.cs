@@ -53,7 +53,7 @@ internal sealed record RemoveWitness(string Key) : FileEdit
         if ((file.Find("quorum") as YamlMapping)?.Find(Key) is null)
             return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
         file = file.Put("quorum", Key, "");
-        if (TwoNodeOption.Fits(file) && (file.Find("properties") as YamlMapping)?.TextOf("fencing-enabled") != "false")
+        if (TwoNodeOption.Fits(file) && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false)
             file = file.Put("quorum", "two-node", "true");
         return null;
     }
@@ -65,10 +65,10 @@ internal static class TwoNodeOption
     public static bool Fits(YamlMapping file)
     {
         var members = ((file.Find("nodes") as YamlMapping)?.Entries ?? []).Select(each => each.Value)
-            .OfType<YamlMapping>().Where(each => each.TextOf("remote") != "true").ToList();
+            .OfType<YamlMapping>().Where(each => each.FlagOf("remote") != true).ToList();
         var hasRules = file.Find("quorum") is YamlMapping quorum
             && ((quorum.Find("device") ?? quorum.Find("disk")) is not null
-                || quorum.TextOf("auto-tie-breaker") == "true" || quorum.TextOf("last-man-standing") == "true");
+                || quorum.FlagOf("auto-tie-breaker") == true || quorum.FlagOf("last-man-standing") == true);
         return !hasRules && members.Count == 2
             && members.All(each => each.TextOf("votes") is "" or "1" && each.TextOf("zone") == "")
             && file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>()

@@ -7,9 +7,9 @@ internal sealed record SetVotes(IReadOnlyList<string> Nodes, string Votes) : Fil
     {
         foreach (var name in Nodes)
         {
-            if (file.Find("nodes") is not YamlMapping nodes || nodes.Find(name) is null)
+            if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(name) is not { } key)
                 return new EditFault(EditFaultKind.Unknown, $"there is no node '{name}'; see 'ocf status'");
-            file = file.Put("nodes", nodes.Put(name, "votes", Votes == "1" ? "" : Votes));
+            file = file.Put("nodes", nodes.Put(key, "votes", Votes == "1" ? "" : Votes));
         }
 
         return null;

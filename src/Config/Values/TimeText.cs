@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Ocf.Scenarios;
 
-/// <summary>Reads lengths of time: every number has a unit, and several may follow each other (<c>1m30s</c>).</summary>
-public static class TimeText
+/// <summary>Reads durations: numbers with units (<c>1m30s</c>, <c>2min</c>), or ISO 8601 (<c>PT30S</c>).</summary>
+public static partial class TimeText
 {
     /// <summary>No run and no timeout is longer; the sum of a few of these still fits any clock.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(1000);
@@ -12,6 +14,7 @@ public static class TimeText
         span = default;
         if (text.Length == 0) return "a time is missing; write it with its unit, such as 30s";
         if (text.Any(char.IsWhiteSpace)) return $"'{text}' has a space in it; write {Squeeze(text)}";
+        if (text[0] == 'P') return ReadIso(text, out span);
         var total = 0m;
         var at = 0;
         while (at < text.Length)
@@ -54,15 +57,30 @@ public static class TimeText
         return $"{span.Ticks / (decimal)TimeSpan.TicksPerMicrosecond:0.#}us";
     }
 
+    private static string? ReadIso(string text, out TimeSpan span)
+    {
+        span = default;
+        if (!Iso().IsMatch(text))
+            return text.Split('T')[0].AsSpan().ContainsAny('Y', 'M')
+                ? $"'{text}' counts months or years, which vary in length; write days as P30D, and minutes as PT1M"
+                : $"'{text}' is not an ISO 8601 duration, such as PT30S or P1DT12H";
+        var plain = text[1..].Replace("T", "", StringComparison.Ordinal).ToLowerInvariant();
+        return Read(plain, out span)?.Replace($"'{plain}'", $"'{text}'", StringComparison.Ordinal);
+    }
+
+    [GeneratedRegex(@"^P(?=.)(\d+W)?(\d+D)?(T(?=.)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?$")]
+    private static partial Regex Iso();
+
     private static decimal? TicksOf(string unit) => unit switch
     {
         "ns" => 0.01m,
-        "us" => TimeSpan.TicksPerMicrosecond,
-        "ms" => TimeSpan.TicksPerMillisecond,
-        "s" => TimeSpan.TicksPerSecond,
-        "m" => TimeSpan.TicksPerMinute,
-        "h" => TimeSpan.TicksPerHour,
+        "us" or "usec" => TimeSpan.TicksPerMicrosecond,
+        "ms" or "msec" => TimeSpan.TicksPerMillisecond,
+        "s" or "sec" => TimeSpan.TicksPerSecond,
+        "m" or "min" => TimeSpan.TicksPerMinute,
+        "h" or "hr" => TimeSpan.TicksPerHour,
         "d" => TimeSpan.TicksPerDay,
+        "w" => 7 * TimeSpan.TicksPerDay,
         _ => null,
     };
 

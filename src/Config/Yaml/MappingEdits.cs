@@ -39,4 +39,10 @@ internal static class MappingEdits
 
     public static string TextOf(this YamlMapping mapping, string key) =>
         (mapping.Find(key) as YamlScalar)?.Value ?? "";
+
+    public static bool? FlagOf(this YamlMapping mapping, string key) => (mapping.Find(key) as YamlScalar)?.Flag;
+
+    /// <summary>The name of a node as a mapping by nodes spells it; null if that has no such key.</summary>
+    public static string? KeyOfNode(this YamlMapping mapping, string node) => mapping.Entries
+        .Select(each => each.Key.Value).FirstOrDefault(key => Configuration.NodeName.Same(key, node));
 }

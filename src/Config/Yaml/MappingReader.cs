@@ -21,6 +21,8 @@ internal sealed class MappingReader(YamlMapping mapping, string where, Diagnosti
         return mapping.Find(key);
     }
 
+    public void Ignore(string key) => _known.Add(key);
+
     public YamlNode? Require(string key)
     {
         var value = Take(key);

@@ -116,8 +116,7 @@ internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
     public bool Flag(YamlNode? node, string where, bool otherwise)
     {
         if (Scalar(node, where) is not { } scalar) return otherwise;
-        if (scalar.Value is "true") return true;
-        if (scalar.Value is "false") return false;
+        if (scalar.Flag is { } flag) return flag;
         diagnostics.Error(scalar.Place, Codes.WrongType, $"{where} must be true or false, not '{scalar.Value}'");
         return otherwise;
     }

@@ -6,6 +6,15 @@ internal abstract record YamlNode(Place Place)
     /// <summary>What it is, in a message: "a mapping".</summary>
     public abstract string Kind { get; }
 
+    /// <summary>The name behind <c>&amp;</c>, if the file gave it one.</summary>
+    public string? Anchor { get; init; }
+
+    /// <summary>The name behind <c>*</c>, if it was an alias. Its parts then have their places at the anchor.</summary>
+    public string? Alias { get; init; }
+
+    /// <summary>Whether it stood in braces or brackets.</summary>
+    public bool IsFlow { get; init; }
+
     /// <summary>Whether it says the same, wherever it stands.</summary>
     public bool Means(YamlNode other) => (this, other) switch
     {
@@ -15,6 +24,8 @@ internal abstract record YamlNode(Place Place)
         (YamlMapping left, YamlMapping right) => left.Entries.Count == right.Entries.Count
             && left.Entries.Zip(right.Entries).All(pair =>
                 pair.First.Key.Means(pair.Second.Key) && pair.First.Value.Means(pair.Second.Value)),
+        (YamlAlias left, YamlAlias right) => left.Name == right.Name,
+        (YamlAnchored left, YamlAnchored right) => left.Name == right.Name && left.Value.Means(right.Value),
         _ => false,
     };
 }
@@ -22,6 +33,16 @@ internal abstract record YamlNode(Place Place)
 internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : YamlNode(Place)
 {
     public bool IsNull => IsPlain && Value is "" or "~" or "null" or "Null" or "NULL";
+
+    public bool IsMergeKey => IsPlain && Value == "<<";
+
+    /// <summary>The booleans of YAML 1.1, Pacemaker and Corosync; null for any other text.</summary>
+    public bool? Flag => Value.ToLowerInvariant() switch
+    {
+        "true" or "yes" or "on" or "y" or "1" => true,
+        "false" or "no" or "off" or "n" or "0" => false,
+        _ => null,
+    };
 
     public override string Kind => IsNull ? "nothing" : $"'{Shorten(Value)}'";
 
@@ -49,6 +70,9 @@ internal sealed record YamlMapping(Place Place, IReadOnlyList<YamlEntry> Entries
 {
     public override string Kind => "a mapping";
 
+    /// <summary>Its <c>&lt;&lt;</c>. The entries hold the result of the merge instead.</summary>
+    public YamlEntry? Merge { get; init; }
+
     public YamlNode? Find(string key)
     {
         foreach (var entry in Entries)
@@ -64,4 +88,8 @@ internal sealed record YamlMapping(Place Place, IReadOnlyList<YamlEntry> Entries
     };
 }
 
-internal sealed record YamlEntry(YamlScalar Key, YamlNode Value);
+internal sealed record YamlEntry(YamlScalar Key, YamlNode Value)
+{
+    /// <summary>Whether it came from a merge key.</summary>
+    public bool IsMerged { get; init; }
+}

@@ -13,11 +13,15 @@ internal sealed class YamlTree
 
     private const int MaxNodes = 1_000_000;
 
+    private const int MaxExpandedLength = 16 << 20;
+
     private readonly SourceText _source;
     private readonly Diagnostics _diagnostics;
     private readonly IParser _parser;
+    private readonly SortedDictionary<string, YamlNode> _anchors = new(StringComparer.Ordinal);
     private int _nodes;
-    private bool _aliases;
+    private int _length;
+    private bool _hasUnknownAlias;
 
     private YamlTree(SourceText source, Diagnostics diagnostics)
     {
@@ -73,7 +77,7 @@ internal sealed class YamlTree
 
         _parser.MoveNext();
         var root = ReadNode(0);
-        if (_aliases) return null;
+        if (_hasUnknownAlias) return null;
         Next<DocumentEnd>();
         _parser.MoveNext();
         if (_parser.Current is DocumentStart second)
@@ -87,29 +91,56 @@ internal sealed class YamlTree
     private YamlNode ReadNode(int depth)
     {
         var current = _parser.Current;
-        if (depth > MaxDepth) throw new TreeLimitException(PlaceOf(current), "this is nested too deeply");
-        if (++_nodes > MaxNodes) throw new TreeLimitException(PlaceOf(current), "the file has too many parts");
-        if (current is NodeEvent { Anchor: { Length: > 0 } anchor })
-            _diagnostics.Error(PlaceOf(current), Codes.Alias, $"anchors ('&{anchor}') are not supported: write it out");
+        var place = PlaceOf(current);
+        if (current is AnchorAlias alias) return Expand(alias.Value, place, depth);
+        Count(place, depth, (current as Scalar)?.Value);
         if (current is NodeEvent { Tag.Length: > 0 })
-            _diagnostics.Error(
-                PlaceOf(current), Codes.Alias, "tags (words that begin with '!') are not supported: leave it out");
-        switch (current)
+            _diagnostics.Error(place, Codes.Alias, "tags (words that begin with '!') are not supported: leave it out");
+        YamlNode node = current switch
         {
-            case AnchorAlias alias:
-                _diagnostics.Error(
-                    PlaceOf(alias), Codes.Alias, $"aliases ('*{alias.Value}') are not supported: write it out");
-                _aliases = true;
-                return new YamlScalar(PlaceOf(alias), "", true);
-            case Scalar scalar:
-                return new YamlScalar(PlaceOf(scalar), scalar.Value, scalar.Style == ScalarStyle.Plain);
-            case SequenceStart start:
-                return ReadSequence(PlaceOf(start), depth);
-            case MappingStart start:
-                return ReadMapping(PlaceOf(start), depth);
-            default:
-                throw new TreeLimitException(PlaceOf(current), "something is missing here");
+            Scalar scalar => new YamlScalar(place, scalar.Value, scalar.Style == ScalarStyle.Plain),
+            SequenceStart start => ReadSequence(place, depth) with { IsFlow = start.Style == YamlStyle.Flow },
+            MappingStart start => ReadMapping(place, depth) with { IsFlow = start.Style == YamlStyle.Flow },
+            _ => throw new TreeLimitException(place, "something is missing here"),
+        };
+        // An anchor counts from the end of its value, so that no value can contain itself.
+        if (current is NodeEvent { Anchor: { Length: > 0 } name }) _anchors[name] = node = node with { Anchor = name };
+        return node;
+    }
+
+    private YamlNode Expand(string name, Place place, int depth)
+    {
+        if (_anchors.TryGetValue(name, out var node))
+        {
+            CountCopy(node, place, depth);
+            return node with { Place = place, Anchor = null, Alias = name };
         }
+
+        var hint = _hasUnknownAlias ? "" : Suggestion.For(name, _anchors.Keys);
+        _diagnostics.Error(place, Codes.Alias, $"'*{name}' needs a value with the anchor '&{name}' before it.{hint}");
+        _hasUnknownAlias = true;
+        return new YamlMapping(place, []);
+    }
+
+    /// <summary>An alias shares the nodes of its anchor, but every reader of the tree pays for a copy.</summary>
+    private void CountCopy(YamlNode node, Place place, int depth)
+    {
+        Count(place, depth, (node as YamlScalar)?.Value);
+        foreach (var item in (node as YamlSequence)?.Items ?? []) CountCopy(item, place, depth + 1);
+        foreach (var (key, value) in (node as YamlMapping)?.Entries ?? [])
+        {
+            Count(place, depth + 1, key.Value);
+            CountCopy(value, place, depth + 1);
+        }
+    }
+
+    private void Count(Place place, int depth, string? text)
+    {
+        if (depth > MaxDepth) throw new TreeLimitException(place, $"this is nested deeper than {MaxDepth} levels");
+        if (++_nodes > MaxNodes)
+            throw new TreeLimitException(place, "the file has more than 1,000,000 keys and values, aliases expanded");
+        if ((_length += text?.Length ?? 0) > MaxExpandedLength)
+            throw new TreeLimitException(place, "the aliases of the file expand to more than 16 MiB");
     }
 
     private YamlSequence ReadSequence(Place place, int depth)
@@ -140,7 +171,7 @@ internal sealed class YamlTree
             }
         }
 
-        return new YamlMapping(place, entries);
+        return MergeKey.Resolve(new YamlMapping(place, entries), _diagnostics);
     }
 
     private void Next<T>()

@@ -30,6 +30,9 @@ internal sealed class YamlWriter
     public static string TextOf(YamlScalar scalar) =>
         scalar is { IsPlain: true, IsNull: false } && IsPlain(scalar.Value) ? scalar.Value : Quoted(scalar.Value);
 
+    /// <summary>Only a merge key that was read is one: a key that a command names is data.</summary>
+    private static string KeyText(YamlScalar key) => key is { IsMergeKey: true, Place.Line: > 0 } ? "<<" : TextOf(key);
+
     private void WriteEntries(YamlMapping mapping, string indent, int depth)
     {
         var first = true;
@@ -37,7 +40,7 @@ internal sealed class YamlWriter
         {
             if (!first) _text.Append(indent);
             first = false;
-            _text.Append(TextOf(key)).Append(':');
+            _text.Append(KeyText(key)).Append(':');
             WriteValue(key.Value, value, indent, depth);
         }
     }
@@ -48,7 +51,7 @@ internal sealed class YamlWriter
         var isBlock = value switch
         {
             YamlSequence list => list.Items.Count > 0 && (StepLists.Contains(key) || IsLong(flow, indent, key)
-                || (depth <= BlockDepth && list.Items[0] is YamlMapping)),
+                || (depth <= BlockDepth && list.Items[0] is YamlMapping or YamlAnchored)),
             YamlMapping mapping => mapping.Entries.Count > 0 && (IsLong(flow, indent, key) || depth < BlockDepth
                 || mapping.Find("each") is not null),
             _ => false,
@@ -88,8 +91,10 @@ internal sealed class YamlWriter
     {
         YamlSequence list => $"[{string.Join(", ", list.Items.Select(Flow))}]",
         YamlMapping mapping =>
-            $"{{{string.Join(", ", mapping.Entries.Select(entry => $"{TextOf(entry.Key)}: {Flow(entry.Value)}"))}}}",
+            $"{{{string.Join(", ", mapping.Entries.Select(entry => $"{KeyText(entry.Key)}: {Flow(entry.Value)}"))}}}",
         YamlScalar scalar => TextOf(scalar),
+        YamlAlias alias => $"*{alias.Name}",
+        YamlAnchored anchored => $"&{anchored.Name} {Flow(anchored.Value)}",
         _ => "",
     };
 

@@ -99,6 +99,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                     $"'{name}' would get another number; write 'number: {known.Index}' into its settings");
             else if (_now.FindNode(name) == node && _now.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
                 yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
+            else if (_now.FindNode(name) == node && _now.NameOf(node) != name)
+                yield return new Objection($"the name of a node cannot change its case; write '{_now.NameOf(node)}'");
             else if (_now.AllNodes.Contains(node) && _now.NameOf(node) != name)
                 yield return new Objection(
                     $"'{name}' would get the number {node.Index} of '{_now.NameOf(node)}'; give it its own 'number'");

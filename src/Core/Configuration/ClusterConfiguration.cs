@@ -90,7 +90,7 @@ public sealed record ClusterConfiguration(
     public NodeId? FindNode(string name)
     {
         for (var i = 0; i < Nodes.Count; i++)
-            if (Nodes[i].Name == name)
+            if (NodeName.Same(Nodes[i].Name, name))
                 return new NodeId((byte)i);
         return null;
     }

@@ -18,7 +18,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ComponentCon
         var key = asked.Name == "" ? parent?.Stem ?? "" : LockKey.Below(parent?.Stem, asked.Name);
         var nodes = NodeSet.Empty;
         foreach (var node in view?.Nodes ?? NodeSet.Empty)
-            if (asked.Node == "" || asked.Node == context.Configuration.NameOf(node))
+            if (asked.Node == "" || context.Configuration.FindNode(asked.Node) == node)
                 nodes += node;
         if (asked.Parent != 0 && parent is null)
             effects.Answer(asked.Call, LockTold.Of(LockOutcome.ParentNotGranted));

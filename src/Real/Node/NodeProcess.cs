@@ -63,7 +63,9 @@ public static class NodeProcess
         if (Directory.Exists(path)) throw new ConfigurationFault($"{path}: this is a directory, not a cluster file");
         try
         {
-            return File.ReadAllBytes(path);
+            return new FileInfo(path) is { Exists: true, Length: > Changes.ChangeConfiguration.MaxFile }
+                ? throw new ConfigurationFault($"{path}: the file is larger than 4 MiB")
+                : File.ReadAllBytes(path);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

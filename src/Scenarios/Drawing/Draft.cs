@@ -51,7 +51,7 @@ internal sealed class Draft
     /// <summary>The options of <see cref="ObjectsDrawer"/> may need fencing and quorum.</summary>
     public bool HasAllObjects => Cluster.Find("tags") is not null;
 
-    public bool IsPair => Part(Cluster, "quorum").TextOf("two-node") == "true";
+    public bool IsPair => Part(Cluster, "quorum").FlagOf("two-node") == true;
 
     public bool Has(Feature feature) => _features.Contains(feature);
 

@@ -16,6 +16,7 @@ public static class ClusterFileSchema
           "type": "object",
           "required": ["name", "key-file", "nodes"],
           "additionalProperties": false,
+          "patternProperties": {"^x-": {"description": "Ignored: a place for values with anchors."}},
           "properties": {
             "ocf": {"const": 1, "description": "The version of the format. A file without it has version 1."},
             "key-file": {"type": "string", "description": "The file with the key that the nodes share."},
@@ -34,6 +35,9 @@ public static class ClusterFileSchema
         }
         """;
 
+    private const string FlagPattern =
+        "^([Tt][Rr][Uu][Ee]|[Ff][Aa][Ll][Ss][Ee]|[Yy]([Ee][Ss])?|[Nn][Oo]?|[Oo][Nn]|[Oo][Ff][Ff]|[01])$";
+
     public static string Text { get; } = Make();
 
     private static string Make()
@@ -44,6 +48,18 @@ public static class ClusterFileSchema
             throw new InvariantViolation("the schema has no cluster");
         foreach (var (key, schema) in shared) keys[key] = schema?.DeepClone();
         root["definitions"] = definitions.DeepClone();
+        WidenFlags(root);
         return VerbSchema.TextOf(root);
+    }
+
+    /// <summary>To an editor, most spellings of <see cref="YamlScalar.Flag"/> are strings or numbers.</summary>
+    private static void WidenFlags(JsonNode? node)
+    {
+        foreach (var item in node as JsonArray ?? []) WidenFlags(item);
+        if (node is not JsonObject schema) return;
+        foreach (var (_, value) in schema) WidenFlags(value);
+        if (schema["type"] is not JsonValue type || $"{type}" != "boolean") return;
+        schema["type"] = new JsonArray("boolean", "string", "integer");
+        (schema["pattern"], schema["minimum"], schema["maximum"]) = (FlagPattern, 0, 1);
     }
 }

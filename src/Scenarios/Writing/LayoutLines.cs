@@ -40,9 +40,9 @@ internal sealed class LayoutLines
 
     private void Visit(YamlNode node, int indent)
     {
-        if (IsFlow(node.Place)) return;
+        if (node.IsFlow || node.Alias is not null) return;
         if (node is YamlMapping mapping)
-            foreach (var (key, value) in mapping.Entries)
+            foreach (var (key, value) in WrittenEntries(mapping))
             {
                 Begin(key.Place, key.Place.Column - 1, indent);
                 Visit(value, indent + Level);
@@ -62,8 +62,8 @@ internal sealed class LayoutLines
         if (_starts[line] < 0 && column == IndentOf(line)) _starts[line] = indent;
     }
 
-    private bool IsFlow(Place place) =>
-        place.Column <= _lines[place.Line - 1].Length && _lines[place.Line - 1][place.Column - 1] is '{' or '[';
+    private static IEnumerable<YamlEntry> WrittenEntries(YamlMapping mapping) =>
+        mapping.Merge is { } merge ? mapping.Entries.Where(each => !each.IsMerged).Append(merge) : mapping.Entries;
 
     /// <summary>A comment is about what follows; one that stands deeper closes what came before.</summary>
     private int CommentAt(int line, int shift)

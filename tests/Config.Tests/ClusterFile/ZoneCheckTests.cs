@@ -9,7 +9,7 @@ public sealed class ZoneCheckTests
     [InlineData("{zone: west}", "{}", "node 'carol' lacks a 'zone'")]
     [InlineData("zone: west", "zone: east", "the zone east has both nodes and zones")]
     [InlineData("zone: west", "zone: west/", "write a path such as")]
-    [InlineData("zone: west", "zone: West", "write a path such as")]
+    [InlineData("zone: west", "zone: we+st", "write a path such as")]
     [InlineData("zone: west", "zone: west, remote: true", "remove its 'zone'")]
     [InlineData("zone: west", "zone: a/b/c/d/e/f/g/h/i/j/k/l/m/n/o/p/q/r/s/t/u/v/w/x/y/z/0/1/2/3", "more than the 32")]
     [InlineData("{zone: west}}", "{remote: true}}\n  quorum: {two-node: true}", "'two-node' counts nodes")]

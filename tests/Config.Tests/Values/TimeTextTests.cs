@@ -14,6 +14,12 @@ public sealed class TimeTextTests
     [InlineData("0s", 0L)]
     [InlineData("1d2h", 936_000_000_000L)]
     [InlineData("0.0001ms", 1L)]
+    [InlineData("2min", 1_200_000_000L)]
+    [InlineData("1hr30sec", 36_300_000_000L)]
+    [InlineData("5msec", 50_000L)]
+    [InlineData("PT30S", 300_000_000L)]
+    [InlineData("PT1M0.5S", 605_000_000L)]
+    [InlineData("P1W1DT1H", 6_948_000_000_000L)]
     public void Is_read_to_the_tick(string text, long ticks)
     {
         Assert.Null(TimeText.Read(text, out var span));
@@ -34,6 +40,11 @@ public sealed class TimeTextTests
     [InlineData("999999999999999999d")]
     [InlineData("9999999999999999999999999d")]
     [InlineData("٣s")]
+    [InlineData("P")]
+    [InlineData("PT")]
+    [InlineData("P1M")]
+    [InlineData("PT30")]
+    [InlineData("P1001D")]
     public void Anything_else_is_refused(string text) => Assert.NotNull(TimeText.Read(text, out _));
 
     [Fact]

@@ -5,7 +5,7 @@ seeds: 1..3
 limit: 2m
 cluster:
   nodes: &nodes [alice, bob, carol]
-  name: *nodes
+  name: *node
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}
   resources:

@@ -4,7 +4,7 @@ summary: A scenario with one mistake.
 seeds: 1..3
 limit: 2m
 cluster:
-  nodes: [alice, bob, Carol]
+  nodes: [alice, bob, carol, Carol]
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}
   resources:

@@ -10,7 +10,7 @@ cluster:
   resources:
     - {id: vip, agent: "ocf:heartbeat:Dummy"}
 steps:
-  - at: 30sec
+  - at: 30sek
     id: cut
     partition: [[alice], [bob, carol]]
   - after: 10s

@@ -4,7 +4,7 @@ summary: A scenario with one mistake.
 seeds: 1..3
 limit: 2m
 cluster:
-  quorum: {wait-for-all: yes}
+  quorum: {wait-for-all: maybe}
   nodes: [alice, bob, carol]
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}

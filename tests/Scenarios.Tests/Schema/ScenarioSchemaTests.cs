@@ -66,6 +66,24 @@ public sealed class ScenarioSchemaTests
         }
     }
 
+    [Theory]
+    [InlineData("properties: {startup-fencing: True, shutdown-lock: yes, maintenance-mode: OFF}", true)]
+    [InlineData("quorum: {wait-for-all: 1}", true)]
+    [InlineData("quorum: {wait-for-all: 2}", false)]
+    [InlineData("quorum: {wait-for-all: maybe}", false)]
+    [InlineData("resources: [{id: App, agent: 'lsb:a', monitor: 2min, start-timeout: PT30S}]", true)]
+    [InlineData("resources: [{id: app, agent: 'lsb:a', monitor: P1M}]", false)]
+    [InlineData("resources: [{id: app, agent: 'lsb:a', monitor: PT}]", false)]
+    [InlineData("x-base: &base {agent: 'lsb:a'}\nresources: [{<<: *base, id: app}]", true)]
+    public void Schema_and_reader_take_the_same_spellings(string more, bool isGood)
+    {
+        var checker = new SchemaChecker(Assert.IsType<JsonObject>(JsonNode.Parse(ClusterFileSchema.Text)));
+        var text = "name: Grove\nkey-file: k\nnodes: {ASH: {address: 10.0.0.1}}\n"
+            + $"fencing: [{{id: pdu, agent: fence_apc, targets: [Ash]}}]\n{more}\n";
+        Assert.Equal(isGood, ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), "").Value is not null);
+        Assert.True(isGood == checker.Check(Parse(text)) is null, checker.Check(Parse(text)));
+    }
+
     /// <summary>What it says of verbs and of kinds of fault comes from them.</summary>
     [Fact]
     public void The_file_that_editors_read_is_the_one_that_is_made() => GeneratedFile.AssertCurrent(

@@ -45,7 +45,8 @@ internal static class InviteCommand
             var file = ConfigurationApplier.Read(text, here.Config);
             byte[][] files = [text, .. here.KeysOf(file).Select(File.ReadAllBytes)];
             await new Invitation(file.Cluster, files, terminal) { Admit = admit }.ServeAsync(
-                await here.EndPointOfAsync(file.Cluster, self), [.. nodes.Select(node => node.Name).Distinct()],
+                await here.EndPointOfAsync(file.Cluster, self),
+                [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
                 here.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
         });
     }
@@ -54,7 +55,7 @@ internal static class InviteCommand
     {
         foreach (var node in nodes)
         {
-            if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Name) is not { } known)
+            if (cluster.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, node.Name)) is not { } known)
                 return nodes.Length == 1 ? node with { Zone = zone } : throw new CommandFailure(
                     ExitCode.Usage, $"'{node.Name}' is new, and nodes are added one at a time; invite it alone");
             if (zone != "" && zone != known.Zone)

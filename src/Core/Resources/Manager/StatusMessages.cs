@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -62,7 +63,8 @@ public sealed partial record StatusTold(
     /// </summary>
     public string? ShortfallOf(OrderGiven command)
     {
-        var node = Nodes.FirstOrDefault(each => each.Name == (command.Node == "" ? Details?.Node : command.Node));
+        var name = command.Node == "" ? Details?.Node : command.Node;
+        var node = Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
         var meant = Resources.Where(
             each => command.Subject != "" ? each.IsPartOf(command.Subject) : node.IsStandby && each.MayBeOn(node.Name));
         if (meant.FirstOrDefault(each => each.Obstacle != "") is { } hindered) return hindered.Obstacle;

@@ -8,6 +8,8 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 public static class RuleText
 {
+    public const int MaxDepth = 64;
+
     private static readonly string[] Comparisons = ["lt", "gt", "lte", "gte", "eq", "ne"];
     private static readonly string[] Types = ["string", "integer", "number", "version"];
 
@@ -18,7 +20,14 @@ public static class RuleText
             .Replace(")", " ) ", StringComparison.Ordinal);
         var rest = new Queue<string>(text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         Invariant.That(!rest.Contains(""));
-        return ReadAny(rest) is { } rule && rest.Count == 0 ? rule : null;
+        return !IsTooDeep(text) && ReadAny(rest) is { } rule && rest.Count == 0 ? rule : null;
+    }
+
+    /// <summary>Rules are read and evaluated by recursion, so their depth has a limit.</summary>
+    public static bool IsTooDeep(string text)
+    {
+        var depth = 0;
+        return text.Any(each => (depth += each == '(' ? 1 : each == ')' ? -1 : 0) > MaxDepth);
     }
 
     /// <summary>Null if it asks for more than the attributes of nodes and the date.</summary>
@@ -63,10 +72,10 @@ public static class RuleText
         if (first == "(")
             return ReadAny(rest) is { } inner && rest.TryDequeue(out var end) && end == ")" ? inner : null;
         if (first is "date" or "date-spec") return DateText.Read(first, rest) is { } date ? Of(false, [date]) : null;
-        if (!rest.TryDequeue(out var second)) return null;
+        if (first == ")" || !rest.TryDequeue(out var second) || second == ")") return null;
         if (first is "defined" or "not_defined")
             return Of(false, [new AttributeCondition(second, first, null, "", "")]);
-        if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value)) return null;
+        if (!Comparisons.Contains(second) || !rest.TryDequeue(out var value) || value == ")") return null;
         var type = rest.Count > 0 && Types.Contains(value) && rest.Peek() is not ("and" or "or" or ")") ? value : "";
         if (type != "") value = rest.Dequeue();
         return Of(false, [new AttributeCondition(first, second, value, type, "")]);

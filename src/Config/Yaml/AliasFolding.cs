@@ -1,0 +1,68 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Puts the anchors, aliases and merge keys of a file back into its tree, for writing. An edit of an anchored value
+/// must not reach its users, so an alias that would now mean something else is written out, and a merge gets overrides.
+/// </summary>
+internal sealed class AliasFolding
+{
+    private readonly Dictionary<string, YamlNode> _anchors = new(StringComparer.Ordinal);
+
+    public static YamlMapping Fold(YamlMapping file) => new AliasFolding().FoldEntries(file);
+
+    private YamlNode FoldNode(YamlNode node)
+    {
+        if (node.Alias is { } alias)
+            return _anchors.GetValueOrDefault(alias)?.Means(node) == true ? new YamlAlias(node.Place, alias) : node;
+        var folded = node switch
+        {
+            YamlSequence list => list with { Items = [.. list.Items.Select(FoldNode)] },
+            YamlMapping mapping => FoldEntries(mapping),
+            _ => node,
+        };
+        if (node.Anchor is not { } anchor) return folded;
+        _anchors[anchor] = node;
+        return new YamlAnchored(node.Place, anchor, folded);
+    }
+
+    private YamlMapping FoldEntries(YamlMapping mapping) => mapping with
+    {
+        Entries = [.. (WithMerge(mapping) ?? mapping.Entries)
+            .Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) })],
+    };
+
+    /// <summary>In the order of the text, new ones last. Null if the merge would bring an unwanted key.</summary>
+    private IEnumerable<YamlEntry>? WithMerge(YamlMapping mapping)
+    {
+        if (mapping.Merge is not { } merge) return null;
+        var sources = Current(merge.Value);
+        var offered = MergeKey.EntriesOf(sources)?.ToDictionary(each => each.Key.Value, each => each.Value);
+        if (offered is null || offered.Keys.Except(mapping.Entries.Select(each => each.Key.Value)).Any()) return null;
+        return from entry in mapping.Entries.Append(merge with { Value = sources })
+               where !entry.IsMerged || offered.GetValueOrDefault(entry.Key.Value)?.Means(entry.Value) != true
+               let place = entry.IsMerged ? default : entry.Key.Place
+               orderby place == default, place.Line, place.Column
+               select entry;
+    }
+
+    /// <summary>The sources of a merge after the edit. One that was deleted is an empty scalar.</summary>
+    private YamlNode Current(YamlNode source) => source switch
+    {
+        { Alias: { } name } =>
+            _anchors.GetValueOrDefault(name, MappingBuilder.Word("")) with { Place = source.Place, Alias = name },
+        YamlSequence list => list with { Items = [.. list.Items.Select(Current)] },
+        _ => source,
+    };
+}
+
+/// <summary><c>*name</c>, in a folded tree only.</summary>
+internal sealed record YamlAlias(Place Place, string Name) : YamlNode(Place)
+{
+    public override string Kind => "an alias";
+}
+
+/// <summary><c>&amp;name value</c>, in a folded tree only.</summary>
+internal sealed record YamlAnchored(Place Place, string Name, YamlNode Value) : YamlNode(Place)
+{
+    public override string Kind => Value.Kind;
+}

@@ -1,0 +1,12 @@
+namespace Ocf.Configuration;
+
+/// <summary>The name of a node keeps its case, and is found in any case, like a host name.</summary>
+public static class NodeName
+{
+    public static bool Same(string? name, string? other) =>
+        string.Equals(name, other, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The name as the list spells it; unchanged if the list lacks it.</summary>
+    public static string AsIn(IEnumerable<string> names, string name) =>
+        names.FirstOrDefault(each => Same(each, name), name);
+}
