@@ -48,7 +48,7 @@ internal static class DeviceMeasureCommand
     public static DeviceModels ReadModels(string? path, Terminal terminal)
     {
         if (path is null) return DeviceModels.Measured;
-        var read = DeviceModels.Read(ClusterText.Read(path, terminal), path);
+        var read = DeviceModels.Read(ClusterText.Read(path, terminal, isCluster: false), path);
         InputFiles.Show(read.Diagnostics, terminal);
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
     }

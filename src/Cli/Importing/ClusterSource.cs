@@ -10,13 +10,14 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ClusterSource
 {
-    public const string Description = "A cluster.yaml; or a CIB, and its corosync.conf";
+    public const string Description =
+        "A cluster.yaml; or a CIB or the text of 'crm configure show', and its corosync.conf";
 
     /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
     public static ImportedCluster Read(IReadOnlyList<string> paths, Terminal terminal)
     {
         var files = Texts(paths, terminal);
-        return files is [var (path, text)] && !IsXml(text)
+        return files is [var (path, text)] && InputFormat.MayBeYaml(text)
             ? new ImportedCluster(ReadYaml(path, text, terminal), [])
             : Import(files, terminal);
     }
@@ -36,32 +37,22 @@ internal static class ClusterSource
     }
 
     /// <summary>Says on standard error what has no counterpart in Ocf.</summary>
-    public static ImportedCluster Import(IEnumerable<(string Path, string Text)> files, Terminal terminal)
+    public static ImportedCluster Import(IReadOnlyList<(string Path, string Text)> files, Terminal terminal)
     {
-        (string, string)? cib = null, corosync = null;
-        foreach (var (path, text) in files)
-        {
-            if (IsXml(text)) cib = (path, text);
-            else corosync = (path, text);
-        }
-
-        if (cib is not { } given)
-            throw new CommandFailure(
-                ExitCode.Usage, "none of these files is a CIB; 'cibadmin --query' prints that of a cluster");
+        var cib = CibFile.Among(files);
         try
         {
-            var imported = ImportedCluster.Read(given, corosync);
+            var imported = cib.Locate(
+                ImportedCluster.Read((cib.Path, cib.Xml), InputFormat.Find(files, InputKind.Corosync)));
             foreach (var remark in imported.Remarks)
                 terminal.Error.WriteLine($"{remark.File}:{remark.Line}: warning: {remark.What}");
             return imported;
         }
         catch (XmlException fault)
         {
-            throw new CommandFailure(ExitCode.Usage, $"{given.Item1}: {fault.Message}");
+            throw cib.Failure(fault);
         }
     }
-
-    public static bool IsXml(string text) => text.TrimStart().StartsWith('<');
 
     /// <summary>Only the testbed can generate a cluster, and it cannot read the standard input a second time.</summary>
     private static ClusterConfiguration? OfScenario(byte[] bytes, string path, Terminal terminal) =>

@@ -1,13 +1,29 @@
+using System.Text;
+
 namespace Ocf.Cli;
 
 /// <summary>The text of a file of a cluster, or of the standard input.</summary>
 internal static class ClusterText
 {
-    public static string Read(string path, Terminal terminal)
+    private const int MaxLength = 64 << 20;
+
+    /// <param name="isCluster">Whether the formats of other tools are refused by name.</param>
+    public static string Read(string path, Terminal terminal, bool isCluster = true)
     {
+        if (Directory.Exists(path))
+            throw new CommandFailure(ExitCode.Usage, $"{path} is a directory; name the files in it");
         try
         {
-            return path == "-" ? terminal.Input.ReadToEnd() : File.ReadAllText(path);
+            using var file = path == "-" ? null : File.OpenText(path);
+            var size = file?.BaseStream is { CanSeek: true } stream ? stream.Length : 0;
+            var (reader, text, block) = (file ?? terminal.Input, new StringBuilder(), new char[InputFormat.HeadLength]);
+            text.Append(block.AsSpan(0, reader.ReadBlock(block)).TrimStart('\uFEFF'));
+            if (isCluster) InputFormat.RefuseForeign(path, text.ToString());
+            while (Math.Max(size, text.Length) <= MaxLength)
+                if (reader.Read(block) is > 0 and var count) text.Append(block, 0, count);
+                else return text.ToString();
+            throw new CommandFailure(
+                ExitCode.Usage, $"{path} is too large: the limit is 64 MiB for a CIB, and 4 MiB for other files");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -12,7 +12,7 @@ internal static class ImportCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "A cluster as Pacemaker has it (a CIB), and its corosync.conf; - reads the standard input",
+            Description = "A CIB or the text of 'crm configure show', and its corosync.conf; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files };

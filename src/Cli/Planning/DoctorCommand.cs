@@ -36,25 +36,17 @@ internal static class DoctorCommand
 
     private static IReadOnlyList<Finding> Examine(string[] paths, Terminal terminal)
     {
-        (string, string)? cib = null, corosync = null;
-        foreach (var path in paths)
-        {
-            var text = ClusterText.Read(path, terminal);
-            if (text.TrimStart().StartsWith('<')) cib = (path, text);
-            else if (paths.Length == 1 && IsYaml(path, text)) return ClusterFileDoctor.Examine(path, text);
-            else corosync = (path, text);
-        }
-
-        if (cib is not { } cluster)
-            throw new CommandFailure(
-                ExitCode.Usage, "none of these files is a CIB; 'cibadmin --query' prints that of a cluster");
+        var files = ClusterSource.Texts(paths, terminal);
+        if (files is [var (path, text)] && InputFormat.MayBeYaml(text) && IsYaml(path, text))
+            return ClusterFileDoctor.Examine(path, text);
+        var (cib, corosync) = (CibFile.Among(files), InputFormat.Find(files, InputKind.Corosync));
         try
         {
-            return ClusterDoctor.Examine(cluster, corosync, new InstalledAgents());
+            return [.. ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents()).Select(cib.Locate)];
         }
         catch (XmlException fault)
         {
-            throw new CommandFailure(ExitCode.Usage, $"{cluster.Item1}: {fault.Message}");
+            throw cib.Failure(fault);
         }
     }
 

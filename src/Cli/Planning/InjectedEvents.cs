@@ -6,7 +6,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Cli;
 
 /// <summary>What is supposed to happen before a cluster decides: nodes come and go, tickets change hands.</summary>
-internal sealed class InjectedEvents
+internal sealed record InjectedEvents
 {
     public IReadOnlyList<string> Up { get; init; } = [];
 
@@ -25,6 +25,20 @@ internal sealed class InjectedEvents
     public IReadOnlyList<string> Active { get; init; } = [];
 
     public bool? HasQuorum { get; init; }
+
+    /// <summary>With the names of nodes as the cluster spells them.</summary>
+    public InjectedEvents For(SchedulerInput input)
+    {
+        return this with
+        {
+            Up = [.. Up.Select(Spell)],
+            Down = [.. Down.Select(Spell)],
+            Failed = [.. Failed.Select(Spell)],
+            Results = [.. Results.Select(result => result with { Node = Spell(result.Node) })],
+        };
+
+        string Spell(string name) => NodeName.AsIn(input.Nodes.Select(node => node.Name), name);
+    }
 
     /// <summary>A cluster of Ocf is planned as its manager would, and a CIB as Pacemaker would.</summary>
     public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> configuration)

@@ -68,9 +68,9 @@ internal static class ScheduleOutput
         output.WriteLine("digraph \"g\" {");
         foreach (var action in schedule.Actions)
         {
-            output.WriteLine($"\"{Name(action)}\" [ style=bold color=\"green\" fontcolor=\"{Colour(action)}\"]");
+            output.WriteLine($"{DotId(action)} [ style=bold color=\"green\" fontcolor=\"{Colour(action)}\"]");
             foreach (var first in action.After)
-                output.WriteLine($"\"{Name(schedule.Actions[first])}\" -> \"{Name(action)}\" [ style = bold]");
+                output.WriteLine($"{DotId(schedule.Actions[first])} -> {DotId(action)} [ style = bold]");
         }
 
         output.WriteLine("}");
@@ -80,6 +80,14 @@ internal static class ScheduleOutput
         action.IntervalMs > 0 ? $"{action.Task}={action.IntervalMs}" : action.Task;
 
     private static string Colour(PlannedAction action) => action.IsPseudo ? "orange" : "black";
+
+    /// <summary>A name is also the label, in which Graphviz reads backslashes and entities.</summary>
+    private static string DotId(PlannedAction action) => '"' + string.Concat(Name(action).Select(each => each switch
+    {
+        '"' or '\\' => $"\\{each}",
+        '&' => "&amp;",
+        _ => char.IsControl(each) ? $"&#{(int)each};" : $"{each}",
+    })) + '"';
 
     private static string Name(PlannedAction action) =>
         $"{action.Resource ?? "node"}_{action.Task}_{action.IntervalMs} {action.Node}".TrimEnd();

@@ -12,7 +12,7 @@ internal static class TransitionCommand
     {
         var argument = new Argument<string?>("FILE")
         {
-            Description = "A cluster.yaml, or a Pacemaker CIB; - reads the standard input",
+            Description = "A cluster.yaml, a CIB, or the text of 'crm configure show'; - reads the standard input",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var file = new Option<string>("--xml-file", "-x")
@@ -70,7 +70,7 @@ internal static class TransitionCommand
         SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed,
         EventSimulator? overTime)
     {
-        var (events, cluster) = (options.Events(parsed), default(SupposedCluster));
+        var (events, cluster) = (options.Events(parsed).For(input), default(SupposedCluster));
         if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
         var schedule = events.Plan(input, () => (cluster ??= make()).Configured);
         return (schedule, overTime?.Invoke(cluster ?? make(), input, events));
@@ -127,7 +127,7 @@ internal static class TransitionCommand
         string path, string? corosync, long time, Terminal terminal)
     {
         var text = ClusterText.Read(path, terminal);
-        if (ClusterSource.IsXml(text)) return (ReadCib(path, text, time, terminal), Import);
+        if (!InputFormat.MayBeYaml(text)) return (ReadCib(path, text, time, terminal), Import);
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
@@ -149,16 +149,20 @@ internal static class TransitionCommand
 
     private static SchedulerInput ReadCib(string path, string text, long time, Terminal terminal)
     {
+        var file = CibFile.Among([(path, text)]);
+        if (file.IsCrm)
+            terminal.Error.WriteLine($"{path}: note: this text has no status, so its nodes are online and run nothing");
+        foreach (var (_, line, what) in file.Remarks) terminal.Error.WriteLine($"{path}:{line}: warning: {what}");
         try
         {
-            var cib = CibReader.Read(text, time);
+            var cib = CibReader.Read(file.Xml, time);
             foreach (var (line, what) in cib.Unsupported)
-                terminal.Error.WriteLine($"{path}:{line}: warning: not supported: {what}");
+                terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {what}");
             return cib.Input;
         }
         catch (XmlException fault)
         {
-            throw new CommandFailure(ExitCode.Usage, $"{path}: {fault.Message}");
+            throw file.Failure(fault);
         }
     }
 }

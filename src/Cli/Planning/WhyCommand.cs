@@ -36,6 +36,7 @@ internal static class WhyCommand
             var (id, only) = (parsed.GetRequiredValue(resource), place.LastOrDefault());
             var explained = parsed.GetValue(history) ? null : id;
             var status = await LocalNode.StatusAsync(parsed.GetValue(socket), stop, explained);
+            if (only is not null) only = status.Spell(only);
             if (only is not null && status.Nodes.All(each => each.Name != only))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{only}'");
             if (!status.Resources.Any(each => each.Id == id || each.Group == id))

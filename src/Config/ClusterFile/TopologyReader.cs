@@ -47,7 +47,8 @@ internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadO
         {
             if (found.Find(device => !device.Targets.Contains(target)) is { } other)
                 values.Diagnostics.Error(
-                    node.Place, Codes.BadCluster, $"'{other.Id}' does not have {nodes.NameOf(target)} among its 'targets'");
+                    node.Place, Codes.BadCluster,
+                    $"'{other.Id}' does not have {nodes.NameOf(target)} among its 'targets'");
             levels.Add(new FencingLevel(target, found));
         }
 

@@ -1,0 +1,60 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The crm shell's lists of names and values: <c>[$id=ID] [SCORE:] [rule ...] NAME=VALUE ...</c>.</summary>
+internal static class CrmAttributes
+{
+    /// <summary>The words that end a list.</summary>
+    public static readonly string[] Keywords =
+    [
+        "params", "meta", "utilization", "attributes", "operations", "op", "op_params", "op_meta", "rule", "to",
+        "select", "primitive", "network", "storage", "}",
+    ];
+
+    /// <summary>Takes a description, or a list that begins with one of the keywords. False if there is none.</summary>
+    public static bool TakeList(this CrmStatement words, XElement parent, params string[] keywords)
+    {
+        if (words.TakePair("description") is { } description) description.SetOn(parent);
+        else if (words.TakeKeyword(keywords) is not { } keyword) return false;
+        else
+            parent.Add(words.Fill(keyword.Element(keyword.Text switch
+            {
+                "meta" or "op_meta" => "meta_attributes",
+                "utilization" => "utilization",
+                _ => "instance_attributes",
+            })));
+        return true;
+    }
+
+    public static XElement TakeLists(this CrmStatement words, XElement parent, params string[] keywords)
+    {
+        while (words.TakeList(parent, keywords)) continue;
+        return parent;
+    }
+
+    /// <summary>Takes the content of a list, and returns the set.</summary>
+    public static XElement Fill(this CrmStatement words, XElement set)
+    {
+        if (words.TakeOptions(set, "$id", "$id-ref").Attribute("id-ref") is not null) return set;
+        set.SetAttributeValue("score", words.TakeScore());
+        words.TakeRules(set);
+        while (words.TakeIf(word => !word.Is(Keywords) && !word.IsLabel && word.Text is not ['=', ..]) is { } pair)
+            set.Add(Pair(pair));
+        return set;
+    }
+
+    /// <summary>Also <c>$ID:NAME=VALUE</c>, and <c>@ID:NAME</c>, which refers to that.</summary>
+    public static XElement Pair(CrmWord word)
+    {
+        var value = word.IsPair ? word.Value : null;
+        var parts = word.Name.TrimStart('$', '@').Split(':', 2);
+        return word.Text switch
+        {
+            ['@', ..] when value is null =>
+                word.Element("nvpair", ("id-ref", parts[0]), ("name", parts.ElementAtOrDefault(1))),
+            ['$', ..] => word.Element("nvpair", ("id", parts[0]), ("name", parts[^1]), ("value", value)),
+            _ => word.Element("nvpair", ("name", word.Name), ("value", value)),
+        };
+    }
+}

@@ -1,0 +1,138 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The crm shell's statements for constraints, with their sets of resources.</summary>
+internal static partial class CrmConstraints
+{
+    /// <summary>Marks two resources as a set, whose order in a colocation is the reverse of a plain pair's.</summary>
+    private const string SetMark = "_rsc_set_";
+
+    private static readonly string[] Kinds = ["Mandatory", "Optional", "Serialize"];
+    private static readonly string[] Roles = ["Started", "Stopped", "Master", "Slave", "Promoted", "Unpromoted"];
+    private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
+
+    public static XElement Location(CrmStatement words)
+    {
+        var location = words.Begin("rsc_location");
+        if (words.TakeKeyword("{") is not null)
+        {
+            AddSets(location, TakeResources(words, location), "role");
+            if (words.TakeKeyword("}") is null) throw words.Expected("'}'");
+        }
+        else if (words.TakeIf(word => word.Text is ['/', _, .., '/']) is { } pattern)
+            location.SetAttributeValue("rsc-pattern", pattern.Text[1..^1]);
+        else location.SetAttributeValue("rsc", words.TakeName("a resource").Text);
+
+        words.TakeOptions(location, "role", "resource-discovery");
+        if (words.TakeScore() is { } score)
+            location.Add(new XAttribute("score", score), new XAttribute("node", words.TakeName("a node").Text));
+        else if (words.Next?.Is("rule") == true) words.TakeRules(location);
+        else throw words.Expected("'rule', or a score such as 100: or -inf:");
+        return words.TakeOptions(location, "role", "resource-discovery");
+    }
+
+    public static XElement Colocation(CrmStatement words)
+    {
+        var colocation = words.Begin("rsc_colocation");
+        colocation.SetAttributeValue("score", words.TakeScore() ?? throw words.Expected("a score such as inf:"));
+        return WithResources(words, colocation, "role", "rsc", "with-rsc");
+    }
+
+    public static XElement Order(CrmStatement words)
+    {
+        var order = words.Begin("rsc_order");
+        if (words.TakeLabel() is { } label)
+        {
+            var score = CrmRules.ScoreOf(label);
+            var kind = score switch
+            {
+                null => OneOf(Kinds, label.Name, label),
+                "INFINITY" => "Mandatory",
+                "0" => "Optional",
+                _ => null,
+            };
+            order.SetAttributeValue(kind is null ? "score" : "kind", kind ?? score);
+        }
+
+        return WithResources(words, order, "action", "first", "then");
+    }
+
+    public static XElement Ticket(CrmStatement words)
+    {
+        var ticket = words.Begin("rsc_ticket");
+        ticket.SetAttributeValue("ticket", words.TakeLabel()?.Name ?? throw words.Expected("a ticket and a colon"));
+        return WithResources(words, ticket, "role", "rsc");
+    }
+
+    /// <param name="qualifier">What may follow a resource behind a colon.</param>
+    /// <param name="sides">The attributes of the form without sets.</param>
+    private static XElement WithResources(
+        CrmStatement words, XElement constraint, string qualifier, params string[] sides)
+    {
+        var named = TakeResources(words, constraint);
+        if (named.Count < sides.Length) throw words.Expected("a resource");
+        if (named.Count > sides.Length || named.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark)))
+            AddSets(constraint, named, qualifier);
+        else
+            foreach (var (side, word) in sides.Zip(named))
+            {
+                var (id, value) = Split(word, qualifier);
+                constraint.SetAttributeValue(side, id);
+                constraint.SetAttributeValue($"{side}-{qualifier}", value);
+            }
+
+        return constraint;
+    }
+
+    /// <summary>Resources, brackets and the options of sets. Any other pair is an option of the constraint.</summary>
+    private static List<CrmWord> TakeResources(CrmStatement words, XElement constraint)
+    {
+        var named = new List<CrmWord>();
+        while (words.TakeIf(word => !word.Is("}")) is { } word)
+            if (word is { IsPair: true, Name: not ("sequential" or "require-all") }) word.SetOn(constraint);
+            else
+                named.AddRange(Parts().Matches(word.Text)
+                    .Select(part => new CrmWord(part.Value, word.Line, word.Column + part.Index, int.MaxValue)));
+        return named;
+    }
+
+    /// <summary>A bracket begins or ends a set, and so does a change of the role or action.</summary>
+    private static void AddSets(XElement constraint, List<CrmWord> named, string qualifier)
+    {
+        var (open, set) = (default(CrmWord), default(XElement));
+        foreach (var word in named.Where(each => !each.Is(SetMark)))
+        {
+            if (word.Is("(", "[") && open is null) (open, set) = (word, null);
+            else if (set is not null && (open?.Text, word.Text) is ("(", ")") or ("[", "]")) (open, set) = (null, null);
+            else if (word.IsPair && set is not null)
+                set.SetAttributeValue(word.Name, word.Value == "true" ? null : word.Value);
+            else if (word.IsPair || word.Is("(", "[", ")", "]"))
+                throw word.Fault($"expected a resource, not {word.Shown}");
+            else
+            {
+                var (id, value) = Split(word, qualifier);
+                if (set is null || set.Attribute(qualifier)?.Value != value)
+                    constraint.Add(set = word.Element(
+                        "resource_set", (qualifier, value), ("sequential", open is null ? null : "false"),
+                        ("require-all", open?.Text == "[" ? "false" : null)));
+                set.Add(word.Element("resource_ref", ("id", id)));
+            }
+        }
+
+        if (open is not null) throw open.Fault("this bracket is not closed");
+    }
+
+    private static (string Id, string? Qualifier) Split(CrmWord word, string qualifier) =>
+        word.Text.Split(':', 2) is [var id, var value]
+            ? (id, OneOf(qualifier == "role" ? Roles : Actions, value, word))
+            : (word.Text, null);
+
+    private static string OneOf(string[] known, string text, CrmWord word) =>
+        known.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
+        ?? throw word.Fault($"expected one of {string.Join(", ", known)} in {word.Shown}");
+
+    [GeneratedRegex(@"[()\[\]]|[^()\[\]=]+((?<=^(sequential|require-all))=\w*)?|=")]
+    private static partial Regex Parts();
+}

@@ -1,0 +1,128 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Splits text into statements. It may be a paste from a terminal or a web page, with prompts, colours, no-break
+/// spaces, doubled line breaks, and backslashes that were lost or have blanks behind them.
+/// </summary>
+internal sealed partial class CrmLexer(string text)
+{
+    private readonly string[] _lines = Colour().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
+    private int _line;
+    private int _at;
+
+    /// <summary>Each line from its first word on, for telling this format from others.</summary>
+    public IEnumerable<string> Commands => _lines.Select(line => line[Prompt().Match(line).Length..]);
+
+    private ReadOnlySpan<char> Rest => _lines[_line].AsSpan(_at);
+
+    private bool IsAtContinuation => Rest is ['\\', .. var blanks] && blanks.IsWhiteSpace();
+
+    public IEnumerable<CrmStatement> Read()
+    {
+        CheckCharacters();
+        var (words, continues) = (new List<CrmWord>(), false);
+        for (_line = 0; _line < _lines.Length; _line++)
+        {
+            _at = continues ? 0 : Prompt().Match(_lines[_line]).Length;
+            if (Rest.IsWhiteSpace() || (!continues && Noise().IsMatch(Rest))) continue;
+            if (!continues && words.Count > 0 && !Clause().IsMatch(Rest))
+            {
+                yield return new CrmStatement(words);
+                words = [];
+            }
+
+            continues = ReadLine(words);
+        }
+
+        if (words.Count == 0) yield break;
+        if (continues) throw words[^1].Fault("the text ends with a backslash, so its end is missing");
+        yield return new CrmStatement(words);
+    }
+
+    private void CheckCharacters()
+    {
+        foreach (var (index, line) in _lines.Index())
+            for (var at = 0; at < line.Length; at++)
+                if (char.IsSurrogatePair(line, at)) at++;
+                else if (!XmlConvert.IsXmlChar(line[at]) || line[at] == '\uFFFD')
+                    throw new CrmFault(index + 1, at + 1, "this is a control character, or not UTF-8; remove it");
+    }
+
+    /// <summary>Returns whether the line ends with a backslash.</summary>
+    private bool ReadLine(List<CrmWord> words)
+    {
+        while (true)
+        {
+            _at += Rest.Length - Rest.TrimStart().Length;
+            // A comment has a blank behind its sign, unlike #uname.
+            if (Rest is [] or ['#'] or ['#', ' ' or '\t', ..] || IsAtContinuation) return Rest.TrimEnd() is [.., '\\'];
+            words.Add(words is [{ Text: "xml" }, ..] ? ReadRaw() : ReadWord());
+        }
+    }
+
+    private CrmWord ReadRaw()
+    {
+        var word = new CrmWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + 1, _at + 1, 0);
+        _at += Math.Max(1, word.Text.Length);
+        return word;
+    }
+
+    private CrmWord ReadWord()
+    {
+        var (word, line, column, unquoted) = (new StringBuilder(), _line + 1, _at + 1, int.MaxValue);
+        while (Rest is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
+        {
+            _at++;
+            if (next is '\u201C' or '\u201D' or '\u2018' or '\u2019' or '\u2033' or '\u2013')
+                throw new CrmFault(_line + 1, _at, "this is a typographic quote or dash; write a plain one");
+            if (next is '"' or '\'')
+            {
+                unquoted = Math.Min(unquoted, word.Length);
+                ReadQuoted(word, next);
+            }
+            else word.Append(next == '\\' && Rest is [' ' or '"' or '\'', ..] ? _lines[_line][_at++] : next);
+        }
+
+        return new CrmWord(word.ToString(), line, column, unquoted);
+    }
+
+    private void ReadQuoted(StringBuilder word, char quote)
+    {
+        var (line, column) = (_line + 1, _at);
+        while (Rest is [var next, ..])
+        {
+            if (IsAtContinuation && _line + 1 < _lines.Length)
+            {
+                (_line, _at) = (_line + 1, 0);
+                continue;
+            }
+
+            _at++;
+            if (next == quote) return;
+            word.Append(quote == '"' && next == '\\' && Rest is ['"' or '\\', ..] ? _lines[_line][_at++] : next);
+        }
+
+        throw new CrmFault(line, column, "this quote is not closed in its line");
+    }
+
+    [GeneratedRegex(@"\e(\[[0-9;?]*[A-Za-z]|\(B)|\x0f|\uFEFF")]
+    private static partial Regex Colour();
+
+    /// <summary>Such as <c>[root@ash ~]# crm configure</c>, <c>ash:~ #</c> or <c>crm(live)configure#</c>.</summary>
+    [GeneratedRegex(
+        @"^\s*((crm\([^)]*\)\w*#|(\[[\w.-]+@[^\]]*\]|[\w.@-]+:[~/]\S* ?)[#$>]|\$)(\s+|$))?"
+        + @"((sudo\s+)?crm(\s+conf\w*)?(\s+|$))?")]
+    private static partial Regex Prompt();
+
+    /// <summary>Comments, code fences, and commands and messages of the shell that configure nothing.</summary>
+    [GeneratedRegex(@"^(#(?!uname )|```|(INFO|WARNING): |show\b|(configure|commit|verify|exit|quit|bye)\s*$)")]
+    private static partial Regex Noise();
+
+    /// <summary>What can only continue a statement.</summary>
+    [GeneratedRegex(@"^((params|meta|op(erations|_params|_meta)?|utilization|attributes|rule|to)\s|[$\w.-]+=|<)")]
+    private static partial Regex Clause();
+}

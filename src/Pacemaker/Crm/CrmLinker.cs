@@ -1,0 +1,110 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Resolves what statements of the crm shell say about each other, in whatever order they came.</summary>
+internal static class CrmLinker
+{
+    private const int MaxIdStem = 200;
+    private const int MaxSpreadLevels = 1000;
+
+    private static readonly string[] NeedIds =
+    [
+        "cluster_property_set", "instance_attributes", "meta_attributes", "utilization", "nvpair", "op", "rule",
+        "expression", "date_expression", "date_spec", "duration", "resource_set", "fencing-level", "port-mapping",
+        "storage-mapping", "recipient", "attribute",
+    ];
+
+    public static void Link(XElement configuration)
+    {
+        foreach (var resources in configuration.Elements("resources")) Nest(resources);
+        TargetAllNodes(configuration);
+        AddIds(configuration);
+        Resolve(configuration);
+    }
+
+    private static string IdOf(XElement element) => element.Attribute("id")?.Value ?? "";
+
+    private static void Nest(XElement resources)
+    {
+        var all = resources.Elements().ToList();
+        var byId = all.ToLookup(IdOf);
+        // A container that is printed as XML repeats its members, which also have statements of their own.
+        var references = all.Elements().Where(each => each.Name == CrmResources.Reference
+            || (each.Name.LocalName is "primitive" or "group" && byId.Contains(IdOf(each)))).ToList();
+        resources.RemoveNodes();
+        foreach (var reference in references)
+        {
+            var (word, id, outer) = (CrmWord.Of(reference), IdOf(reference), reference.Parent?.Name.LocalName);
+            var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
+            if (member.Parent is { } other) throw word.Fault($"'{id}' is part of '{IdOf(other)}' already");
+            if ((outer, $"{member.Name}") is not ((not "primitive", "primitive") or ("clone" or "master", "group")))
+                throw word.Fault($"a {outer} cannot contain the {member.Name} '{id}'");
+            reference.ReplaceWith(member);
+        }
+
+        resources.Add(all.FindAll(each => each.Parent is null));
+    }
+
+    /// <summary>A level without a target is repeated for each node, or is for any name if the text has none.</summary>
+    private static void TargetAllNodes(XElement configuration)
+    {
+        var nodes = configuration.Elements("nodes").Elements().Attributes("uname").ToList();
+        var levels = configuration.Elements("fencing-topology").Elements().Where(level =>
+            !level.Attributes().Any(each => $"{each.Name}".StartsWith("target", StringComparison.Ordinal))).ToList();
+        if ((long)nodes.Count * levels.Count is 0 or > MaxSpreadLevels)
+        {
+            levels.ForEach(level => level.SetAttributeValue("target-pattern", ".*"));
+            return;
+        }
+
+        levels[0].AddBeforeSelf(
+            from node in nodes
+            from level in levels
+            select CrmWord.Of(level).Element(
+                "fencing-level", ("target", node.Value), ("index", level.Attribute("index")?.Value),
+                ("devices", level.Attribute("devices")?.Value)));
+        levels.Remove();
+    }
+
+    /// <summary>Sets and pairs get the ids that the shell gives them, because a reference may name those.</summary>
+    private static void AddIds(XElement configuration)
+    {
+        var (used, count) = (configuration.Descendants().Select(IdOf).ToHashSet(), 0);
+        foreach (var element in configuration.Descendants().Where(each => NeedIds.Contains(each.Name.LocalName)))
+        {
+            if ((element.Attribute("id") ?? element.Attribute("id-ref")) is not null) continue;
+            var owner = element.Ancestors().Select(IdOf).FirstOrDefault(each => each != "", "cib");
+            var name = element.Attribute("name")?.Value ?? element.Name.LocalName;
+            var stem = $"{owner[..Math.Min(owner.Length, MaxIdStem)]}-{name}";
+            var id = stem;
+            while (!used.Add(id)) id = $"{stem}-{count++}";
+            element.SetAttributeValue("id", id);
+        }
+    }
+
+    /// <summary>A reference names an element, or the resource that has it, or the one pair of that name.</summary>
+    private static void Resolve(XElement configuration)
+    {
+        var byId = configuration.Descendants().ToLookup(IdOf);
+        var byName = configuration.Descendants("nvpair").ToLookup(each => each.Attribute("name")?.Value);
+        var copied = 0;
+        foreach (var element in configuration.Descendants())
+        {
+            if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
+            var word = CrmWord.Of(element);
+            if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
+            var found = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : [])
+                    .FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
+                ?? throw word.Fault($"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
+            if (IdOf(found) == "") found.SetAttributeValue("id", $"{id}-{found.Name}");
+            reference.Value = IdOf(found);
+            if (element.Name != "nvpair" || element.Attribute("name") is null) continue;
+            // Under another name only the value is shared.
+            reference.Remove();
+            element.SetAttributeValue("value", found.Attribute("value")?.Value);
+            if ((copied += found.Attribute("value")?.Value.Length ?? 0) > CrmText.MaxLength)
+                throw word.Fault("the references of the text expand to more than 4 MiB");
+        }
+    }
+}

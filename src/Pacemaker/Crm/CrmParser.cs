@@ -1,0 +1,147 @@
+using System.Xml;
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Reads the text of <c>crm configure show</c>, as crm(8) describes it, into the sections of a CIB.</summary>
+internal sealed class CrmParser
+{
+    private const int MaxXmlDepth = 40;
+
+    private readonly XElement _configuration = new(
+        "configuration", new XElement("crm_config"), new XElement("nodes"), new XElement("resources"),
+        new XElement("constraints"));
+
+    private readonly Dictionary<(string Section, string Id), XElement> _defined = [];
+
+    /// <exception cref="CrmFault">The text has a mistake.</exception>
+    public static XElement Read(string text)
+    {
+        var parser = new CrmParser();
+        foreach (var words in new CrmLexer(text).Read())
+        {
+            parser.Read(words);
+            if (words.Next is not null) throw words.Expected($"the end of this {words.Keyword.Text}");
+        }
+
+        CrmLinker.Link(parser._configuration);
+        return parser._configuration;
+    }
+
+    private void Read(CrmStatement words)
+    {
+        switch (words.Keyword.Text)
+        {
+            case "monitor":
+                CrmResources.Monitor(words, id => _defined.GetValueOrDefault(("resources", id)));
+                break;
+            case "fencing_topology":
+                foreach (var level in CrmSettings.Levels(words)) Add("fencing-topology", level);
+                break;
+            case "rsc_defaults" or "op_defaults":
+                var id = words.Keyword.Is("op_defaults") ? "op-options" : "rsc-options";
+                Add(words.Keyword.Text, CrmSettings.Options(words, "meta_attributes", id));
+                break;
+            default:
+                var element = ElementOf(words);
+                if (SectionOf(element) is { } section) Add(section, element);
+                else
+                    foreach (var inner in element.Elements().ToList())
+                    {
+                        inner.Remove();
+                        Add(element.Name.LocalName, inner);
+                    }
+
+                break;
+        }
+    }
+
+    private static XElement ElementOf(CrmStatement words) => words.Keyword.Text switch
+    {
+        "node" => CrmSettings.Node(words),
+        "primitive" => CrmResources.Primitive(words, "primitive"),
+        "rsc_template" => CrmResources.Primitive(words, "template"),
+        "group" or "clone" => CrmResources.Container(words, words.Keyword.Text),
+        "ms" or "master" => CrmResources.Container(words, "master"),
+        "bundle" => CrmResources.Bundle(words),
+        "location" => CrmConstraints.Location(words),
+        "colocation" or "collocation" => CrmConstraints.Colocation(words),
+        "order" => CrmConstraints.Order(words),
+        "rsc_ticket" => CrmConstraints.Ticket(words),
+        "property" => CrmSettings.Options(words, "cluster_property_set", "cib-bootstrap-options"),
+        "tag" => CrmSettings.Tag(words),
+        "alert" => CrmSettings.Alert(words),
+        "role" => CrmSettings.Access(words, "acl_role"),
+        "user" or "acl_target" => CrmSettings.Access(words, "acl_target"),
+        "acl_group" => CrmSettings.Access(words, "acl_group"),
+        "xml" => Xml(words),
+        _ => throw words.Keyword.Fault(
+            $"{words.Keyword.Shown} begins no statement of 'crm configure show'; remove the line, or end the line "
+            + "before it with a backslash"),
+    };
+
+    /// <summary>Null for an element that is a section itself.</summary>
+    private static string? SectionOf(XElement element) => element.Name.LocalName switch
+    {
+        "node" => "nodes",
+        "primitive" or "template" or "group" or "clone" or "master" or "bundle" => "resources",
+        "rsc_location" or "rsc_colocation" or "rsc_order" or "rsc_ticket" => "constraints",
+        "cluster_property_set" => "crm_config",
+        "tag" => "tags",
+        "alert" => "alerts",
+        "acl_role" or "acl_target" or "acl_group" or "acl_user" => "acls",
+        "fencing-topology" or "rsc_defaults" or "op_defaults" => null,
+        var other => throw CrmWord.Of(element).Fault(
+            $"the text does not say where <{other}> belongs; use the output of 'cibadmin --query' instead"),
+    };
+
+    /// <summary>The shell prints as XML what its syntax cannot express.</summary>
+    private static XElement Xml(CrmStatement words)
+    {
+        var lines = new List<CrmWord> { words.Take("an XML element") };
+        while (words.TakeIf(_ => true) is { } line) lines.Add(line);
+        var text = string.Join('\n', lines.Select(line => line.Text));
+        try
+        {
+            using (var check = Open())
+                while (check.Read())
+                    if (check.Depth > MaxXmlDepth)
+                        throw lines[0].Fault($"this XML is nested deeper than {MaxXmlDepth} levels");
+                    else if (check.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
+                        throw lines[0].Fault("this XML has text between its elements; remove it");
+            using var reader = Open();
+            var root = XElement.Load(reader, LoadOptions.SetLineInfo);
+            foreach (var element in root.DescendantsAndSelf())
+                element.AddAnnotation(lines[((IXmlLineInfo)element).LineNumber - 1]);
+            return root;
+        }
+        catch (XmlException fault)
+        {
+            throw lines[Math.Clamp(fault.LineNumber, 1, lines.Count) - 1].Fault($"this is not XML: {fault.Message}");
+        }
+
+        XmlReader Open() => XmlReader.Create(
+            new StringReader(text), new XmlReaderSettings { IgnoreComments = true, IgnoreWhitespace = true });
+    }
+
+    private void Add(string name, XElement element)
+    {
+        var word = CrmWord.Of(element);
+        if (_configuration.Element(name) is not { } section) _configuration.Add(section = word.Element(name));
+        if (element.Attribute("id")?.Value is not { } id || _defined.TryAdd((name, id), element)) section.Add(element);
+        else if (name is "crm_config" or "rsc_defaults" or "op_defaults" && element.Attribute("score") is null
+            && element.Element("rule") is null)
+            Update(_defined[(name, id)], element);
+        else throw word.Fault($"'{id}' is defined twice, first in line {CrmWord.Of(_defined[(name, id)]).Line}");
+    }
+
+    /// <summary>A script sets properties one by one, and the last value counts.</summary>
+    private static void Update(XElement set, XElement later)
+    {
+        var pairs = later.Elements().ToList();
+        var names = pairs.Select(pair => pair.Attribute("name")?.Value).OfType<string>().ToHashSet();
+        later.RemoveNodes();
+        set.Elements().Where(pair => pair.Attribute("name") is { } name && names.Contains(name.Value)).Remove();
+        set.Add(pairs);
+    }
+}

@@ -1,0 +1,111 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The crm shell's statements for resources.</summary>
+internal static class CrmResources
+{
+    /// <summary>Stands for a resource inside another one until all statements are read.</summary>
+    public const string Reference = "crmsh-ref";
+
+    /// <summary>Any other pair of an operation is a parameter, such as <c>OCF_CHECK_LEVEL</c>.</summary>
+    private static readonly string[] OperationOptions =
+    [
+        "$id", "id", "interval", "timeout", "role", "on-fail", "start-delay", "interval-origin", "enabled",
+        "record-pending", "requires", "description",
+    ];
+
+    public static XElement Primitive(CrmStatement words, string kind)
+    {
+        var primitive = words.Begin(kind);
+        if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
+        SetAgent(primitive, words.TakeName("an agent"));
+        words.TakeOptions(primitive, "description");
+        if (words.Next is { IsPair: true } first) primitive.Add(words.Fill(first.Element("instance_attributes")));
+        while (true)
+        {
+            words.TakeLists(primitive, "params", "meta", "utilization");
+            if (words.TakeKeyword("op", "operations") is not { } keyword) return primitive;
+            if (keyword.Is("op")) OperationsOf(primitive, keyword).Add(Operation(keyword, words));
+            else words.TakeOptions(OperationsOf(primitive, keyword), "$id", "$id-ref");
+        }
+    }
+
+    /// <summary>A group, a clone or an <c>ms</c>.</summary>
+    public static XElement Container(CrmStatement words, string kind)
+    {
+        var container = words.Begin(kind);
+        do container.Add(Member(words));
+        while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"));
+        return words.TakeLists(container, "meta", "params", "utilization");
+    }
+
+    public static XElement Bundle(CrmStatement words)
+    {
+        var bundle = words.Begin("bundle");
+        while (true)
+        {
+            words.TakeLists(bundle, "meta");
+            if (words.TakeKeyword("primitive") is not null) bundle.Add(Member(words));
+            else if (words.TakeKeyword("docker", "podman", "rkt", "network", "storage") is { } keyword)
+            {
+                var part = words.TakeOptions(keyword.Element(keyword.Text));
+                while (words.TakeKeyword(keyword.Is("network") ? "port-mapping" : "storage-mapping") is { } mapping)
+                    part.Add(words.TakeOptions(mapping.Element(mapping.Text)));
+                bundle.Add(part);
+            }
+            else return bundle;
+        }
+    }
+
+    /// <summary><c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
+    public static void Monitor(CrmStatement words, Func<string, XElement?> find)
+    {
+        var word = words.TakeName("a resource");
+        var (named, times) = (word.Text.Split(':', 2), words.TakeName("an interval").Text.Split(':', 2));
+        if (find(named[0]) is not { Name.LocalName: "primitive" } primitive)
+            throw word.Fault($"no primitive {word.Shown} is defined before this line");
+        OperationsOf(primitive, word).Add(word.Element(
+            "op", ("name", "monitor"), ("role", named.ElementAtOrDefault(1)), ("interval", times[0]),
+            ("timeout", times.ElementAtOrDefault(1))));
+    }
+
+    private static XElement Member(CrmStatement words)
+    {
+        var word = words.TakeName("a resource");
+        return word.Element(Reference, ("id", word.Text));
+    }
+
+    /// <summary>The shell prints the agents of <c>ocf:heartbeat</c> by their type alone.</summary>
+    private static void SetAgent(XElement primitive, CrmWord agent)
+    {
+        (string, string?)[] attributes = agent.Text.Split(':', StringSplitOptions.RemoveEmptyEntries) switch
+        {
+            [['@', .. var template]] => [("template", template)],
+            ([_] or ["ocf", _]) and var parts => [("class", "ocf"), ("provider", "heartbeat"), ("type", parts[^1])],
+            ["ocf", var provider, var type] => [("class", "ocf"), ("provider", provider), ("type", type)],
+            [not "ocf" and var standard, .. var type] => [("class", standard), ("type", string.Join(':', type))],
+            _ => throw agent.Fault($"{agent.Shown} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
+        };
+        foreach (var (name, value) in attributes) primitive.SetAttributeValue(name, value);
+    }
+
+    private static XElement OperationsOf(XElement primitive, CrmWord word)
+    {
+        if (primitive.Element("operations") is not { } operations)
+            primitive.Add(operations = word.Element("operations"));
+        return operations;
+    }
+
+    private static XElement Operation(CrmWord keyword, CrmStatement words)
+    {
+        var operation = keyword.Element("op", ("name", words.TakeName("an action, such as monitor").Text));
+        var parameters = keyword.Element("instance_attributes");
+        while (words.TakePair() is { } pair)
+            if (OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
+            else parameters.Add(CrmAttributes.Pair(pair));
+        if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
+        if (parameters.HasElements) operation.Add(parameters);
+        return words.TakeLists(operation, "op_params", "op_meta");
+    }
+}

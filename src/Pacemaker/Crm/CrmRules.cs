@@ -1,0 +1,88 @@
+using System.Globalization;
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Scores and rules in the syntax of the crm shell.</summary>
+internal static class CrmRules
+{
+    private static readonly string[] DateParts =
+    [
+        "years", "months", "weeks", "days", "hours", "minutes", "seconds", "monthdays", "weekdays", "yeardays",
+        "yearsdays", "weekyears", "moon",
+    ];
+
+    /// <summary>Null if the label is no score.</summary>
+    public static string? ScoreOf(CrmWord label) => label.Name.ToLowerInvariant() switch
+    {
+        "inf" or "+inf" or "infinity" or "+infinity" or "mandatory" => "INFINITY",
+        "-inf" or "-infinity" => "-INFINITY",
+        "advisory" => "0",
+        var text => long.TryParse(text, CultureInfo.InvariantCulture, out _) ? text : null,
+    };
+
+    public static string? TakeScore(this CrmStatement words) =>
+        words.TakeIf(word => word.IsLabel && ScoreOf(word) is not null) is { } label ? ScoreOf(label) : null;
+
+    public static void TakeRules(this CrmStatement words, XElement parent)
+    {
+        while (words.TakeKeyword("rule") is { } keyword)
+        {
+            var rule = words.TakeOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
+            parent.Add(rule);
+            if (rule.Attribute("id-ref") is not null) continue;
+            var score = words.TakeScore();
+            if (score is null && words.TakeLabel() is { } label) rule.SetAttributeValue("score-attribute", label.Name);
+            else rule.SetAttributeValue("score", score ?? "INFINITY");
+            rule.Add(Expression(words));
+            var first = words.Next?.Text;
+            while (words.TakeKeyword("and", "or") is { } joint)
+            {
+                if (joint.Text != first) throw joint.Fault("a rule cannot mix 'and' and 'or'; write two rules");
+                if (first == "or") rule.SetAttributeValue("boolean-op", first);
+                rule.Add(Expression(words));
+            }
+        }
+    }
+
+    private static XElement Expression(CrmStatement words)
+    {
+        var first = words.TakeName("an expression, such as '#uname eq NODE'");
+        if (first.Is("date")) return Date(first, words);
+        if (first.Is("defined", "not_defined"))
+            return first.Element(
+                "expression", ("operation", first.Text), ("attribute", words.TakeName("an attribute").Text));
+        var comparison = words.TakeIf(IsComparison)?.Text.Split(':')
+            ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
+        var value = words.Take("a value").Text;
+        var source = value.Split('{') is [("param" or "meta") and var named, [.., '}']] ? named : null;
+        return first.Element(
+            "expression", ("operation", comparison[^1]), ("attribute", first.Text),
+            ("type", comparison is [var type, _] ? type : null), ("value-source", source),
+            ("value", source is null ? value : value[(source.Length + 1)..^1]));
+    }
+
+    private static bool IsComparison(CrmWord word) => word.Text.Split(':')
+        is ([_] or ["string" or "number" or "integer" or "version", _])
+        and [.., "lt" or "gt" or "lte" or "gte" or "eq" or "ne"];
+
+    private static XElement Date(CrmWord keyword, CrmStatement words)
+    {
+        var kind = words.TakeKeyword("lt", "gt", "in", "in_range", "spec", "date_spec")
+            ?? throw words.Expected("lt, gt, in or spec");
+        var operation = kind.Text switch { "in" => "in_range", "spec" => "date_spec", var other => other };
+        var date = keyword.Element("date_expression", ("operation", operation));
+        if (operation is "lt" or "gt")
+        {
+            date.SetAttributeValue(operation == "lt" ? "end" : "start", words.Take("a date").Value);
+            return date;
+        }
+
+        var parts = kind.Element(operation == "in_range" ? "duration" : operation);
+        while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
+            pair.SetOn(pair.Name is "start" or "end" ? date : parts);
+        if (parts.HasAttributes) date.Add(parts);
+        else if (date.Attributes().Count() == 1) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
+        return date;
+    }
+}

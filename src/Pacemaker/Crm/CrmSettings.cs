@@ -1,0 +1,108 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights.</summary>
+internal static class CrmSettings
+{
+    public static XElement Node(CrmStatement words)
+    {
+        var id = words.TakePair("$id")?.Value ?? words.TakeLabel()?.Name;
+        var word = words.TakeName("the name of a node");
+        var named = word.Text.Split(':', 2);
+        if (named is [_, not ("normal" or "member" or "ping" or "remote")])
+            throw word.Fault("write a node as 'ID: NAME' or 'NAME:remote'");
+        var node = words.Keyword.Element(
+            "node", ("id", id ?? named[0]), ("uname", named[0]),
+            ("type", named is [_, not "normal"] ? named[1] : null));
+        return words.TakeLists(node, "attributes", "utilization");
+    }
+
+    /// <summary>Properties or defaults. Some guides leave out the colon behind the id.</summary>
+    public static XElement Options(CrmStatement words, string kind, string usualId)
+    {
+        var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ScoreOf(word) is null);
+        var set = words.Fill(words.Keyword.Element(kind, ("id", id?.Name)));
+        if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
+        if ((set.Attribute("id") ?? set.Attribute("id-ref")) is null && set.Element("rule") is null)
+            set.SetAttributeValue("id", usualId);
+        return set;
+    }
+
+    /// <summary>Levels before the first target are for all nodes, and get no target here.</summary>
+    public static IEnumerable<XElement> Levels(CrmStatement words)
+    {
+        do
+        {
+            var target = words.Next is { } next ? TargetOf(next) : [];
+            if (target.Length > 0) words.Take("a target");
+            var index = 0;
+            while (words.TakeIf(word => !word.IsPair && TargetOf(word) is []) is { } level)
+                yield return level.Element(
+                    "fencing-level", [.. target, ("index", $"{++index}"), ("devices", level.Text)]);
+            if (index == 0 && (target.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
+        }
+        while (words.Next is not null);
+    }
+
+    public static XElement Tag(CrmStatement words)
+    {
+        var tag = words.Keyword.Element("tag", ("id", (words.TakeLabel() ?? words.TakeName("an id")).Name));
+        while (words.TakeIf(word => !word.IsPair) is { } word) tag.Add(word.Element("obj_ref", ("id", word.Text)));
+        return tag;
+    }
+
+    public static XElement Alert(CrmStatement words)
+    {
+        var alert = words.Begin("alert");
+        alert.SetAttributeValue("path", words.TakeName("the path of an alert agent").Text);
+        while (true)
+        {
+            words.TakeLists(alert, "attributes", "meta");
+            if (words.TakeKeyword("select", "to") is not { } keyword) return alert;
+            alert.Add(keyword.Is("to") ? Recipient(keyword, words) : Selection(keyword, words));
+        }
+    }
+
+    /// <summary>Ocf has no ACLs, so their rules stay text, in an element that is reported as not supported.</summary>
+    public static XElement Access(CrmStatement words, string kind)
+    {
+        var (element, rules) = (words.Begin(kind), new List<string>());
+        while (words.TakeIf(_ => true) is { } word) rules.Add(word.Text);
+        element.SetAttributeValue("description", string.Join(' ', rules));
+        return element;
+    }
+
+    private static (string, string?)[] TargetOf(CrmWord word) => word.Text.Split(':', 2) switch
+    {
+        [var node, ""] => [("target", node)],
+        ["pattern", var pattern] => [("target-pattern", pattern)],
+        ["attr", var pair] when pair.Split('=', 2) is [var name, var value] =>
+            [("target-attribute", name), ("target-value", value)],
+        [_] => [],
+        _ => throw word.Fault("write a target as 'NODE: ', 'attr:NAME=VALUE' or 'pattern:REGEX'"),
+    };
+
+    private static XElement Recipient(CrmWord keyword, CrmStatement words)
+    {
+        var hasBraces = words.TakeKeyword("{") is not null;
+        var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
+        words.TakeLists(recipient, "attributes", "meta");
+        return hasBraces && words.TakeKeyword("}") is null ? throw words.Expected("'}'") : recipient;
+    }
+
+    private static XElement Selection(CrmWord keyword, CrmStatement words)
+    {
+        var selection = keyword.Element("select");
+        while (words.TakeKeyword("nodes", "fencing", "resources", "attributes") is { } kind)
+        {
+            var selected = kind.Element($"select_{kind.Text}");
+            selection.Add(selected);
+            if (words.TakeKeyword("{") is null) continue;
+            while (words.Take("'}'") is var name && !name.Is("}"))
+                selected.Add(name.Element("attribute", ("name", name.Text)));
+        }
+
+        return selection;
+    }
+}

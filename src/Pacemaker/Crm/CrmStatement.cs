@@ -1,0 +1,42 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The words of one statement behind its keyword, which a parser takes from left to right.</summary>
+internal sealed class CrmStatement(IReadOnlyList<CrmWord> words)
+{
+    private int _next = 1;
+
+    public CrmWord Keyword => words[0];
+
+    public CrmWord? Next => _next < words.Count ? words[_next] : null;
+
+    public CrmWord? TakeIf(Func<CrmWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
+
+    public CrmWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));
+
+    /// <param name="names">None for a pair of any name.</param>
+    public CrmWord? TakePair(params string[] names) =>
+        TakeIf(word => word.IsPair && (names.Length == 0 || names.Contains(word.Name)));
+
+    public CrmWord? TakeLabel() => TakeIf(word => word.IsLabel);
+
+    public CrmWord Take(string what) => TakeIf(_ => true) ?? throw Expected(what);
+
+    public CrmWord TakeName(string what) =>
+        TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(what);
+
+    /// <summary>Starts the element of a statement whose second word is its id.</summary>
+    public XElement Begin(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
+
+    /// <summary>Takes pairs as XML attributes, and returns the element.</summary>
+    public XElement TakeOptions(XElement element, params string[] names)
+    {
+        while (TakePair(names) is { } pair) pair.SetOn(element);
+        return element;
+    }
+
+    public CrmFault Expected(string what) => Next is { } word
+        ? word.Fault($"expected {what}, not {word.Shown}")
+        : words[^1].Fault($"expected {what} after {words[^1].Shown}");
+}

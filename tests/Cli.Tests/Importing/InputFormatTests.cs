@@ -1,0 +1,61 @@
+using Ocf.Cli;
+
+namespace Ocf.Tests;
+
+/// <summary>What administrators give in place of a CIB, and names that need care.</summary>
+public sealed class InputFormatTests
+{
+    [Theory]
+    [InlineData("Cluster Name: web\nCorosync Nodes:\n ash elm\n", "the output of 'pcs config'")]
+    [InlineData("Cluster Summary:\n  * Stack: corosync\n", "the status that crm_mon")]
+    [InlineData("[root@ash ~]# pcs resource create vip IPaddr2\n", "a list of pcs commands")]
+    [InlineData("<?xml version='1.0'?>\n<pacemaker-result><nodes/></pacemaker-result>", "the XML status")]
+    [InlineData("<cluster name='web'><rm><resources></resources></rm></cluster>", "a cluster.conf")]
+    [InlineData("<configuration></configuration>", "a part of a CIB")]
+    [InlineData("# cibadmin -Q\n<cib epoch='1'/>", "a CIB with other text before it")]
+    [InlineData("ash drbddisk IPaddr::10.0.0.9/24 httpd\n", "a haresources file")]
+    [InlineData("keepalive 2\nnode ash\nnode elm\n", "an ha.cf")]
+    [InlineData("vrrp_instance VI_1 {\n}\n", "a keepalived.conf")]
+    [InlineData("nodelist {\n  node {\n  }\n}\n", "a corosync.conf")]
+    [InlineData("BZh91AY&SY", "compressed with bzip2")]
+    [InlineData("\n", "empty")]
+    public async Task Another_format_is_named_with_the_command_that_gives_a_cib(string text, string name)
+    {
+        foreach (var command in (string[])["import", "rehearse", "simulate", "doctor"])
+        {
+            var run = await ProgramRun.Of(new StringReader(text), command, "-");
+            Assert.Equal(ExitCode.Usage, run.ExitCode);
+            Assert.Contains($"- is {name}", run.Error);
+            Assert.Contains("cibadmin --query", run.Error);
+        }
+    }
+
+    [Fact]
+    public async Task A_second_configuration_is_refused() => Assert.Contains(
+        "describe the same part of a cluster",
+        (await ProgramRun.Of(new StringReader("node ash"), "import", "-", "samples/pacemaker/drbd-pair.xml")).Error);
+
+    [Fact]
+    public async Task A_huge_file_is_refused_by_its_size()
+    {
+        var path = Path.GetTempFileName();
+        await File.WriteAllTextAsync(path, "<cib>".PadRight(InputFormat.HeadLength));
+        using (var file = File.OpenWrite(path)) file.SetLength(200 << 20);
+        var run = await ProgramRun.Of("import", path);
+        File.Delete(path);
+        Assert.Contains("the limit is 64 MiB", run.Error);
+    }
+
+    [Fact]
+    public async Task A_graph_escapes_names_and_a_node_is_found_in_any_case()
+    {
+        const string text = """
+            node ASH
+            node 'e"m\'
+            primitive a&b Dummy
+            property stonith-enabled=false
+            """;
+        var run = await ProgramRun.Of(new StringReader(text), "simulate", "-", "-d", "ash", "-o", "dot");
+        Assert.Contains("""-> "a&amp;b_start_0 e\"m\\" [""", run.Output);
+    }
+}
