@@ -58,7 +58,8 @@ internal static class ExportedCluster
         var own = Block(
         [
             ("pcmk_host_list", string.Join(' ', targets)), ("pcmk_off_timeout", Text(device.Timeout)),
-            ("pcmk_delay_base", Text(device.Delays.DefaultIfEmpty().Max())),
+            ("pcmk_delay_base", BaseDelay(device, cluster)), ("pcmk_delay_max", Text(device.DelayMax)),
+            ("pcmk_reboot_action", device.Reboots ? "reboot" : "off"),
         ]);
         return new ResourceDefinition(ResourceKind.Primitive, device.Id)
         {
@@ -66,6 +67,14 @@ internal static class ExportedCluster
             Type = device.Agent,
             Parameters = [new AttributeBlock("", 0, null, device.Parameters), own],
         };
+    }
+
+    /// <summary>Pacemaker delays by target only, so each target gets the longest wait of any other node.</summary>
+    private static string BaseDelay(FencingDevice device, ClusterConfiguration cluster)
+    {
+        var delays = device.Targets.Select(target => (Node: cluster.NameOf(target), Time: Text(device.Delays
+            .Where((_, i) => i != target.Index).Append(device.TargetDelays.ElementAtOrDefault(target.Index)).Max())));
+        return delays.Select(each => each.Time).Distinct().ToList() is [var same] ? same : HostMap.Write(delays);
     }
 
     private static string Text(TimeSpan span) => $"{(long)span.TotalMilliseconds}ms";

@@ -64,7 +64,9 @@ internal sealed class FencingReader(
         var timeout = values.Time(device.Take("timeout"), "'timeout'", properties.FencingTimeout);
         if (agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
-        var delays = ReadDelays(device.Take("delay"));
+        var delays = ReadDelays(device, "delay");
+        var targetDelays = ReadDelays(device, "target-delay");
+        var delayMax = values.Time(device.Take("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
         var reboots = ReadAction(device.Take("action"), agent, cuts);
         device.NotYet("on-takes");
         device.Finish();
@@ -74,6 +76,8 @@ internal sealed class FencingReader(
             Cuts = cuts,
             Reboots = reboots,
             Resources = resources,
+            TargetDelays = targetDelays,
+            DelayMax = delayMax,
         };
         _devices.Add(new DeviceEntry(read, model));
     }
@@ -157,10 +161,10 @@ internal sealed class FencingReader(
         return targets;
     }
 
-    private TimeSpan[] ReadDelays(YamlNode? node)
+    private TimeSpan[] ReadDelays(MappingReader device, string name)
     {
         var delays = new TimeSpan[nodes.Ids.IndexLimit];
-        if (values.Mapping(node, "'delay'") is not { } mapping) return delays;
+        if (values.Mapping(device.Take(name), $"'{name}'") is not { } mapping) return delays;
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
             if (nodes.Find(key.Value, key.Place) is not { } found) continue;
@@ -168,8 +172,8 @@ internal sealed class FencingReader(
                 values.Diagnostics.Error(
                     value.Place,
                     Codes.NotSupportedYet,
-                    "a random 'delay' is not supported yet: give each node its own");
-            else delays[found.Index] = values.Time(value, "'delay'", TimeSpan.Zero, zeroAllowed: true);
+                    $"'{name}' is a fixed time; write 'delay-max' for a random one");
+            else delays[found.Index] = values.Time(value, $"'{name}'", TimeSpan.Zero, zeroAllowed: true);
         }
 
         return delays;

@@ -24,7 +24,8 @@ internal sealed record AddDevice(string Id, string Agent, IReadOnlyList<string> 
 /// </param>
 internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : FileEdit
 {
-    private static readonly string[] Keys = ["targets", "timeout", "delay", "action", "cuts", "resources"];
+    private static readonly string[] Keys =
+        ["targets", "timeout", "delay", "target-delay", "delay-max", "action", "cuts", "resources"];
 
     internal override EditFault? Change(ref YamlMapping file)
     {
@@ -37,8 +38,6 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
             else if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread($"'{word}' is no setting; write NAME=VALUE");
             else if (name == "pcmk_delay_base") delay = value;
-            else if (name == "pcmk_delay_max")
-                return EditFault.Misread("a random delay is not supported; use pcmk_delay_base=5s for one node");
             else if ((isMeta ? name : KeyOf(name)) is not { } key) device = device.Put("params", name, value);
             else if (Keys.Contains(key)) device = device.Put(key, ValueOf(key, value));
             else return EditFault.Misread($"a device has no '{key}'.{Suggestion.Hint(key, Keys, "settings")}");
@@ -55,6 +54,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     {
         "pcmk_host_list" or "targets" => "targets",
         "pcmk_off_timeout" or "pcmk_reboot_timeout" => "timeout",
+        "pcmk_delay_max" => "delay-max",
         "action" => name,
         _ => null,
     };
@@ -64,8 +64,8 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         _ when value == "" => null,
         "targets" or "resources" when value != "all" =>
             MappingBuilder.Words(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
-        "delay" => Delays(HostMap.Read(value)),
-        "timeout" => MappingBuilder.Word(ResourceWords.WithUnit(value)),
+        "delay" or "target-delay" => Delays(HostMap.Read(value)),
+        "timeout" or "delay-max" => MappingBuilder.Word(ResourceWords.WithUnit(value)),
         _ => MappingBuilder.Word(value),
     };
 

@@ -140,8 +140,6 @@ internal sealed class ClusterWriter(
         var text = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) text.Add("targets", "all");
         else text.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
-        var delays = new MappingBuilder();
-        for (var i = 0; i < device.Delays.Count; i++) delays.AddTime(_cluster.Nodes[i].Name, device.Delays[i]);
         text
             .AddUnless(
                 device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
@@ -150,9 +148,14 @@ internal sealed class ClusterWriter(
             .AddUnlessEmpty("params", Parameters(device.Parameters));
         return DeviceModelsWriter.Add(text, devices[device.Index])
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
-            .AddUnlessEmpty("delay", delays)
+            .AddUnlessEmpty("delay", Delays(device.Delays))
+            .AddUnlessEmpty("target-delay", Delays(device.TargetDelays))
+            .AddTime("delay-max", device.DelayMax)
             .Mapping;
     }
+
+    private MappingBuilder Delays(IReadOnlyList<TimeSpan> delays) => _cluster.Nodes.Zip(delays)
+        .Aggregate(new MappingBuilder(), (text, each) => text.AddTime(each.First.Name, each.Second));
 
     private MappingBuilder Topology()
     {

@@ -47,6 +47,15 @@ public sealed record FencingDevice(
     /// <summary>The ids of the resources whose path it cuts, such as one export; empty for all resources.</summary>
     public IReadOnlyList<string> Resources { get; init; } = [];
 
+    /// <summary>By node index: how long the others wait before they fence that node. It may end early.</summary>
+    internal IReadOnlyList<TimeSpan> TargetDelays { get; init; } = [];
+
+    /// <summary>A shorter delay is extended by a random time, to at most this (<c>pcmk_delay_max</c>).</summary>
+    internal TimeSpan DelayMax { get; init; }
+
+    /// <summary>No node waits longer before it uses the device.</summary>
+    public TimeSpan LongestDelay => Delays.Concat(TargetDelays).Append(DelayMax).Max();
+
     /// <summary>A node that it has cut off runs on, and must be let in again.</summary>
     public bool LeavesPower => Cuts != FencingScope.Power;
 

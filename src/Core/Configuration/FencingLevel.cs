@@ -30,4 +30,14 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
 
     /// <summary>How long a node waits before it cuts off the target, so that one side wins a race.</summary>
     public TimeSpan DelayOf(NodeId node) => Devices.Max(device => device.Delays[node.Index]);
+
+    /// <summary>The same with the delay for this target, and the random part.</summary>
+    /// <param name="draw">A random number, which selects a delay between the fixed one and the maximum.</param>
+    internal TimeSpan DelayOf(NodeId node, ushort draw)
+    {
+        var least = Devices.Select(device => device.TargetDelays.ElementAtOrDefault(Target.Index))
+            .Append(DelayOf(node)).Max();
+        var range = Math.Max(0, (Devices.Max(device => device.DelayMax) - least).Ticks);
+        return least + new TimeSpan(range / ushort.MaxValue * draw);
+    }
 }

@@ -228,6 +228,9 @@ public sealed class SettingList
         for (var i = 0; i < device.Delays.Count; i++)
             if (device.Delays[i] > TimeSpan.Zero)
                 Lesser($"{path}.delay.{_configuration.Nodes[i].Name}", Text(device.Delays[i]));
+        foreach (var (i, delay) in device.TargetDelays.Index().Where(each => each.Item > TimeSpan.Zero))
+            Lesser($"{path}.target-delay.{_configuration.Nodes[i].Name}", Text(delay));
+        if (device.DelayMax > TimeSpan.Zero) Lesser($"{path}.delay-max", Text(device.DelayMax));
     }
 
     private void AddGroup(ResourceGroup group)

@@ -62,8 +62,12 @@ public sealed record ClusterChange
             Groups = [.. cluster.Groups.Select(group => group with { Scores = ByNode(group.Scores, 0) })],
             Fencing =
             [
-                .. cluster.Fencing.Select(device =>
-                    device with { Targets = device.Targets - absent, Delays = ByNode(device.Delays, TimeSpan.Zero) }),
+                .. cluster.Fencing.Select(device => device with
+                {
+                    Targets = device.Targets - absent,
+                    Delays = ByNode(device.Delays, TimeSpan.Zero),
+                    TargetDelays = ByNode(device.TargetDelays, TimeSpan.Zero),
+                }),
             ],
             Topology = [.. cluster.Topology.Where(level => !absent.Contains(level.Target))],
         };

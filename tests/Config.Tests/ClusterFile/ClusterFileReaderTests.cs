@@ -126,7 +126,7 @@ public sealed class ClusterFileReaderTests
         "'freze' is not a value of 'no-quorum-policy'; it is one of stop, freeze, demote, ignore, fence, suicide. "
         + "Did you mean 'freeze'?")]
     [InlineData("dc-deadtime", "fencing-action", "'fencing-action' in 'properties' is not supported yet")]
-    [InlineData("bob: 1500ms", "bob: 1s..2s", "a random 'delay' is not supported yet: give each node its own")]
+    [InlineData("bob: 1500ms", "bob: 1s..2s", "'delay' is a fixed time; write 'delay-max' for a random one")]
     [InlineData(
         "fence_ipmilan",
         "ipmilan",

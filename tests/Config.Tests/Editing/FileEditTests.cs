@@ -163,6 +163,7 @@ public sealed class FileEditTests
     [Theory]
     [InlineData("pcmk_delay_base=5 pcmk_host_list=alice", "targets: [alice], delay: {bob: 5s}")]
     [InlineData("pcmk_delay_base=alice:0;bob:5s", "delay: {alice: 5s}")]
+    [InlineData("pcmk_delay_max=15 meta target-delay=bob:5", "delay-max: 15s, target-delay: {bob: 5s}")]
     [InlineData("pcmk_host_map=bob:2", "params: {pcmk_host_map: \"bob:2\"}, targets: [bob]")]
     [InlineData("delay=3 pcmk_off_timeout=9 action=reboot", "params: {delay: 3}, timeout: 9s, action: reboot")]
     [InlineData("meta delay=bob:1s targets=all", "delay: {bob: 1s}, targets: all")]

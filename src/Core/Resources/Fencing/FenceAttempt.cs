@@ -39,6 +39,35 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// <summary>The target would have joined during the present try.</summary>
     public bool KeepsOut { get; set; }
 
+    /// <summary>The random number for <c>delay-max</c>.</summary>
+    public ushort Draw { get; init; }
+
+    /// <summary>
+    /// Core has no random source. The clocks and numbers of two racing nodes differ, and the finalizer of SplitMix64
+    /// spreads any such difference over all bits.
+    /// </summary>
+    public static ushort DrawAt(Instant now, NodeId self)
+    {
+        unchecked
+        {
+            var bits = (ulong)now.Ticks + (ulong)self.Index * 0x9e3779b97f4a7c15;
+            bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
+            return (ushort)((bits ^ bits >> 27) * 0x94d049bb133111eb >> 48);
+        }
+    }
+
+    /// <summary>
+    /// What the next level's delay exceeds those of the levels before it by. A race may be decided at a later level,
+    /// as behind kdump (a-delay-on-the-second-level-decides-the-race).
+    /// </summary>
+    public TimeSpan NextDelay(IReadOnlyList<FencingLevel> levels, NodeId self)
+    {
+        return Longest(Number + 1) - Longest(Number);
+
+        TimeSpan Longest(int count) =>
+            levels.Take(count).Select(level => level.DelayOf(self, Draw)).DefaultIfEmpty().Max();
+    }
+
     /// <summary>The levels take turns; null if nothing reaches the target.</summary>
     public FencingLevel? LevelAmong(IReadOnlyList<FencingLevel> levels) =>
         levels.Count == 0 ? null : levels[Turn % levels.Count];

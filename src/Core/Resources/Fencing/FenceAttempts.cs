@@ -195,9 +195,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private void Begin(Instant now, NodeId target, Effects effects)
     {
         Invariant.That(_attempts[target.Index] is null && IsToGo(target));
-        var attempt = new FenceAttempt(target, NextId());
+        var attempt = new FenceAttempt(target, NextId()) { Draw = FenceAttempt.DrawAt(now, off.Self) };
         _attempts[target.Index] = attempt;
-        var delay = attempt.LevelAmong(configuration.LevelsOf(target))?.DelayOf(off.Self) ?? TimeSpan.Zero;
+        var delay = attempt.NextDelay(configuration.LevelsOf(target), off.Self);
         if (Wanted.Contains(target)) delay += _delay;
         if (OrderFor(target) is null && _joinsUntil[target.Index] is { } until && until > now + delay)
             delay = until - now;
@@ -270,7 +270,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         // A node that was kept out has the time to join before the next try, also if that is of a new attempt
         // (a-kept-out-node-has-its-time-to-join-also-after-another-view).
         if (attempt.KeepsOut) _joinsUntil[attempt.Target.Index] = now + configuration.Timing.Patience;
-        var pause = Backoff(attempt.Number);
+        var pause = Backoff(attempt.Number) + attempt.NextDelay(configuration.LevelsOf(attempt.Target), off.Self);
         if (attempt.KeepsOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
         attempt.KeepsOut = false;
         effects.After(pause, new FenceDue(attempt.Target, attempt.Id));

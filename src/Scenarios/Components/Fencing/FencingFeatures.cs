@@ -77,6 +77,16 @@ internal static class FencingFeatures
     [
         .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
         Feature.Property("priority-fencing-delay", 12, "10s"),
+        new("random fencing delays", 8, draft =>
+        {
+            draft.SetOnEach("fencing", "delay-max", draft.OneOf("1s", "3s"));
+            draft.SetOnEach("fencing", "target-delay", $"{{{draft.OneOf(draft.Members)}: 2s}}");
+        })
+        {
+            // Both nodes of a pair could draw the same delay.
+            Fits = draft => !draft.IsPair,
+            Excludes = ["a pair"],
+        },
         // A node that loses its power takes its resources with it, so S1 and S2 hold without fencing.
         Unfenced("failover without fencing", LoseLiveNodes, draft => draft.SuggestToChaos(
             "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with

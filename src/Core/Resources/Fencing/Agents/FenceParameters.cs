@@ -105,7 +105,7 @@ public sealed class FenceParameters(FencingDevice device)
             ? "a health check must not switch a node; name an action that only asks"
             : null,
         [_, "host", _] => "write 'targets' beside 'agent' instead",
-        [_, "delay", _] => "write 'delay' beside 'agent' instead",
+        [_, "delay", _] => "write 'target-delay' or 'delay-max' beside 'agent' instead",
         [_, _, "timeout"] => "write 'timeout' beside 'agent' instead",
         _ => "Ocf has no such option; remove it",
     };
