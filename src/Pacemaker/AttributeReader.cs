@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -6,6 +5,15 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads blocks of names and values, and the rules under which they apply.</summary>
 internal sealed class AttributeReader
 {
+    /// <summary>The element of each block, node and operation that was read.</summary>
+    public Dictionary<object, CibElement> Origins { get; } = new(ReferenceEqualityComparer.Instance);
+
+    public T From<T>(CibElement element, T read) where T : class
+    {
+        Origins[read] = element;
+        return read;
+    }
+
     public IReadOnlyList<AttributeBlock> Blocks(CibElement? parent, params ReadOnlySpan<string> names) =>
         parent is null ? [] : [.. parent.Children(names).Select(Block)];
 
@@ -15,37 +23,32 @@ internal sealed class AttributeReader
 
     public Rule Rule(CibElement element) => new(
         element.Id,
-        element["boolean-op"] == "or",
-        Score(element["score"]),
+        element.Word("boolean-op", "and", "or") == "or",
+        Score(element),
         element["score-attribute"],
-        Role(element["role"]),
+        Role(element, "role"),
         [
             .. element.Children("expression", "date_expression", "rsc_expression", "op_expression", "rule")
                 .Select(Condition),
         ]);
 
-    public static int Score(string? text) => text is null ? 0 : Written.Score(text);
+    public static int Score(CibElement element) => element.Value("score", CibValue.Score) ?? 0;
 
-    public static Role Role(string? text) => text?.ToLowerInvariant() switch
-    {
-        "promoted" or "master" => Resources.Scheduling.Role.Promoted,
-        "unpromoted" or "slave" => Resources.Scheduling.Role.Unpromoted,
-        "started" => Resources.Scheduling.Role.Started,
-        "stopped" => Resources.Scheduling.Role.Stopped,
-        _ => Resources.Scheduling.Role.Unknown,
-    };
+    public static Role Role(CibElement element, string name) => element.Value(name, CibValue.RoleOf) ?? default;
 
-    private AttributeBlock Block(CibElement element) => new(
+    /// <summary>The elements of the values of a block, in their order.</summary>
+    public static List<CibElement> PairsOf(CibElement set) =>
+        [.. set.Content.Where(each => each.Name == "nvpair" && Pair(each).Value is not null)];
+
+    /// <summary>A reference may give the value of another pair its own name.</summary>
+    public static (string Name, string? Value) Pair(CibElement pair) =>
+        (pair.Without("id")["name"] ?? pair.Target.Text("name"), pair.Ask()["value"]);
+
+    private AttributeBlock Block(CibElement element) => From(element, new AttributeBlock(
         element.Id,
-        Score(element["score"]),
+        Score(element),
         element.Child("rule") is { } rule ? Rule(rule) : null,
-        [
-            .. from pair in element.Children("nvpair")
-               let name = pair.Without("id").Text("name")
-               let value = pair["value"]
-               where value is not null
-               select KeyValuePair.Create(name, value),
-        ]);
+        [.. PairsOf(element).Select(Pair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
     private Condition Condition(CibElement element) => element.Without("id").Name switch
     {
@@ -61,28 +64,28 @@ internal sealed class AttributeReader
 
     private static DateCondition Date(CibElement element)
     {
-        var start = Durations.Date(element["start"]);
-        var end = Durations.Date(element["end"]);
+        var start = element.Value("start", Durations.Date);
+        var end = element.Value("end", Durations.Date);
         if (element.Child("duration") is { } duration && start is { } since)
             end = Durations.Add(since, duration.Without("id"));
         var specification = element.Child("date_spec") is { } parts ? Specification(parts.Without("id")) : null;
         return new DateCondition(
-            element.Text("operation", "in_range"), start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);
+            element.Word("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
+            start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);
     }
 
     private static DateSpecification Specification(CibElement parts)
     {
         var ranges = new List<KeyValuePair<string, (int, int)>>();
         foreach (var name in Durations.DateParts)
-        {
-            if (parts[name] is not { } text) continue;
-            var ends = text.Split('-');
-            var least = int.Parse(ends[0], CultureInfo.InvariantCulture);
-            var most = ends.Length == 1 ? least
-                : ends[1] == "" ? int.MaxValue : int.Parse(ends[1], CultureInfo.InvariantCulture);
-            ranges.Add(KeyValuePair.Create(name, (least, most)));
-        }
-
+            if (parts.Value(name, Range) is { } range)
+                ranges.Add(KeyValuePair.Create(name, range));
         return new DateSpecification(ranges);
     }
+
+    private static (int, int)? Range(string text) => text.Split('-') is { Length: <= 2 } ends && text != ""
+        && (ends[0] == "" ? 0 : CibValue.Count(ends[0])) is { } least
+        && (ends[^1] == "" ? int.MaxValue : CibValue.Count(ends[^1])) is { } most
+            ? (least, most)
+            : null;
 }

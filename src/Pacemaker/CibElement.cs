@@ -1,6 +1,5 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
+using System.Xml;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -9,67 +8,66 @@ namespace Ocf.Pacemaker;
 /// An element of a CIB that remembers what was asked of it. What nobody has asked for is listed as not supported, so
 /// nothing is dropped in silence.
 /// </summary>
-/// <param name="offset">Where its name stands in the text.</param>
-/// <param name="first">The place of its first attribute among those of the <paramref name="source"/>.</param>
-/// <param name="keys">The keys of the names of its attributes. Most names that are asked for are not there.</param>
-internal sealed class CibElement(CibSource source, string kind, int offset, int first, int count, ulong keys)
+internal sealed class CibElement(string kind, int line, CibElement? parent, CibAttribute[] attributes)
 {
-    private readonly int _offset = offset;
     private List<CibElement>? _children;
     private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _digested;
-
-    /// <summary>An element may stand for another one by <c>id-ref</c>.</summary>
     private CibElement? _referred;
-    private bool _isAsked;
 
     public string Name => kind;
 
+    public int Line => line;
+
+    public CibElement? Parent => parent;
+
     public string Id => this["id"] ?? "";
 
-    public IReadOnlyList<CibElement> All => _children?.ConvertAll(child => child.Ask()) ?? [];
+    public bool IsAsked { get; private set; }
 
-    /// <summary>See <see cref="Digest"/>.</summary>
+    /// <summary>The element that its <c>id-ref</c> names, or itself.</summary>
+    public CibElement Target => _referred ?? this;
+
+    /// <summary>Its children, which do not count as asked for.</summary>
+    public IReadOnlyList<CibElement> Content => (IReadOnlyList<CibElement>?)_children ?? [];
+
+    public IEnumerable<CibElement> Subtree => Content.SelectMany(child => child.Subtree).Prepend(this);
+
+    public IEnumerable<CibAttribute> Unread => attributes.Where(each => each.Use != CibUse.Read);
+
+    /// <summary>See <see cref="Add"/>.</summary>
     public IReadOnlyList<ResourceRecord> Records => _digested?.Records ?? [];
 
-    private Span<CibAttribute> Attributes
-    {
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => CollectionsMarshal.AsSpan(source.Attributes).Slice(first, count);
-    }
-
     /// <summary>An attribute, or null.</summary>
-    public string? this[string name] => TryAsk(name, out var value) ? source.Shared(name, value) : null;
-
-    /// <summary>The root of a document.</summary>
-    /// <exception cref="System.Xml.XmlException">The text is no XML.</exception>
-    public static CibElement Parse(string text)
-    {
-        var all = new CibScanner(text).Read();
-        // The index is made at the first reference: few clusters need it, and a large one has many ids.
-        Dictionary<string, CibElement>? byId = null;
-        foreach (var element in all)
-            if (element.Peek("id-ref") is { } id)
-                element._referred = (byId ??= Index(all)).GetValueOrDefault(id);
-        return all[0];
-    }
-
-    public void Add(CibElement child) => (_children ??= new List<CibElement>(1)).Add(child);
+    public string? this[string name] => Mark(name, CibUse.Read);
 
     /// <summary>
     /// Keeps of an <c>lrm_resource</c> only what it says. A cluster has as many of them as nodes times resources, and
     /// most of the time of a plan would go into collecting their garbage.
     /// </summary>
-    public void Digest(CibElement child)
+    public void Add(CibElement child)
     {
+        if ((Name, child.Name) is not ("lrm_resources", "lrm_resource"))
+        {
+            (_children ??= new List<CibElement>(1)).Add(child);
+            return;
+        }
+
         var (records, remarks) = _digested ??= ([], []);
         records.Add(StatusReader.Resource(child));
         child.Report(remarks);
     }
 
+    /// <summary>An <c>id-ref</c> that names no element of this kind stays unread.</summary>
+    public void ReferTo(IEnumerable<CibElement> named)
+    {
+        _referred = named.FirstOrDefault(each => each.Name == Name);
+        if (_referred is not null) Without("id").Mark("id-ref", CibUse.Read);
+    }
+
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
 
-    /// <summary>An attribute without a string of its own; empty if there is none.</summary>
-    public ReadOnlySpan<char> Letters(string name) => TryAsk(name, out var value) ? value : [];
+    /// <summary>Empty if there is no such attribute.</summary>
+    public ReadOnlySpan<char> Letters(string name) => this[name];
 
     /// <summary>Zero if the text is no number.</summary>
     public static long NumberIn(ReadOnlySpan<char> text) =>
@@ -77,19 +75,34 @@ internal sealed class CibElement(CibSource source, string kind, int offset, int 
 
     public long Number(string name) => NumberIn(Letters(name));
 
-    /// <summary>These attributes say nothing about what the cluster does.</summary>
+    /// <summary>Null if the attribute is missing or invalid.</summary>
+    public T? Value<T>(string name, Func<string, T?> parse) where T : struct
+    {
+        var value = this[name] is { } text ? parse(text) : null;
+        if (value is null) Mark(name, CibUse.Invalid);
+        return value;
+    }
+
+    /// <summary>That of the words which the attribute has, in any case; else null.</summary>
+    public string? Word(string name, params string[] words)
+    {
+        var word = Array.Find(words, each => each.Equals(this[name], StringComparison.OrdinalIgnoreCase));
+        if (word is null) Mark(name, CibUse.Invalid);
+        return word;
+    }
+
+    /// <summary>No plan depends on these attributes. An import still has to account for them.</summary>
     public CibElement Without(params ReadOnlySpan<string> names)
     {
-        foreach (ref var attribute in Attributes)
-            for (var index = 0; index < names.Length && !attribute.IsAsked; index++)
-                attribute.IsAsked = IsNamed(attribute, names[index]);
+        foreach (ref var attribute in attributes.AsSpan())
+            if (names.Contains(attribute.Name))
+                attribute.Use = CibUse.Ignored;
         return this;
     }
 
     public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
     {
         if (_children is null) return [];
-        if (_children is [var only] && names.Contains(only.Name) && only.Ask() == only) return _children;
         var found = new List<CibElement>(_children.Count);
         foreach (var child in _children)
             if (names.Contains(child.Name))
@@ -97,65 +110,54 @@ internal sealed class CibElement(CibSource source, string kind, int offset, int 
         return found;
     }
 
-    public CibElement? Child(string name) => Children(name) is [var one, ..] ? one : null;
+    /// <summary>The first of that name. A second one stays unasked.</summary>
+    public CibElement? Child(string name) => _children?.Find(child => child.Name == name)?.Ask();
 
-    /// <summary>The elements within elements, as in <c>resources/primitive</c>, for the sections of the file.</summary>
-    public IEnumerable<CibElement> Section(string name) => Child(name)?.All ?? [];
-
-    public void Report(List<CibRemark> remarks)
+    /// <returns>Its <see cref="Target"/>.</returns>
+    public CibElement Ask()
     {
-        foreach (ref var attribute in Attributes)
-            if (!attribute.IsAsked)
-                remarks.Add(new CibRemark(source.LineOf(attribute.Name), $"{Name} {source.NameOf(attribute)}"));
-        if (_digested is { } digested) remarks.AddRange(digested.Remarks);
-        if (_children is null) return;
-        foreach (var child in _children)
-            if (child._isAsked) (child._referred ?? child).Report(remarks);
-            else remarks.Add(new CibRemark(source.LineOf(child._offset), child.Name));
-    }
-
-    private static Dictionary<string, CibElement> Index(List<CibElement> all)
-    {
-        var byId = new Dictionary<string, CibElement>(StringComparer.Ordinal);
-        foreach (var element in all)
-            if (element.Peek("id") is { } id)
-                byId.TryAdd(id, element);
-        return byId;
-    }
-
-    private CibElement Ask()
-    {
-        _isAsked = true;
-        return _referred ?? this;
+        IsAsked = true;
+        return Target;
     }
 
     /// <summary>An attribute that does not count as asked for.</summary>
-    private string? Peek(string name)
+    public string? Peek(string name) => Array.Find(attributes, each => each.Name == name).Value;
+
+    public XmlException Fault(string message) => new($"{message}.", null, Line, 1);
+
+    public void Report(List<CibRemark> remarks)
     {
-        foreach (ref var attribute in Attributes)
-            if (IsNamed(attribute, name))
-                return source.Shared(name, source.ValueOf(attribute));
-        return null;
+        foreach (var attribute in attributes)
+            if (attribute.Use == CibUse.None)
+                remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
+        if (_digested is { } digested) remarks.AddRange(digested.Remarks);
+        foreach (var child in Content)
+            if (child.IsAsked) child.Report(remarks);
+            else remarks.Add(new CibRemark(child.Line, child.Name));
     }
 
-    private bool TryAsk(string name, out ReadOnlySpan<char> value)
+    private string? Mark(string name, CibUse use)
     {
-        value = [];
-        if ((keys >> CibSource.KeyOf(name) & 1) == 0) return false;
-        foreach (ref var attribute in Attributes)
+        foreach (ref var attribute in attributes.AsSpan())
         {
-            if (!IsNamed(attribute, name)) continue;
-            attribute.IsAsked = true;
-            value = source.ValueOf(attribute);
-            return true;
+            if (attribute.Name != name) continue;
+            attribute.Use = use;
+            return attribute.Value;
         }
 
-        return false;
+        return null;
     }
+}
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool IsNamed(in CibAttribute attribute, string name) =>
-        attribute.NameLength == name.Length && source.NameOf(attribute).SequenceEqual(name);
+internal record struct CibAttribute(string Name, string Value, int Line, CibUse Use);
+
+/// <summary>What the readers have made of an attribute.</summary>
+internal enum CibUse
+{
+    None,
+    Ignored,
+    Invalid,
+    Read,
 }
 
 /// <summary>Something in a CIB that is not supported.</summary>

@@ -7,11 +7,21 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads a CIB: Pacemaker's configuration of a cluster together with its state.</summary>
 public static class CibReader
 {
-    /// <exception cref="XmlException">The text is no XML.</exception>
+    /// <summary>The most characters of a CIB.</summary>
+    public const int MaxLength = 64 << 20;
+
+    /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
     public static Cib Read(string text, long now)
     {
-        if (CibElement.Parse(text) is not { Name: "cib" } root)
-            throw new XmlException("this is no CIB: its root must be <cib>");
+        var (input, tree) = ReadTree(text, now);
+        var remarks = new List<CibRemark>();
+        tree.Root.Report(remarks);
+        return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]);
+    }
+
+    internal static (SchedulerInput Input, CibTree Tree) ReadTree(string text, long now)
+    {
+        var root = CibParser.Parse(text);
         root.Without(
             "admin_epoch", "epoch", "num_updates", "validate-with", "crm_feature_set", "cib-last-written",
             "update-origin", "update-client", "update-user", "remote-tls-port", "remote-clear-port", "ccm_transition",
@@ -22,7 +32,8 @@ public static class CibReader
         var configuration = root.Child("configuration");
         var sets = new AttributeReader();
         var resources = new ResourceReader(sets, configuration);
-        var constraints = new ConstraintReader(sets, configuration);
+        var definitions = resources.Read();
+        var constraints = new ConstraintReader(sets, configuration, definitions);
         var status = new StatusReader(sets, root.Child("status"));
         var input = new SchedulerInput
         {
@@ -31,11 +42,11 @@ public static class CibReader
             HasQuorum = root["have-quorum"] is not ("0" or "false"),
             HadQuorum = root["no-quorum-panic"] is "1" or "true",
             Coordinator = root["dc-uuid"],
-            Options = sets.Options(configuration?.Section("crm_config") ?? []),
+            Options = sets.Options(configuration?.Child("crm_config")?.Children("cluster_property_set") ?? []),
             ResourceDefaults = sets.Blocks(configuration?.Child("rsc_defaults"), "meta_attributes"),
             OperationDefaults = sets.Blocks(configuration?.Child("op_defaults"), "meta_attributes"),
             Nodes = Nodes(sets, configuration),
-            Resources = resources.Read(),
+            Resources = definitions,
             Locations = constraints.Locations,
             Orders = constraints.Orders,
             Colocations = constraints.Colocations,
@@ -45,46 +56,43 @@ public static class CibReader
             Status = status.Nodes,
             Digest = ParameterDigest.Of,
         };
-        var levels = Levels(configuration);
-        var remarks = new List<CibRemark>();
-        root.Report(remarks);
-        return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]) { FencingLevels = levels };
+        return (input, new CibTree(root, sets.Origins, Levels(configuration)));
     }
 
-    /// <summary>A level for a pattern or an attribute of nodes is left to be reported.</summary>
     private static List<CibFencingLevel> Levels(CibElement? configuration) =>
     [
-        .. from level in configuration?.Section("fencing-topology") ?? []
-           let target = level["target"]
-           where target is not null
-           orderby AttributeReader.Score(level["index"])
+        .. from level in configuration?.Child("fencing-topology")?.Children("fencing-level") ?? []
            select new CibFencingLevel(
-               level.Id, target,
-               level.Text("devices").Split(
-                   ',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)),
+               level.Without("id"), level.Value("index", CibValue.Count) ?? 0, level["target"], level["target-pattern"],
+               (level["target-attribute"], level["target-value"]),
+               level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];
 
     private static long Today() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
     private static List<NodeDefinition> Nodes(AttributeReader sets, CibElement? configuration) =>
     [
-        .. from node in configuration?.Section("nodes") ?? []
-           let name = node.Text("uname", node.Id)
-           select new NodeDefinition(node.Id, name, node["type"] == "remote" ? NodeKind.Remote : NodeKind.Member)
+        .. from node in configuration?.Child("nodes")?.Children("node") ?? []
+           let name = node.Without("description").Text("uname", node.Id)
+           let kind = node.Word("type", "member", "normal", "remote") == "remote" ? NodeKind.Remote : NodeKind.Member
+           select sets.From(node, new NodeDefinition(node.Id, name, kind)
            {
-               Score = AttributeReader.Score(node["score"]),
+               Score = AttributeReader.Score(node),
                Attributes = sets.Blocks(node, "instance_attributes"),
                Utilization = sets.Blocks(node, "utilization"),
-           },
+           }),
     ];
 }
 
 /// <summary>A cluster as Pacemaker has it, and what of it is not supported.</summary>
-public sealed record Cib(SchedulerInput Input, IReadOnlyList<CibRemark> Unsupported)
-{
-    /// <summary>Those that name their node, in the order in which they are tried.</summary>
-    internal IReadOnlyList<CibFencingLevel> FencingLevels { get; init; } = [];
-}
+public sealed record Cib(SchedulerInput Input, IReadOnlyList<CibRemark> Unsupported);
 
-/// <summary>An element <c>fencing-level</c>: devices that are all needed to cut a node off.</summary>
-internal sealed record CibFencingLevel(string Id, string Target, IReadOnlyList<string> Devices);
+/// <summary>What an import needs of a CIB beyond the input of the scheduler.</summary>
+/// <param name="Origins">See <see cref="AttributeReader.Origins"/>.</param>
+internal sealed record CibTree(
+    CibElement Root, IReadOnlyDictionary<object, CibElement> Origins, IReadOnlyList<CibFencingLevel> Levels);
+
+/// <summary>Devices that are all needed to fence the nodes with a name, a pattern or an attribute.</summary>
+internal sealed record CibFencingLevel(
+    CibElement Element, int Index, string? Target, string? Pattern, (string? Name, string? Value) Attribute,
+    IReadOnlyList<string> Devices);

@@ -5,13 +5,15 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads constraints and tags.</summary>
 internal sealed class ConstraintReader
 {
+    private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
+
     private readonly AttributeReader _sets;
 
-    public ConstraintReader(AttributeReader sets, CibElement? configuration)
+    public ConstraintReader(AttributeReader sets, CibElement? configuration, List<ResourceDefinition> resources)
     {
         _sets = sets;
         var all = configuration?.Child("constraints");
-        Locations = [.. (all?.Children("rsc_location") ?? []).Select(Location)];
+        Locations = [.. (all?.Children("rsc_location") ?? []).SelectMany(each => LocationsOf(each, resources))];
         Orders = [.. (all?.Children("rsc_order") ?? []).Select(Order)];
         Colocations = [.. (all?.Children("rsc_colocation") ?? []).Select(Colocation)];
         Tickets = [.. (all?.Children("rsc_ticket") ?? []).Select(Ticket)];
@@ -32,68 +34,84 @@ internal sealed class ConstraintReader
 
     public IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> Tags { get; }
 
-    private LocationConstraint Location(CibElement element) => new(
-        element.Id,
-        element["rsc"] is { } resource ? [resource] : [.. Sets(element).SelectMany(set => set.Resources)],
-        element["node"],
-        AttributeReader.Score(element["score"]),
-        AttributeReader.Role(element["role"]),
-        element.Text("resource-discovery", "always"),
-        [.. element.Children("rule").Select(_sets.Rule)]);
+    private List<LocationConstraint> LocationsOf(CibElement element, List<ResourceDefinition> resources)
+    {
+        var location = new LocationConstraint(
+            element.Id,
+            [element.Text("rsc")],
+            element["node"],
+            AttributeReader.Score(element),
+            AttributeReader.Role(element, "role"),
+            element.Word("resource-discovery", "always", "never", "exclusive") ?? "always",
+            [.. element.Children("rule").Select(_sets.Rule)]);
+        if (element["rsc"] is not null) return [location];
+        if (element["rsc-pattern"] is not null)
+            return ResourcePattern.Expand(element, location, resources.Select(each => each.Id));
+        return
+        [
+            .. Sets(element, "sequential", "require-all", "action", "score").Select(set => location with
+            {
+                Resources = set.Resources, Role = set.Role == Role.Unknown ? location.Role : set.Role,
+            }).DefaultIfEmpty(location with { Resources = [] }),
+        ];
+    }
 
     private static OrderConstraint Order(CibElement element)
     {
-        var kind = element["kind"] switch
-        {
-            "Optional" => OrderKind.Optional,
-            "Serialize" => OrderKind.Serialize,
-            null when element["score"] is { } score && AttributeReader.Score(score) == 0 => OrderKind.Optional,
-            _ => OrderKind.Mandatory,
-        };
-        var firstAction = element.Text("first-action", "start");
+        var kind = element.Value("kind", CibValue.Choice<OrderKind>)
+            ?? (element.Value("score", CibValue.Score) == 0 ? OrderKind.Optional : OrderKind.Mandatory);
+        var firstAction = element.Word("first-action", Actions) ?? "start";
         return new OrderConstraint(
             element.Id,
             element.Text("first"),
             firstAction,
             element.Text("then"),
-            element.Text("then-action", firstAction),
+            element.Word("then-action", Actions) ?? firstAction,
             kind,
-            element["symmetrical"] is { } symmetrical ? symmetrical is "true" or "1" : kind != OrderKind.Serialize,
-            element["require-all"] is not ("false" or "0"),
-            Sets(element));
+            element.Value("symmetrical", CibValue.Flag) ?? kind != OrderKind.Serialize,
+            element.Value("require-all", CibValue.Flag) ?? true,
+            Sets(element, "role", "score"));
     }
 
     private static ColocationConstraint Colocation(CibElement element) => new(
         element.Id,
         element.Text("rsc"),
-        AttributeReader.Role(element["rsc-role"]),
+        AttributeReader.Role(element, "rsc-role"),
         element.Text("with-rsc"),
-        AttributeReader.Role(element["with-rsc-role"]),
-        AttributeReader.Score(element["score"]),
+        AttributeReader.Role(element, "with-rsc-role"),
+        AttributeReader.Score(element),
         element["node-attribute"],
-        element["influence"] is { } influence ? influence is "true" or "1" : null,
-        [.. Sets(element).Zip(element.Children("resource_set"), InOrder)]);
+        element.Value("influence", CibValue.Flag),
+        [.. Sets(element, "require-all", "action").Zip(element.Children("resource_set"), InOrder)]);
 
     /// <summary>In a listed set each resource depends on the one after it; otherwise on the one before.</summary>
     private static ResourceSet InOrder(ResourceSet set, CibElement element) =>
-        element["ordering"] == "listed" ? set with { Resources = [.. set.Resources.Reverse()] } : set;
+        element.Word("ordering", "group", "listed") == "listed"
+            ? set with { Resources = [.. set.Resources.Reverse()] }
+            : set;
 
     private static TicketConstraint Ticket(CibElement element) => new(
         element.Id,
         element.Text("ticket"),
         element.Text("rsc"),
-        AttributeReader.Role(element["rsc-role"]),
-        element.Text("loss-policy", "stop"),
-        Sets(element));
+        AttributeReader.Role(element, "rsc-role"),
+        element.Word("loss-policy", "stop", "demote", "fence", "freeze") ?? "stop",
+        Sets(element, "sequential", "require-all", "action", "score"));
 
-    private static List<ResourceSet> Sets(CibElement element) =>
-    [
-        .. element.Children("resource_set").Select(set => new ResourceSet(
-            [.. set.Without("id", "ordering", "kind").Children("resource_ref").Select(reference => reference.Id)],
-            set["sequential"] is not ("false" or "0"),
-            set["require-all"] is not ("false" or "0"),
-            set["action"],
-            AttributeReader.Role(set["role"]),
-            set["score"] is { } score ? AttributeReader.Score(score) : null)),
-    ];
+    /// <param name="unused">The attributes that an import of this kind of constraint does not obey.</param>
+    private static List<ResourceSet> Sets(CibElement element, params string[] unused) =>
+        [.. element.Children("resource_set").Select(set => Set(set, unused))];
+
+    private static ResourceSet Set(CibElement element, string[] unused)
+    {
+        var set = new ResourceSet(
+            [.. element.Children("resource_ref").Select(reference => reference.Id)],
+            element.Value("sequential", CibValue.Flag) ?? true,
+            element.Value("require-all", CibValue.Flag) ?? true,
+            element.Word("action", Actions),
+            AttributeReader.Role(element, "role"),
+            element.Value("score", CibValue.Score));
+        element.Without("id", "ordering", "kind").Without(unused);
+        return set;
+    }
 }

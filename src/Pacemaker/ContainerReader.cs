@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -32,8 +31,7 @@ internal static class ContainerReader
                 ("host-interface", network?["host-interface"])),
         };
 
-        int Number(string key, int otherwise) =>
-            int.TryParse(engine?[key], CultureInfo.InvariantCulture, out var number) ? number : otherwise;
+        int Number(string key, int otherwise) => engine?.Value(key, CibValue.Count) ?? otherwise;
 
         // Below a root each replica has a folder of its own.
         string? Source(CibElement folder) =>

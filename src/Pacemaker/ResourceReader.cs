@@ -79,16 +79,17 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     private List<OperationDefinition> Operations(CibElement? element) =>
         element?.Child("operations") is not { } list ? [] : [.. list.Without("id").Children("op").Select(Operation)];
 
-    private OperationDefinition Operation(CibElement element) => new(
+    private OperationDefinition Operation(CibElement element) => sets.From(element, new OperationDefinition(
         element.Without("description", "start-delay", "interval-origin", "record-pending").Id,
         element.Text("name"),
-        Written.Milliseconds(element.Text("interval", "0")),
-        AttributeReader.Role(element["role"]),
-        element["enabled"]?.ToLowerInvariant() is not ("false" or "0" or "off" or "no"),
+        (long?)element.Value("interval", CibValue.Time)?.TotalMilliseconds
+            ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),
+        AttributeReader.Role(element, "role"),
+        element.Value("enabled", CibValue.Flag) ?? true,
         element["on-fail"],
         element["timeout"],
         sets.Blocks(element, "meta_attributes"))
     {
         Parameters = sets.Blocks(element, "instance_attributes"),
-    };
+    });
 }

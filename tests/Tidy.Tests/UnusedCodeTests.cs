@@ -20,6 +20,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
         ["Ocf.Nodes.NodeQuorum.With("] = "plug-ins call it",
+        ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
         ["Ocf.Real.ControlClient.Ask("] = "it is released",

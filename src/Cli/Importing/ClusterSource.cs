@@ -42,10 +42,13 @@ internal static class ClusterSource
         var cib = CibFile.Among(files);
         try
         {
-            var imported = cib.Locate(
-                ImportedCluster.Read((cib.Path, cib.Xml), InputFormat.Find(files, InputKind.Corosync)));
+            var imported = cib.Locate(ImportedCluster.Read(
+                (cib.Path, cib.Xml), InputFormat.Find(files, InputKind.Corosync),
+                InputFormat.Find(files, InputKind.Sbd)));
             foreach (var remark in imported.Remarks)
-                terminal.Error.WriteLine($"{remark.File}:{remark.Line}: warning: {remark.What}");
+                terminal.Error.WriteLine(
+                    $"{remark.File}:{remark.Line}: {(remark.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: "
+                    + $"{remark.What} [{remark.Impact.ToString().ToLowerInvariant()}]");
             return imported;
         }
         catch (XmlException fault)

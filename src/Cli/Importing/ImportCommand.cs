@@ -12,7 +12,8 @@ internal static class ImportCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "A CIB or the text of 'crm configure show', and its corosync.conf; - reads the standard input",
+            Description = "A CIB or the text of 'crm configure show', its corosync.conf and /etc/sysconfig/sbd; "
+                + "- reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files };

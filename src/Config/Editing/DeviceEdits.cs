@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -77,7 +78,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     {
         var (before, after, targets) = (MappedBy(former), MappedBy(device), TargetsOf(device));
         var follows = ReferenceEquals(device.Find("targets"), former.Find("targets"))
-            && (targets.Length == 0 || targets.ToHashSet().SetEquals(before));
+            && (targets.Length == 0 || targets.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(before));
         return follows && after.Length > 0 && !after.SequenceEqual(before)
             ? device.Put("targets", MappingBuilder.Words(after))
             : device;
@@ -88,7 +89,8 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     {
         var delays = value.Contains(':') ? HostMap.Read(value) : [.. TargetsOf(device).Select(node => (node, value))];
         if (IsZero(value)) device = device.Put("delay", null);
-        else if (delays.Where(each => !IsZero(each.Plug)).ToList() is [var (target, time)] && nodes.Contains(target))
+        else if (delays.Where(each => !IsZero(each.Plug)).ToList() is [var (name, time)]
+            && NodeName.AsIn(nodes, name) is var target && nodes.Contains(target))
             device = device.Put("delay", Delays(nodes.Except([target]).Select(node => (node, time))));
         else return $"pcmk_delay_base lets one node win a fence race; name it, as in pcmk_delay_base={nodes[0]}:5s";
         return null;

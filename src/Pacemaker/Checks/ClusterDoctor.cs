@@ -49,9 +49,9 @@ public static class ClusterDoctor
     public static IReadOnlyList<Finding> Examine(
         (string Name, string Text) cib, (string Name, string Text)? corosync, IDoctorTools tools)
     {
-        var document = XDocument.Parse(cib.Text, LoadOptions.SetLineInfo);
-        if (document.Root is not { Name.LocalName: "cib" } root)
-            throw new XmlException("this is no CIB: its root must be <cib>");
+        // XElement has no limits of its own.
+        CibParser.Parse(cib.Text);
+        var root = XElement.Parse(cib.Text, LoadOptions.SetLineInfo);
         var files = new ClusterFiles(
             root, corosync is { } other ? new CorosyncFile(other.Name, other.Text) : null, tools);
         return

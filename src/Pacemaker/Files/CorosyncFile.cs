@@ -11,24 +11,20 @@ internal sealed class CorosyncFile
     {
         Name = name;
         var open = new Stack<CorosyncSection>();
+        _sections.Add(new CorosyncSection(name, "corosync.conf", 1));
+        open.Push(_sections[0]);
         foreach (var (index, raw) in text.Split('\n').Index())
         {
             var line = raw.Trim();
             if (line.StartsWith('#') || line == "") continue;
             if (line.EndsWith('{'))
             {
-                open.Push(new CorosyncSection(line[..^1].Trim(), index + 1));
+                open.Push(new CorosyncSection(name, line[..^1].Trim(), index + 1));
                 _sections.Add(open.Peek());
             }
-            else if (line == "}")
-            {
-                open.TryPop(out _);
-            }
-            else if (line.Split(':', 2) is [var key, var value] && open.TryPeek(out var section))
-            {
-                section.Values[key.Trim()] = value.Trim();
-                section.Lines[key.Trim()] = index + 1;
-            }
+            else if (line == "}" && open.Count > 1) open.Pop();
+            else if (line.Split(':', 2) is [var key, var value]) open.Peek().Set(key.Trim(), value.Trim(), index + 1);
+            else open.Peek().Skipped.Add(index + 1);
         }
     }
 
@@ -44,7 +40,7 @@ internal sealed class CorosyncFile
         new(Name, line, 1, "", false, problem, cure);
 }
 
-internal sealed record CorosyncSection(string Name, int Line)
+internal sealed record CorosyncSection(string File, string Name, int Line)
 {
     public Dictionary<string, string> Values { get; } = new(StringComparer.Ordinal);
 
@@ -54,7 +50,24 @@ internal sealed record CorosyncSection(string Name, int Line)
     /// <summary>The keys that an import has translated or reported.</summary>
     public HashSet<string> Taken { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The lines that have no setting, or one that a later line replaces.</summary>
+    public List<int> Skipped { get; } = [];
+
     public string? this[string key] => Values.GetValueOrDefault(key);
+
+    public void Set(string key, string value, int line)
+    {
+        if (this[key] is { } former && former != value) Skipped.Add(Lines[key]);
+        (Values[key], Lines[key]) = (value, line);
+    }
+
+    /// <summary>A value that is no number is not taken.</summary>
+    public int? TakeNumber(string key)
+    {
+        var number = CibValue.Count(this[key] ?? "");
+        if (number is not null) Taken.Add(key);
+        return number;
+    }
 
     public string? Take(string key)
     {

@@ -5,40 +5,108 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// The attributes of one thing, from which each is taken once. What is left at the end has no counterpart in Ocf.
+/// The name-value pairs that apply to one thing, in Pacemaker's order of precedence. Taking one records it in the
+/// ledger, which reports all others.
 /// </summary>
 internal sealed class Attributes
 {
-    private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
-    private readonly string _owner;
-    private readonly ImportRemarks _remarks;
+    private readonly List<(string Name, string Value, CibElement? Source)> _pairs = [];
+    private readonly ImportLedger _ledger;
 
-    /// <param name="owner">The id of what they belong to; empty for the cluster.</param>
-    public Attributes(string owner, IEnumerable<AttributeBlock> blocks, ImportRemarks remarks)
+    /// <param name="layers">Its own sets, then those that it inherits. Scores count within a layer.</param>
+    public Attributes(ImportLedger ledger, params IEnumerable<IReadOnlyList<AttributeBlock>> layers)
+        : this(ledger, new RuleContext(0), layers)
     {
-        (_owner, _remarks) = (owner, remarks);
-        foreach (var block in blocks)
+    }
+
+    /// <param name="context">Decides the rules about agents and operations. Sets with other rules are skipped.</param>
+    public Attributes(
+        ImportLedger ledger, RuleContext context, params IEnumerable<IReadOnlyList<AttributeBlock>> layers)
+    {
+        _ledger = ledger;
+        foreach (var block in layers.SelectMany(layer => layer.OrderByDescending(each => each.Score)))
         {
-            if (block.Rule is not null) remarks.Add(block.Id, $"attributes that depend on a rule are left out");
-            else foreach (var (name, value) in block.Values) _values.TryAdd(name, value);
+            if (block.Rule is not null && !IsStatic(block.Rule)) continue;
+            List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
+            if (block.Rule is not null && !context.Holds(block.Rule)) sources.ForEach(ledger.Override);
+            else _pairs.AddRange(block.Values.Select((it, i) => (it.Key, it.Value, sources.ElementAtOrDefault(i))));
         }
     }
 
-    /// <summary>What was not taken, in the order of the file.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Rest => [.. _values];
+    /// <summary>That of an invalid value.</summary>
+    public ImportImpact Impact { get; init; } = ImportImpact.Placement;
+
+    public IEnumerable<string> Names => _pairs.Select(each => each.Name).Distinct();
+
+    /// <summary>The properties of a cluster have no section that would tell what they affect.</summary>
+    public static ImportImpact ImpactOf(string name, ImportImpact otherwise) =>
+        Leftovers.Matches("stonith-* *fencing*", name) ? ImportImpact.Fencing
+        : name == "no-quorum-policy" ? ImportImpact.Quorum
+        : otherwise;
+
+    /// <summary>A value that does not count as consumed.</summary>
+    /// <param name="name">Here and below, '|' separates the names that versions of Pacemaker have for it.</param>
+    public string? Peek(string name) => Find(name).FirstOrDefault().Value;
+
+    public string? Take(string name)
+    {
+        foreach (var (index, pair) in Find(name).Index())
+            if (pair.Source is { } source && index == 0) _ledger.Consume(source);
+            else if (pair.Source is not null) _ledger.Override(pair.Source);
+        return Peek(name) is not "#default" and var value ? value : null;
+    }
+
+    /// <summary>Null if it is missing, or invalid and reported.</summary>
+    public T? Take<T>(string name, Func<string, T?> parse) where T : struct
+    {
+        if (Take(name) is not { } text) return null;
+        var value = parse(text);
+        if (value is null) Remark(name, ImpactOf(name, Impact), "is left out: Ocf has no such value");
+        return value;
+    }
+
+    /// <summary>The value, unless the element's <paramref name="own"/> attribute overrides it.</summary>
+    public T? Unless<T>(T? own, string name, Func<string, T?> parse) where T : struct
+    {
+        foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>()) _ledger.Override(source);
+        return own ?? Take(name, parse);
+    }
+
+    public bool Flag(string name, bool otherwise) => Take(name, CibValue.Flag) ?? otherwise;
+
+    public int Score(string name, int otherwise) => Take(name, CibValue.Score) ?? otherwise;
+
+    public TimeSpan Time(string name) => Take(name, CibValue.Time) ?? TimeSpan.Zero;
+
+    public int Number(string name, int otherwise, int least, int most, ImportImpact? impact = null)
+    {
+        var given = Take(name, text => CibValue.Count(text) ?? CibValue.Score(text)) ?? otherwise;
+        var bounded = Math.Clamp(given, least, most);
+        if (bounded != given) Remark(name, impact ?? Impact, $"became {bounded}: it can be {least} to {most} here");
+        return bounded;
+    }
 
     /// <summary>What a node offers, or what a resource takes.</summary>
-    public IReadOnlyList<KeyValuePair<string, int>> Amounts => [.. _values.Select(
-        each => KeyValuePair.Create(PlainName.Of(each.Key), Math.Max(0, Written.Score(each.Value))))];
+    public List<KeyValuePair<string, int>> TakeAmounts() =>
+        [.. Names.Select(name => KeyValuePair.Create(PlainName.Of(name), Number(name, 0, 0, 1_000_000)))];
 
-    public string? Take(string name) => _values.Remove(name, out var value) ? value : null;
+    /// <summary>The values for an agent or a node.</summary>
+    public List<KeyValuePair<string, string>> TakeAll(IEnumerable<string> names)
+    {
+        var taken = new List<KeyValuePair<string, string>>();
+        foreach (var name in names)
+        {
+            if (Take(name) is not { } value) continue;
+            taken.Add(new(name, value));
+            // crmsh masks passwords, and cibsecret keeps them on the nodes.
+            if (value is "******" or "lrm://")
+                Remark(
+                    name, Impact == ImportImpact.Fencing ? Impact : ImportImpact.Setup,
+                    $"is hidden in this file: write its value, or '{name}@file'");
+        }
 
-    public bool Flag(string name, bool otherwise) => Take(name) is { } text ? Written.IsTrue(text) : otherwise;
-
-    public int Score(string name, int otherwise) => Take(name) is { } text ? Written.Score(text) : otherwise;
-
-    public TimeSpan Time(string name, TimeSpan otherwise) =>
-        Take(name) is { } text ? TimeSpan.FromMilliseconds(Written.Milliseconds(text)) : otherwise;
+        return taken;
+    }
 
     /// <param name="record">Has the values of the options that are not given here.</param>
     public TRecord Take<TRecord>(OptionTable<TRecord> table, TRecord record)
@@ -47,35 +115,38 @@ internal sealed class Attributes
         {
             if (option.Traits.HasFlag(OptionTraits.NotImported) || Take(option.Name) is not { } text) continue;
             // Pacemaker treats the promoted target role as Started: both allow a promotion, and neither forces it.
-            if (option.Name == "target-role" && text.ToLowerInvariant() is "promoted" or "master") text = "Started";
+            if (option.Name == "target-role" && CibValue.RoleOf(text) is { } role)
+                text = $"{(role == Role.Promoted ? Role.Started : role)}";
             if (Parse(option.Type, text) is { } value) record = option.With(record, value);
-            else
-                _remarks.Add(
-                    option.Name,
-                    $"{option.Name}={text}{(_owner == "" ? "" : " of ")}{_owner} became '{option.TextOf(record)}'",
-                    _owner);
+            else Remark(option.Name, Impact, $"became '{option.TextOf(record)}'");
         }
 
         return record;
     }
 
+    /// <summary>Takes the pair, if there is one, and reports what has become of it.</summary>
+    public void Remark(string name, ImportImpact impact, string what)
+    {
+        Take(name);
+        foreach (var (found, value, source) in Find(name).Take(1))
+            _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {what}");
+    }
+
+    private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
+        name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
+
+    private static bool IsStatic(Rule rule) => rule.Conditions.All(
+        each => each is AgentCondition or OperationCondition || (each is NestedCondition(var it) && IsStatic(it)));
+
     /// <summary>Null for a value that Ocf does not have.</summary>
     private static object? Parse(OptionType type, string text) => type switch
     {
-        FlagType => Written.IsTrue(text),
-        TextType => text,
-        ScoreType => Written.Score(text),
-        NumberType(var least, var most) => Math.Clamp(Written.Score(text), least, most),
-        LimitType => Written.Score(text) is > 0 and < Resources.Score.Infinity and var limit ? limit : 0,
-        DurationType => TimeSpan.FromMilliseconds(Written.Milliseconds(text)),
+        FlagType => CibValue.Flag(text),
+        ScoreType => CibValue.Score(text),
+        LimitType => CibValue.Score(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null,
+        DurationType => CibValue.Time(text),
         IChoiceType choice =>
             choice.Choices.FirstOrDefault(each => each.Word.Equals(text, StringComparison.OrdinalIgnoreCase)).Value,
         _ => throw new InvariantViolation($"no import for {type}"),
     };
-
-    public void Refuse(string what, ImportRemarks remarks)
-    {
-        foreach (var (name, value) in _values)
-            remarks.Add(name, $"{what} {name}={value} is left out: Ocf has none like it yet", _owner);
-    }
 }

@@ -7,16 +7,13 @@ namespace Ocf.Pacemaker;
 
 /// <summary>Translates constraints between resources that were imported.</summary>
 internal sealed class ConstraintImport(
-    ResourceImport resources, IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> tags, bool isSymmetric,
-    ImportRemarks remarks)
+    ResourceImport resources, NodeImport nodes, FencingImport fencing, SchedulerInput input, bool isSymmetric,
+    ImportLedger ledger)
 {
     private readonly List<LocationConstraint> _locations = [];
     private readonly List<TicketConstraint> _tickets = [];
     private readonly List<ColocationConstraint> _colocations = [];
     private readonly List<OrderConstraint> _orders = [];
-
-    /// <summary>With the scores of the constraints for single nodes.</summary>
-    public IReadOnlyList<ResourceGroup> Groups => resources.Groups;
 
     public IReadOnlyList<LocationConstraint> Locations => _locations;
 
@@ -28,33 +25,55 @@ internal sealed class ConstraintImport(
 
     public void Add(LocationConstraint location)
     {
-        location = location with { Resources = Resolve(location.Resources) };
-        // Each node can use each fence device here.
-        if (location.Resources.All(resources.IsFenceDevice)) return;
+        foreach (var id in Resolve(location.Resources).DefaultIfEmpty(""))
+            if (fencing.TargetsOf(id) is { } targets) LeaveOutForDevice(location, targets);
+            else if (GroupOf(id) is { } group) Add(location with { Resources = [id] }, group);
+            else LeaveOut(location.Id, id);
+    }
+
+    private void Add(LocationConstraint location, ResourceGroup group)
+    {
         if (location.Discovery != LocationConstraint.Always && !MaySkipProbes(location))
         {
-            remarks.Add(
-                location.Id,
+            ledger.Add(
+                location.Id, ImportImpact.Operation,
                 $"resource-discovery of {location.Id} is left out: Ocf probes every node that may run the resource");
+            if (location.Discovery == LocationConstraint.Exclusive) BanOthers(location);
             location = location with { Discovery = LocationConstraint.Always };
         }
 
         if (location.Node is null && location.Rules.Count > 0)
-        {
-            foreach (var rule in location.Rules) AddRule(location, rule);
-            return;
-        }
+            foreach (var rule in location.Rules)
+                AddRule(location, rule);
+        else if (nodes.Find(location.Node) is { } node) AddNode(location, group, node.Index);
+        else Report(location.Id, $"there is no node '{location.Node}'");
+    }
 
-        var node = location.Node is { } name ? IndexOf(PlainName.Of(name)) : -1;
-        if (node < 0 || location.Resources.Any(id => GroupOf(id) is null))
+    /// <summary>Exclusive discovery also keeps a resource off all nodes that no such location selects.</summary>
+    private void BanOthers(LocationConstraint location)
+    {
+        var all = input.Locations.Where(each => each.Discovery == LocationConstraint.Exclusive
+            && Resolve(each.Resources).Contains(location.Resources[0])).ToList();
+        if (all.TrueForAll(each => each.Node is null && !MaySkipProbes(each))
+            && RuleImport.NoneOf(all.SelectMany(each => each.Rules)) is { } ban)
         {
-            LeaveOut(location.Id);
-            return;
+            if (all[0].Id == location.Id)
+                AddRule(location with { Role = Role.Unknown, Discovery = LocationConstraint.Always }, ban);
         }
+        else ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} is not exclusive here: ban other nodes");
+    }
 
-        foreach (var id in location.Resources)
-            if (GroupOf(id) is { } group)
-                AddNode(location, group, node);
+    /// <summary>No node fences itself, so only a ban from another node than the one target is a loss.</summary>
+    private void LeaveOutForDevice(LocationConstraint location, NodeSet targets)
+    {
+        var bans = location.Rules.Select(rule => rule.Score).Append(location.Score).Min() <= Score.MinusInfinity;
+        var node = location.Rules is [{ Conditions: [AttributeCondition("#uname", "eq", var name, _, _)] }]
+            ? name
+            : location.Node;
+        var isLoss = bans && !(targets - nodes.FindAll([node])).IsEmpty;
+        Report(
+            location.Id, "every node but the target may use a fence device",
+            isLoss ? ImportImpact.Fencing : ImportImpact.Cosmetic);
     }
 
     /// <summary>A node looks for all of a group or for none, so a rule must name the group.</summary>
@@ -68,12 +87,12 @@ internal sealed class ConstraintImport(
     /// <summary>A plain score goes to its group. In an opt-in cluster a score of zero says more than none.</summary>
     private void AddNode(LocationConstraint location, ResourceGroup group, int node)
     {
-        var (name, sum) = (resources.Nodes[node].Name, Score.Add(group.Scores[node], location.Score));
+        var (name, sum) = (nodes.All[node].Name, Score.Add(group.Scores[node], location.Score));
         var role = location.Role > Role.Started ? location.Role : Role.Unknown;
         if (role == Role.Unknown && location.Discovery == LocationConstraint.Always && (isSymmetric || sum != 0)
             && group.Scores is int[] scores)
             scores[node] = sum;
-        else if (PartsOf(group.Id, role > Role.Started) is not { } parts) LeaveOut(location.Id);
+        else if (PartsOf(group.Id, role > Role.Started) is not { } parts) LeaveOut(location.Id, location.Resources);
         else
             _locations.AddRange(parts.Select(part => location with
             {
@@ -84,15 +103,14 @@ internal sealed class ConstraintImport(
     private void AddRule(LocationConstraint location, Rule rule)
     {
         var role = rule.Role > location.Role ? rule.Role : location.Role;
-        foreach (var id in location.Resources)
-        {
-            if (RuleText.Write(rule) is not { } text
-                || PartsOf(resources.NameOf(id), role > Role.Started) is not { } parts)
-            {
-                LeaveOut(location.Id);
-                return;
-            }
-
+        rule = RuleImport.Renamed(rule, nodes);
+        foreach (var name in RuleImport.UnknownIn(rule))
+            ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} asks for {name}, which no node has here");
+        if (RuleText.Write(rule) is not { } text || RuleText.Read([text]) is null)
+            Report(location.Id, "a rule can only test the date, or compare a node attribute with one word");
+        else if (PartsOf(resources.NameOf(location.Resources[0]), role > Role.Started) is not { } parts)
+            LeaveOut(location.Id, location.Resources);
+        else
             _locations.AddRange(parts.Select(name => location with
             {
                 Id = $"{Word(role)}{name} if {text}",
@@ -100,7 +118,6 @@ internal sealed class ConstraintImport(
                 Role = role,
                 Rules = [rule with { Id = "", Role = Role.Unknown }],
             }));
-        }
     }
 
     /// <summary>In a sequential set each resource depends on the one before it, and a set on the next set.</summary>
@@ -123,7 +140,7 @@ internal sealed class ConstraintImport(
     {
         foreach (var set in ticket.Sets.DefaultIfEmpty(new([ticket.Resource], false, true, null, ticket.Role, null)))
         foreach (var id in Resolve(set.Resources))
-            if (PartsOf(resources.NameOf(id), set.Role > Role.Started) is not { } parts) LeaveOut(ticket.Id);
+            if (PartsOf(resources.NameOf(id), set.Role > Role.Started) is not { } parts) LeaveOut(ticket.Id, id);
             else
                 _tickets.AddRange(parts.Select(name => ticket with
                 {
@@ -150,7 +167,7 @@ internal sealed class ConstraintImport(
 
     /// <summary>A tag or a template stands for its resources.</summary>
     private string[] Resolve(IEnumerable<string> ids) =>
-        [.. ids.SelectMany(id => tags.FirstOrDefault(tag => tag.Key == id).Value ?? [id])];
+        [.. ids.SelectMany(id => input.Tags.FirstOrDefault(tag => tag.Key == id).Value ?? [id])];
 
     private string[] Head(ResourceSet set) => [.. Resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
@@ -177,7 +194,8 @@ internal sealed class ConstraintImport(
         if (order.Kind != OrderKind.Mandatory || firsts.Length == 0 || firsts.Contains(null)
             || SubjectsOf(later, IsOfRole(order.ThenAction)) is not { } thens)
         {
-            LeaveOut(order.Id);
+            if (order.Kind == OrderKind.Mandatory) LeaveOut(order.Id, [.. earlier, later]);
+            else Report(order.Id, "require-all=false needs a mandatory order");
             return;
         }
 
@@ -193,10 +211,10 @@ internal sealed class ConstraintImport(
     {
         if (SubjectsOf(pair.Dependent, pair.DependentRole > Role.Started) is not { } dependents
             || SubjectsOf(pair.Primary, pair.PrimaryRole > Role.Started) is not { } primaries)
-            LeaveOut(pair.Id);
+            LeaveOut(pair.Id, pair.Dependent, pair.Primary);
+        else if (dependents.Intersect(primaries).Any()) Report(pair.Id, "both sides are the same resource here");
         else if (pair.Score > 0 && primaries is [var (one, _), _, ..])
-            remarks.Add(
-                pair.Id, $"the constraint {pair.Id} is left out: write it for one instance here, such as {one}");
+            Report(pair.Id, $"write it for one instance here, such as {one}");
         else
             _colocations.AddRange(
                 from dependent in dependents
@@ -213,7 +231,8 @@ internal sealed class ConstraintImport(
     {
         if (SubjectsOf(pair.First, IsOfRole(pair.FirstAction)) is not { } firsts
             || SubjectsOf(pair.Then, IsOfRole(pair.ThenAction)) is not { } thens)
-            LeaveOut(pair.Id);
+            LeaveOut(pair.Id, pair.First, pair.Then);
+        else if (firsts.Intersect(thens).Any()) Report(pair.Id, "both sides are the same resource here");
         // In Pacemaker one running instance is enough for what follows a clone.
         else if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
             && resources.UniqueOf(resources.NameOf(pair.First) ?? "") is { } clone && !resources.NeedsAll(clone))
@@ -234,9 +253,10 @@ internal sealed class ConstraintImport(
     /// <summary>The instances of a globally unique clone or bundle, else the resource; null if left out.</summary>
     private string[]? PartsOf(string? name, bool needsRoles) => name is null ? null : resources.UniqueOf(name) switch
     {
+        null when needsRoles && !resources.Groups.Any(group => group.IsPromotable && group.Has(name)) => null,
         null => [name],
         { PromotedMax: 0 } when needsRoles => null,
-        var clone => [.. Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)],
+        var clone => [.. resources.Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)],
     };
 
     /// <summary>In a colocation or an order a role is that of any instance, and the first one stands for all.</summary>
@@ -250,19 +270,20 @@ internal sealed class ConstraintImport(
     private static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
 
-    private void LeaveOut(string id) => remarks.Add(
-        id, $"the constraint {id} is left out: it needs something that Ocf has not yet, or that was left out");
+    /// <summary>One of the resources that the constraint names is missing, or lacks the role.</summary>
+    private void LeaveOut(string id, params IReadOnlyList<string> named) => Report(
+        id, named.FirstOrDefault(each => resources.NameOf(each) is null) switch
+        {
+            null => "it names a role that the resource does not have here",
+            var device when fencing.TargetsOf(device) is not null => $"the fence device {device} is no resource here",
+            var missing => $"no resource '{missing}' was imported",
+        });
+
+    private void Report(string id, string why, ImportImpact impact = ImportImpact.Placement) =>
+        ledger.Add(id, impact, $"the constraint {id} is left out: {why}");
 
     private ResourceGroup? GroupOf(string id) =>
         resources.NameOf(id) is { } name
-            ? resources.UniqueOf(name)?.Pattern ?? Groups.FirstOrDefault(group => group.Has(name))
+            ? resources.UniqueOf(name)?.Pattern ?? resources.Groups.FirstOrDefault(group => group.Has(name))
             : null;
-
-    private int IndexOf(string node)
-    {
-        for (var i = 0; i < resources.Nodes.Count; i++)
-            if (resources.Nodes[i].Name == node)
-                return i;
-        return -1;
-    }
 }

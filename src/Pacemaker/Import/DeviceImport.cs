@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -5,62 +7,165 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates a resource of the class <c>stonith</c> into a fence device.</summary>
-internal static class DeviceImport
+/// <summary>Translates a resource of the class <c>stonith</c> into a fence device, by pacemaker-fenced(7).</summary>
+/// <param name="path">The resource, and the group and clone around it.</param>
+internal sealed class DeviceImport(
+    ResourceDefinition[] path, NodeImport nodes, ClusterConfiguration cluster, ImportLedger ledger)
 {
-    public static FencingDevice Of(
-        ResourceDefinition definition, int index, IReadOnlyList<NodeConfiguration> nodes, ClusterProperties properties,
-        ImportRemarks remarks)
-    {
-        var parameters = new Attributes(definition.Id, definition.Parameters, remarks);
-        var list = parameters.Take("pcmk_host_list");
-        // The map goes to the agent too, which needs the outlets.
-        var map = parameters.Rest.FirstOrDefault(each => each.Key == HostMap.Parameter).Value;
-        var names = (list?.Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries)
-            ?? HostMap.Read(map ?? "").Select(entry => entry.Node)).Select(PlainName.Of).ToList();
-        // A device whose only plug has the name of a node fences no other one.
-        if (names.Count == 0)
-            names.AddRange(parameters.Rest.Where(each => each.Key is "plug" or "port")
-                .Select(each => PlainName.Of(each.Value)).Intersect(nodes.Select(node => node.Name)));
-        var targets = NodeSet.Empty;
-        for (var i = 0; i < nodes.Count; i++)
-            if (names.Count == 0 || names.Contains(nodes[i].Name))
-                targets += new NodeId((byte)i);
-        var timeout = parameters.Time(
-            "pcmk_off_timeout", parameters.Time("pcmk_reboot_timeout", properties.FencingTimeout));
-        var delay = parameters.Time("pcmk_delay_base", TimeSpan.Zero);
-        foreach (var other in (string[])["pcmk_host_check", "pcmk_delay_max", "pcmk_monitor_timeout"])
-            parameters.Take(other);
-        var delays = new TimeSpan[nodes.Count];
-        for (var i = 0; i < nodes.Count; i++)
-            if (!targets.Contains(new NodeId((byte)i)))
-                delays[i] = delay;
-        var agent = definition.Type;
-        if (!agent.StartsWith("fence_", StringComparison.Ordinal))
-        {
-            agent = "fence_" + agent.Split('/')[^1];
-            remarks.Add(
-                definition.Id, $"the agent {definition.Type} became {agent}: Ocf runs fence agents of that form only");
-        }
+    private const string HostList = "pcmk_host_list";
+    private const string DelayBase = "pcmk_delay_base";
+    private const string RebootAction = "pcmk_reboot_action";
 
-        return new FencingDevice(index, PlainName.Of(definition.Id), agent, targets, parameters.Rest, timeout, delays);
+    /// <summary>Agents that switch the machine at their address, whichever node they are asked to fence.</summary>
+    private const string Boards =
+        "fence_ipmilan* fence_ilo fence_ilo? fence_ilo*_ssh fence_ilo_mp fence_idrac fence_imm fence_redfish fence_rs? "
+        + "fence_amt* fence_alom";
+
+    private readonly string _id = path[0].Id;
+    private readonly LegacyAgent? _legacy = LegacyAgent.Find(path[0].Type);
+    private readonly Attributes _meta = new(ledger, path.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
+
+    private readonly Attributes _parameters =
+        new(ledger, path.Select(each => each.Parameters)) { Impact = ImportImpact.Fencing };
+
+    public static bool? IsReboot(string action) => action.ToLowerInvariant() switch
+    {
+        "reboot" => true,
+        "off" or "poweroff" => false,
+        _ => null,
+    };
+
+    /// <summary>Null if it is left out.</summary>
+    /// <param name="reboots">By <c>stonith-action</c>.</param>
+    /// <param name="likelyTarget">For a device of one machine that does not name it.</param>
+    public FencingDevice? Make(bool reboots, NodeSet likelyTarget, SbdImport sbd)
+    {
+        var agent = SbdImport.HasDisk(path[0]) ? FencingDevice.PoisonPillAgent : _legacy?.Agent ?? path[0].Type;
+        if (_meta.Take("target-role", CibValue.RoleOf) == Role.Stopped) return Omit("it is disabled");
+        if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent == "fence_legacy")
+            return Omit($"no fence agent is known to replace {agent}; add a device with a fence_* agent");
+        if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode) return Omit(SbdImport.NoPair);
+        foreach (var operation in path[0].Operations)
+            ledger.Omit(
+                operation, ImportImpact.Cosmetic,
+                $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
+        var device = new FencingDevice(0, PlainName.Of(_id), agent, nodes.Ids, [], default, []);
+        if (device.Id != _id) ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here");
+        if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Take("provides");
+        var map = HostMap.Read(_parameters.Take(HostMap.Parameter) ?? "");
+        if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];
+        device = WithAction(device with { Parameters = device.IsWatchdog ? [] : Parameters(device) }, reboots);
+        device = WithDelays(device with { Targets = Targets(device, map, likelyTarget) });
+        return device.IsWatchdog ? sbd.Complete(device, path[0], _parameters) : WithPlugs(device, map);
     }
 
-    /// <summary>The import renames nodes, but the device still knows them by their former names.</summary>
-    /// <param name="formerNames">The names of the nodes in Pacemaker.</param>
-    public static FencingDevice WithPlugs(
-        FencingDevice device, IReadOnlyList<NodeConfiguration> nodes, IReadOnlyList<string> formerNames)
+    private FencingDevice? Omit(string why)
     {
-        var map = HostMap.Read(device.Parameters.FirstOrDefault(each => each.Key == HostMap.Parameter).Value ?? "");
-        var entries = map.Select(entry => (Node: PlainName.Of(entry.Node), entry.Plug)).ToList();
-        var unmapped = nodes.Where((_, i) => device.Targets.Contains(new NodeId((byte)i))).Select(node => node.Name)
-            .Except(entries.Select(entry => entry.Node))
-            .Select(node => (Node: node, Plug: formerNames.FirstOrDefault(name => PlainName.Of(name) == node, node)))
-            .ToList();
-        if (new FenceParameters(device).FixedPlug is null && unmapped.Exists(entry => entry.Node != entry.Plug))
-            entries.AddRange(unmapped);
-        if (entries.SequenceEqual(map)) return device;
-        var others = device.Parameters.Where(each => each.Key != HostMap.Parameter);
-        return device with { Parameters = [.. others, new(HostMap.Parameter, HostMap.Write(entries))] };
+        ledger.Omit(_id, ImportImpact.Fencing, $"the fence device {_id} is left out: {why}");
+        return null;
+    }
+
+    private List<KeyValuePair<string, string>> Parameters(FencingDevice device)
+    {
+        var rules = new FenceParameters(device);
+        var obeyed = _parameters.Names.Where(name => name is not (HostMap.Parameter or "priority")
+            && rules.WhyIgnored(name, _parameters.Peek(name) ?? "") is null
+            && (_legacy is null || name.StartsWith("pcmk_", StringComparison.Ordinal))
+            && (name != RebootAction || IsReboot(_parameters.Peek(name) ?? "") is null));
+        if (_legacy is not null)
+            ledger.Add(
+                _id, _legacy.Missing is null ? ImportImpact.Setup : ImportImpact.Fencing,
+                $"{path[0].Type} of {_id} became {device.Agent}: {_legacy.Missing ?? "install and test that agent"}");
+        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.TakeAll(obeyed)];
+    }
+
+    /// <summary>Old configurations have <c>action</c> in place of <c>pcmk_reboot_action</c>.</summary>
+    private FencingDevice WithAction(FencingDevice device, bool reboots)
+    {
+        var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
+        var isSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
+            && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
+        var own = isCustom || _parameters.Take($"{RebootAction}|action", IsReboot) != false;
+        if (!reboots && device.IsWatchdog)
+            ledger.Add(_id, ImportImpact.Fencing, $"{_id} resets a node: a watchdog cannot switch it off");
+        var timeout = reboots && own ? "pcmk_reboot_timeout|pcmk_off_timeout" : "pcmk_off_timeout|pcmk_reboot_timeout";
+        return device with
+        {
+            Reboots = reboots && own && isSwitch,
+            Timeout = _parameters.Take(timeout, CibValue.Timeout) ?? cluster.Properties.FencingTimeout,
+        };
+    }
+
+    private NodeSet Targets(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likely)
+    {
+        var listed = (_parameters.Take(HostList) ?? "")
+            .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
+        string[] named = [.. listed.Concat(map.Select(entry => entry.Node))];
+        foreach (var name in named.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
+            ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
+        var fencesAll = _parameters.Take<bool>(
+            "pcmk_host_check", it => it is "none" or "status" or "static-list" or "dynamic-list" ? it == "none" : null);
+        var plug = new FenceParameters(device).FixedPlug;
+        var isOfOneMachine = plug is not null || (Leftovers.Matches(Boards, device.Agent)
+            && _parameters.Peek("port_as_ip|pcmk_host_argument") is null);
+        if (!isOfOneMachine) return named.Length == 0 || fencesAll == true ? nodes.Ids : nodes.FindAll(named);
+        var targets = nodes.FindAll(listed.Length > 0 ? listed : named);
+        if (targets.Count > 1 && (plug is null || map.Count == 0))
+            ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
+        if (named.Length > 0) return targets;
+        if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
+        // For any other node it would confirm a fencing that has not happened.
+        ledger.Add(
+            _id, ImportImpact.Fencing,
+            $"{_id} switches one machine and does not name its node: " + (likely.IsEmpty
+                ? "write that into 'targets'"
+                : $"check that it is {nodes.NameOf(likely.Lowest)}"));
+        return likely;
+    }
+
+    /// <summary>Pacemaker delays by target. That becomes a plain <c>delay</c> wherever it means the same.</summary>
+    private FencingDevice WithDelays(FencingDevice device)
+    {
+        var (byTarget, most) = (new TimeSpan[nodes.All.Count], _parameters.Time("pcmk_delay_max"));
+        var text = _parameters.Take(DelayBase) ?? "0";
+        foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
+        {
+            var targets = name == "" ? device.Targets : device.Targets & nodes.FindAll([name]);
+            if (CibValue.Time(value) is { } time && (name == "" || nodes.Find(name) is not null))
+                foreach (var target in targets)
+                    byTarget[target.Index] = most > TimeSpan.Zero && most < time ? most : time;
+            else _parameters.Remark(DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
+        }
+
+        var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
+        return byNode.All(delays => delays.Count() <= 1)
+            ? device with { DelayMax = most, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
+            : device with { DelayMax = most, Delays = new TimeSpan[byTarget.Length], TargetDelays = byTarget };
+    }
+
+    /// <summary>The device still knows a renamed node by its former name.</summary>
+    private FencingDevice WithPlugs(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map)
+    {
+        var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
+            && _parameters.Peek("pcmk_host_argument") != "key";
+        var given = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
+        var entries = device.Targets.Select(node => (Node: nodes.NameOf(node), Plug: needsKeys
+            ? ReservationKey(node)
+            : given[node].LastOrDefault(nodes.FormerNames[node.Index])));
+        var isNeeded = needsKeys || given.Count > 0
+            || (new FenceParameters(device).FixedPlug is null && entries.Any(each => each.Node != each.Plug));
+        if (!isNeeded) return device;
+        var parameters = device.Parameters.Where(each => !needsKeys || each.Key != "pcmk_host_argument").ToList();
+        if (needsKeys) parameters.Add(new("pcmk_host_argument", "key"));
+        return device with { Parameters = [.. parameters, new(HostMap.Parameter, HostMap.Write(entries))] };
+    }
+
+    /// <summary>The key that fence_scsi derives with Corosync's help, so that the registrations stay valid.</summary>
+    private string ReservationKey(NodeId node)
+    {
+        var isHashed = _parameters.Peek("key_value") == "hash";
+        return Hash(cluster.Name) + (isHashed ? Hash(nodes.FormerNames[node.Index]) : $"{node.Index:d4}");
+
+        static string Hash(string text) => Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(text)), 0, 2);
     }
 }

@@ -3,6 +3,7 @@ using Ocf.Configuration;
 namespace Ocf.Pacemaker;
 
 /// <summary>A cluster of Pacemaker and Corosync in Ocf's terms, and what of it has none.</summary>
+/// <param name="Remarks">In the order of their <see cref="ImportImpact"/>.</param>
 public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList<ImportRemark> Remarks)
 {
     /// <summary>What Ocf calls the nodes and resources of the CIB; a part of a clone goes by the clone.</summary>
@@ -15,16 +16,20 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
     /// <param name="cib">The name of the file with the CIB, and its text.</param>
     /// <param name="corosync">The same of <c>corosync.conf</c>; null if it is not there.</param>
     /// <exception cref="System.Xml.XmlException">The text is no CIB.</exception>
-    public static ImportedCluster Read((string Name, string Text) cib, (string Name, string Text)? corosync)
+    public static ImportedCluster Read((string Name, string Text) cib, (string Name, string Text)? corosync) =>
+        Read(cib, corosync, null);
+
+    /// <summary>The same with <c>/etc/sysconfig/sbd</c>.</summary>
+    public static ImportedCluster Read(
+        (string Name, string Text) cib, (string Name, string Text)? corosync, (string Name, string Text)? sbd)
     {
-        var read = CibReader.Read(cib.Text, now: 0);
-        var remarks = new ImportRemarks(cib.Name, cib.Text);
-        foreach (var each in read.Unsupported) remarks.AddAt(each.Line, $"'{each.What}' is not known");
-        Unimported.Name(cib.Text, remarks);
+        var (input, tree) = CibReader.ReadTree(cib.Text, now: 0);
+        var ledger = new ImportLedger(cib.Name, tree);
         var file = corosync is { } given ? new CorosyncFile(given.Name, given.Text) : null;
-        var import = new ClusterImport(read, file, remarks);
+        var settings = SbdImport.Parse(sbd?.Name ?? "", sbd?.Text ?? "");
+        var import = new ClusterImport(input, tree, file, settings, ledger);
         var cluster = import.Make();
-        return new ImportedCluster(cluster, [.. remarks.All, .. Unimported.In(file, cluster.Networks)])
+        return new ImportedCluster(cluster, ledger.Close([.. file?.Sections ?? [], settings]))
         {
             Names = import.Names,
             History = RecordedAction.In(cib.Text, cluster),
@@ -37,25 +42,4 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
 public sealed record ImportRemark(string File, int Line, string What)
 {
     public ImportImpact Impact { get; init; } = ImportImpact.Placement;
-}
-
-/// <summary>Collects remarks, and finds the lines that they are about.</summary>
-internal sealed class ImportRemarks(string file, string text)
-{
-    private readonly string[] _lines = text.Split('\n');
-    private readonly List<ImportRemark> _all = [];
-
-    public IReadOnlyList<ImportRemark> All => [.. _all.Distinct().OrderBy(each => (each.File != file, each.Line))];
-
-    /// <param name="named">The id, or the name of an attribute, that stands in the line.</param>
-    /// <param name="owner">The id of what the attribute belongs to.</param>
-    public void Add(string named, string what, string owner = "") =>
-        AddAt(Find(named, owner == "" ? 0 : Math.Max(0, Find(owner, 0) - 1)), what);
-
-    private int Find(string named, int from) =>
-        Array.FindIndex(_lines, from, line => line.Contains($"\"{named}\"", StringComparison.Ordinal)) + 1;
-
-    public void AddAt(int line, string what) => Add(new ImportRemark(file, line, what));
-
-    public void Add(ImportRemark remark) => _all.Add(remark);
 }

@@ -6,11 +6,11 @@ namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Translates the section <c>quorum</c> of corosync.conf, by votequorum(5) and corosync-qdevice(8).
-/// <see cref="Unimported"/> reports each key that is not taken here.
+/// <see cref="ImportLedger"/> reports each key that is not taken here.
 /// </summary>
 /// <param name="members">Those of the node list come first, in its order.</param>
 internal sealed partial class QuorumImport(
-    CorosyncFile file, IReadOnlyList<NodeConfiguration> members, ImportRemarks remarks)
+    CorosyncFile file, IReadOnlyList<NodeConfiguration> members, ImportLedger ledger)
 {
     private readonly CorosyncSection _quorum = SectionOf(file, "quorum");
     private readonly CorosyncSection _device = SectionOf(file, "device");
@@ -46,7 +46,8 @@ internal sealed partial class QuorumImport(
         };
     }
 
-    private static CorosyncSection SectionOf(CorosyncFile file, string name) => file.Section(name) ?? new(name, 0);
+    private static CorosyncSection SectionOf(CorosyncFile file, string name) =>
+        file.Section(name) ?? new(file.Name, name, 0);
 
     private static long? NumberIn(string? text) =>
         uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
@@ -113,7 +114,9 @@ internal sealed partial class QuorumImport(
     {
         var commands = new List<KeyValuePair<string, string>>();
         foreach (var key in _heuristics.Values.Keys.Where(key => key.StartsWith("exec_", StringComparison.Ordinal)))
-            commands.Add(new(PlainName.Of(key["exec_".Length..]), ForShell(_heuristics.Take(key) ?? "")));
+            commands.Add(new(
+                PlainName.Of(key["exec_".Length..].ToLowerInvariant()),
+                ForShell(_heuristics.Take(key) ?? "")));
         if (commands.Count == 0)
         {
             foreach (var key in _heuristics.Values.Keys) Omit(_heuristics, key, "there is no command");
@@ -178,7 +181,7 @@ internal sealed partial class QuorumImport(
     }
 
     private void Remark(CorosyncSection section, string key, string what) =>
-        remarks.Add(new ImportRemark(file.Name, section.Lines[key], what));
+        ledger.Add(section, key, ImportImpact.Quorum, what);
 
     [GeneratedRegex("""(?:\\(?<c>.)|"(?>\\(?<c>["\\])|(?<c>[^"]))*"|(?<c>\S))+""")]
     private static partial Regex CommandWord();

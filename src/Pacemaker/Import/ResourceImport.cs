@@ -5,28 +5,22 @@ using Ocf.Scenarios;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates resources, and those of the class <c>stonith</c> into fence devices.</summary>
+/// <summary>Translates primitives, groups, clones and bundles.</summary>
 internal sealed class ResourceImport(
-    IReadOnlyList<NodeConfiguration> nodes, ClusterProperties properties, Attributes defaults, TimeSpan usualTimeout,
-    ImportRemarks remarks)
+    SchedulerInput input, NodeImport nodes, ClusterProperties properties, OperationImport operations,
+    ImportLedger ledger)
 {
-    private readonly Resource _defaults = defaults.Take(ResourceOptions.Meta, ResourceOptions.Defaults);
-
-    private readonly ResourceGroup _groupDefaults = defaults.Take(
-        ResourceOptions.Group, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
+    public const string PromotedMax = "promoted-max|master-max";
+    public const string NodeMax = "promoted-node-max|master-node-max";
 
     private readonly List<ResourceGroup> _groups = [];
-    private readonly List<FencingDevice> _devices = [];
+    private readonly HashSet<string> _claimed = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _leastInstances = new(StringComparer.Ordinal);
     private int _resources;
 
     public IReadOnlyList<ResourceGroup> Groups => _groups;
-
-    public IReadOnlyList<FencingDevice> Devices => _devices;
-
-    public IReadOnlyList<NodeConfiguration> Nodes => nodes;
 
     /// <summary>What a resource, or the clone around it, is called now; null if it was left out.</summary>
     public string? NameOf(string id) => _names.GetValueOrDefault(id);
@@ -41,15 +35,11 @@ internal sealed class ResourceImport(
     /// <summary>Whether what follows that globally unique clone waits for all instances (<c>clone-min</c>).</summary>
     public bool NeedsAll(UniqueClone clone) => _leastInstances.GetValueOrDefault(clone.Id, 1) >= clone.Max;
 
-    public bool IsFenceDevice(string id) => _devices.Exists(device => device.Id == PlainName.Of(id));
-
     public void Add(ResourceDefinition definition)
     {
-        if (definition.Class == "stonith")
-            _devices.Add(DeviceImport.Of(definition, _devices.Count, nodes, properties, remarks));
-        else if (definition.Container is { } container) AddBundle(definition, container);
-        else if (definition.Kind == ResourceKind.Clone) AddClone(definition);
-        else if (Group(definition, null, definition.Id) is { } group) Add(group);
+        if (definition.Container is { } container) AddBundle(definition, container);
+        else if (definition is { Kind: ResourceKind.Clone, Children: [var inner, ..] }) AddClone(definition, inner);
+        else if (Group([definition], null) is { } group) Add(group);
     }
 
     private void Add(ResourceGroup group)
@@ -61,17 +51,20 @@ internal sealed class ResourceImport(
     private void AddBundle(ResourceDefinition bundle, ContainerDefinition container)
     {
         var inner = UniqueImport.GroupOf(bundle, container);
-        if (Group(inner, null, bundle.Id) is { } pattern)
-            AddInstances(UniqueImport.Bundle(pattern, bundle, container, remarks), inner);
+        UniqueImport.ReportLosses(bundle, container, ledger);
+        // Only an anonymous clone can draw a resource to any of its instances, as HAProxy does with its addresses.
+        var isClone = UniqueImport.AreAlike(container) && container.Replicas <= nodes.All.Count
+            && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
+        if (Group([inner], isClone ? new(container.Replicas, 0, true, false) : null) is not { } group) return;
+        if (isClone) Add(group);
+        else AddInstances(UniqueImport.Bundle(group, bundle.Id, container, ledger), inner);
     }
 
-    private void AddUnique(ResourceDefinition clone, ResourceDefinition inner, Attributes meta)
+    private void AddUnique(UniqueClone unique, ResourceDefinition inner, Attributes meta)
     {
-        if (Group(inner, null, clone.Id, meta) is not { } pattern) return;
-        var unique = UniqueImport.Clone(pattern, clone.Id, meta, nodes.Count, remarks);
         var least = _leastInstances[unique.Id] = Math.Max(1, meta.Score("clone-min", 0));
         if (least > 1 && least < unique.Max)
-            remarks.Add("clone-min", $"clone-min={least} of {clone.Id} is left out: one instance is enough", clone.Id);
+            meta.Remark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
         AddInstances(unique, inner);
     }
 
@@ -95,156 +88,97 @@ internal sealed class ResourceImport(
     private ResourceGroup Plain(ResourceGroup group, ResourceGroup running)
     {
         var id = _names.First(each => each.Value == group.Id).Key;
-        remarks.Add(id, $"allow-migrate in {id} is left out: {running.MigrationObstacle}");
+        ledger.Add(id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {running.MigrationObstacle}");
         return group with { Members = [.. group.Members.Select(member => member with { AllowsMigration = false })] };
     }
 
-    private void AddClone(ResourceDefinition clone)
+    private void AddClone(ResourceDefinition clone, ResourceDefinition inner)
     {
-        var meta = new Attributes(clone.Id, clone.Meta, remarks);
-        var inner = Heir(clone.Children[0], clone);
-        if (meta.Flag("globally-unique", false)) AddUnique(clone, inner, meta);
-        else AddAnonymous(clone, inner, meta);
-        meta.Refuse("the attribute", remarks);
+        foreach (var other in clone.Children.Skip(1))
+            ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
+        var meta = MetaOf([clone]);
+        var (isPromotable, isUnique) = (meta.Flag("promotable", false), meta.Flag("globally-unique", false));
+        if (Group([inner, clone], isUnique ? null : Anonymous(meta, isPromotable), isPromotable) is not { } group)
+            return;
+        if (meta.Score("clone-max", 1) == 0) group = group with { Started = false, StaysUnpromoted = false };
+        if (isPromotable && group.Started && (meta.Score(PromotedMax, 1) == 0 || meta.Score(NodeMax, 1) == 0))
+            group = group with { StaysUnpromoted = true };
+        if (isUnique) AddUnique(UniqueImport.Clone(group, meta, nodes.All.Count, isPromotable), inner, meta);
+        else Add(group);
     }
 
-    /// <summary>A resource has the parameters of the group or clone around it, unless it has its own.</summary>
-    private static ResourceDefinition Heir(ResourceDefinition inner, ResourceDefinition outer) =>
-        inner with { Parameters = [.. inner.Parameters, .. outer.Parameters] };
-
-    private void AddAnonymous(ResourceDefinition clone, ResourceDefinition inner, Attributes meta)
+    /// <summary>A node has one instance in Pacemaker too, so higher limits change nothing.</summary>
+    private CloneOptions Anonymous(Attributes meta, bool isPromotable)
     {
-        var isPromotable = meta.Flag("promotable", false);
-        var promoted = meta.Score("promoted-max", meta.Score("master-max", 1));
-        var options = meta.Take(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
+        var count = nodes.All.Count;
+        var max = Math.Max(1, meta.Number("clone-max", count, 0, count, ImportImpact.Cosmetic));
+        meta.Number("clone-node-max", 1, 1, 1);
+        if (isPromotable) meta.Number(NodeMax, 1, 0, 1, ImportImpact.Cosmetic);
+        return meta.Take(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
         {
-            Max = Math.Clamp(meta.Score("clone-max", nodes.Count), 1, nodes.Count),
-            PromotedMax = isPromotable ? Math.Max(1, promoted) : 0,
-            Min = meta.Score("clone-min", 0),
+            Max = max,
+            PromotedMax = isPromotable ? Math.Max(1, meta.Number(PromotedMax, 1, 0, count, ImportImpact.Cosmetic)) : 0,
+            Min = meta.Number("clone-min", 0, 0, max),
         };
-        // An instance on each node is what Ocf has anyway.
-        if (meta.Take("clone-node-max") is { } most && most != "1")
-            remarks.Add(clone.Id, $"{clone.Id} has one instance on a node here, not {most}");
-        if (meta.Take("promoted-node-max") is null) meta.Take("master-node-max");
-        if (Group(inner, options, clone.Id, meta) is { } group) Add(group);
     }
 
-    /// <param name="outer">The id of the clone, if there is one.</param>
-    /// <param name="outerMeta">The attributes of the clone, which come first.</param>
+    /// <summary>The innermost value counts, and the defaults come last.</summary>
+    /// <param name="path">Here and below, a resource with the group and the clone around it.</param>
+    private Attributes MetaOf(ResourceDefinition[] path) => new(
+        ledger, new RuleContext(0) { Resource = path[0] }, path.Select(it => it.Meta).Append(input.ResourceDefaults));
+
     /// <returns>Null if it is left out.</returns>
-    private ResourceGroup? Group(
-        ResourceDefinition definition, CloneOptions? clone, string outer, Attributes? outerMeta = null)
+    private ResourceGroup? Group(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
     {
-        var parts = definition.Kind == ResourceKind.Group
-            ? definition.Children.Select(member => Heir(member, definition)).ToList()
-            : [definition];
-        if (parts.FirstOrDefault(part => part.Class is not ("ocf" or "systemd" or "lsb" or "service")) is { } other)
+        var (definition, outer) = (path[0], path[^1].Id);
+        var isAlone = definition.Kind == ResourceKind.Primitive;
+        var parts = isAlone ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
+        var other = parts.Find(part => part[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
+        if (other is not null || parts.Count == 0)
         {
-            Refuse(
-                definition, $"{definition.Id} is left out: agents of the class '{other.Class}' are not supported yet");
+            ledger.Omit(outer, ImportImpact.Placement, $"{outer} is left out: "
+                + (other is null ? "it is empty" : $"agents of the class '{other}' are not supported yet"));
             return null;
         }
 
-        var meta = new Attributes(definition.Id, definition.Meta, remarks);
-        var id = PlainName.Of(definition.Id);
-        var inner = meta.Take(ResourceOptions.Group, _groupDefaults);
-        var group = outerMeta?.Take(ResourceOptions.Group, inner) ?? inner;
-        var inherited = meta.Take(ResourceOptions.Meta, outerMeta?.Take(ResourceOptions.Meta, _defaults) ?? _defaults);
-        meta.Refuse("the attribute", remarks);
-        var members = parts.ConvertAll(
-            part => Part(part, part == definition ? inherited : Member(part, inherited, group)));
-        _names[definition.Id] = _names[outer] = id;
-        foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;
-        if (id != definition.Id) remarks.Add(definition.Id, $"{definition.Id} is called {id} here");
-        return group with
+        var id = _names[definition.Id] = _names[outer] = Claim(definition.Id);
+        var members = parts.Select((part, i) => Member(part, clone, isPromotable) with
         {
-            Index = _groups.Count,
-            Id = id,
-            Members = [.. members.Select((member, i) => member with { Index = _resources + i, CloneOptions = clone })],
-            Scores = new int[nodes.Count],
-            IsUnderMaintenance = inner.IsUnderMaintenance || group.IsUnderMaintenance,
+            Index = _resources + i, Id = isAlone ? id : Claim(part[0].Id),
+        }).ToList();
+        foreach (var (part, member) in parts.Zip(members)) _names[part[0].Id] = clone is null ? member.Id : id;
+        var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
+        var group = MetaOf(path).Take(ResourceOptions.Group, defaults) with
+        {
+            Index = _groups.Count, Id = id, Members = members, Scores = new int[nodes.All.Count],
         };
+        if (!isAlone) group = GroupImport.Merge(group, parts.ConvertAll(MetaOf), properties);
+        return group with { StaysUnpromoted = group.StaysUnpromoted && isPromotable };
     }
 
-    private Resource Member(ResourceDefinition definition, Resource inherited, ResourceGroup group)
+    private Resource Member(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable)
     {
-        var meta = new Attributes(definition.Id, definition.Meta, remarks);
-        var hasRole = meta.Rest.Any(each => each.Key == "target-role");
-        var member = meta.Take(ResourceOptions.Member, meta.Take(ResourceOptions.Meta, inherited));
-        if (hasRole && member.Started && !group.Started)
-            remarks.Add(definition.Id, $"{definition.Id} stays stopped with its group, whatever its own target-role");
-        meta.Refuse("the attribute", remarks);
-        return member;
-    }
-
-    /// <param name="resource">Has its meta attributes.</param>
-    private Resource Part(ResourceDefinition definition, Resource resource)
-    {
-        foreach (var option in ResourceOptions.Operations.Options)
-            if (option.Type is DurationType { TimeoutOf: [_, ..] actions })
-                resource = option.With(resource, Timeout(definition, actions));
-        var monitors = definition.Operations.Where(each => each is { Name: "monitor", IntervalMs: > 0, Enabled: true })
-            .Select(each => MonitorOf(each, definition))
-            .ToLookup(each => each is { Depth: 0, Role: not MonitorRole.Stopped });
-        if (monitors[false].Count() > WatchOptions.MaxMonitors)
-            remarks.Add(definition.Id, $"{definition.Id} keeps {WatchOptions.MaxMonitors} of its further monitors");
-        return resource with
+        var (definition, parameters) = (path[0], new Attributes(ledger, path.Select(each => each.Parameters)));
+        if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.Without("provider");
+        var resource = MetaOf(path).Take(ResourceOptions.Meta, ResourceOptions.Defaults) with
         {
-            Id = PlainName.Of(definition.Id),
             Agent = definition.Class == "ocf"
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
-            Parameters = new Attributes(definition.Id, definition.Parameters, remarks).Rest,
-            Monitor = monitors[true].Select(each => each.Interval).DefaultIfEmpty().Min(),
-            MonitorTimeout = monitors[true].Select(each => each.Timeout).DefaultIfEmpty(resource.MonitorTimeout).Max(),
-            Watch = new WatchOptions { Monitors = [.. monitors[false].Take(WatchOptions.MaxMonitors)] },
-            OnFail = new FailurePolicy(
-                AfterFailed("start", definition), AfterFailed("monitor", definition),
-                AfterFailed("promote", definition), AfterFailed("demote", definition),
-                AfterFailed("stop", definition)),
-            Utilization = new Attributes(definition.Id, definition.Utilization, remarks).Amounts,
+            Parameters = parameters.TakeAll(parameters.Names),
+            Utilization = new Attributes(ledger, definition.Utilization).TakeAmounts(),
+            CloneOptions = clone,
         };
+        return operations.AddTo(resource, definition, isPromotable);
     }
 
-    private RecurringMonitor MonitorOf(OperationDefinition monitor, ResourceDefinition definition)
+    /// <summary>Nodes and resources share their names here.</summary>
+    private string Claim(string id)
     {
-        var depth = monitor.Parameters.SelectMany(block => block.Values)
-            .FirstOrDefault(each => each.Key == "OCF_CHECK_LEVEL").Value;
-        return new RecurringMonitor(
-            TimeSpan.FromMilliseconds(monitor.IntervalMs),
-            Timeout(definition with { Operations = [monitor] }, "monitor"),
-            byte.TryParse(depth, out var level) ? level : 0,
-            Enum.TryParse<MonitorRole>(monitor.Role.ToString(), out var role) ? role : MonitorRole.Started);
+        var name = PlainName.Of(id);
+        for (var attempt = 1; nodes.Find(name) is not null || !_claimed.Add(name); attempt++)
+            name = PlainName.Of($"{id}-rsc{attempt}");
+        if (name != id) ledger.Add(id, ImportImpact.Setup, $"{id} is called {name} here, also for its agent");
+        return name;
     }
-
-    /// <summary>Of several monitors the gravest counts.</summary>
-    private OnFail AfterFailed(string action, ResourceDefinition definition)
-    {
-        var usual = action == "stop" ? OnFail.Fence : OnFail.Restart;
-        OnFail? gravest = null;
-        foreach (var operation in definition.Operations)
-        {
-            if (operation.Name != action || operation.OnFail is not { } text) continue;
-            if (!Enum.TryParse<OnFail>(text, ignoreCase: true, out var value)
-                || (action == "stop" && value is not (OnFail.Fence or OnFail.Block)))
-                remarks.Add(
-                    operation.Id, $"on-fail={text} of {definition.Id} is left out: Ocf has none like it for {action}");
-            else if (gravest is null || value > gravest) gravest = value;
-        }
-
-        // Without fencing nothing can be cut off; Pacemaker blocks a failed stop then, and stops everything else.
-        return gravest is OnFail.Fence && action != "stop" && !properties.FencingEnabled
-            ? OnFail.Stop
-            : gravest ?? usual;
-    }
-
-    /// <summary>Where several actions share one limit here, the longest counts.</summary>
-    private TimeSpan Timeout(ResourceDefinition definition, params string[] actions) => actions.Max(action =>
-        definition.Operations.FirstOrDefault(each => each.Name == action && each.Timeout is not null)?.Timeout switch
-        {
-            { } text => TimeSpan.FromMilliseconds(Written.Milliseconds(text)),
-            null => action == actions[0] ? usualTimeout : TimeSpan.Zero,
-        });
-
-    private void Refuse(ResourceDefinition definition, string why) => remarks.Add(definition.Id, why);
 }

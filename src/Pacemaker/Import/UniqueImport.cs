@@ -6,21 +6,18 @@ namespace Ocf.Pacemaker;
 /// <summary>Translates what makes a <see cref="UniqueClone"/> of a resource: a clone's attributes, a bundle.</summary>
 internal static class UniqueImport
 {
-    public static UniqueClone Clone(ResourceGroup pattern, string id, Attributes meta, int nodes, ImportRemarks remarks)
+    public static UniqueClone Clone(ResourceGroup pattern, Attributes meta, int nodes, bool isPromotable)
     {
-        var max = Bounded(id, "clone-max", meta.Score("clone-max", nodes), remarks);
-        var nodeMax = Math.Clamp(meta.Score("clone-node-max", 1), 1, max);
-        var promoted = Math.Clamp(meta.Score("promoted-max", meta.Score("master-max", 1)), 1, max);
-        var promotedOnNode = Math.Clamp(meta.Score("promoted-node-max", meta.Score("master-node-max", 1)), 1, nodeMax);
+        var max = meta.Number("clone-max", nodes, 1, UniqueClone.MostInstances);
+        var nodeMax = meta.Number("clone-node-max", 1, 1, max);
         foreach (var name in (string[])["notify", "interleave"])
             if (meta.Flag(name, false))
-                remarks.Add(name, $"{name} of {id} is left out: only an anonymous clone has it here", id);
-        var isPromotable = meta.Flag("promotable", false);
+                meta.Remark(name, ImportImpact.Placement, "is left out: only an anonymous clone has it here");
         return new UniqueClone(pattern, max, nodeMax)
         {
             IsOrdered = meta.Flag("ordered", false),
-            PromotedMax = isPromotable ? promoted : 0,
-            PromotedNodeMax = isPromotable ? promotedOnNode : 1,
+            PromotedMax = isPromotable ? Math.Max(1, meta.Number(ResourceImport.PromotedMax, 1, 0, max)) : 0,
+            PromotedNodeMax = isPromotable ? Math.Max(1, meta.Number(ResourceImport.NodeMax, 1, 0, nodeMax)) : 1,
         };
     }
 
@@ -45,28 +42,37 @@ internal static class UniqueImport
         return bundle with { Kind = ResourceKind.Group, Children = [engine] };
     }
 
-    public static UniqueClone Bundle(
-        ResourceGroup pattern, ResourceDefinition bundle, ContainerDefinition container, ImportRemarks remarks)
+    /// <summary>Whether nothing tells the replicas apart, so that they can be an anonymous clone.</summary>
+    public static bool AreAlike(ContainerDefinition container) =>
+        container is { ReplicasPerHost: 1, FirstAddress: null, Replicas: > 0 }
+        && !container.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal));
+
+    public static void ReportLosses(ResourceDefinition bundle, ContainerDefinition container, ImportLedger ledger)
     {
         foreach (var inner in bundle.Children)
-            remarks.Add(
-                inner.Id,
+            ledger.Omit(
+                inner.Id, ImportImpact.Placement,
                 $"{inner.Id} is left out: Ocf runs no agent inside a container; have the image or 'run_cmd' start it");
         if (container.PromotedMax > 0)
-            remarks.Add(bundle.Id, $"promoted-max of {bundle.Id} is left out: replicas have no roles here");
-        var max = Bounded(bundle.Id, "replicas", container.Replicas, remarks);
+            ledger.Add(
+                bundle.Id, ImportImpact.Placement,
+                $"promoted-max={container.PromotedMax} of {bundle.Id} is left out: replicas have no roles here");
+        if (container.FirstAddress is null)
+            ledger.ElementOf(bundle.Id)?.Child("network")?.Without("host-netmask", "host-interface");
+    }
+
+    public static UniqueClone Bundle(
+        ResourceGroup pattern, string id, ContainerDefinition container, ImportLedger ledger)
+    {
+        var max = Math.Clamp(container.Replicas, 1, UniqueClone.MostInstances);
+        if (max != container.Replicas)
+            ledger.Add(
+                id, ImportImpact.Placement,
+                $"replicas={container.Replicas} of {id} became {max}: Ocf allows 1 to {UniqueClone.MostInstances}");
         return new UniqueClone(pattern, max, Math.Clamp(container.ReplicasPerHost, 1, max))
         {
             IsBundle = true,
             Network = container.FirstAddress is null ? [] : container.Network,
         };
-    }
-
-    private static int Bounded(string id, string name, int given, ImportRemarks remarks)
-    {
-        var bounded = Math.Clamp(given, 1, UniqueClone.MostInstances);
-        if (bounded != given)
-            remarks.Add(id, $"{name}={given} of {id} became {bounded}: Ocf allows 1 to {UniqueClone.MostInstances}");
-        return bounded;
     }
 }

@@ -12,7 +12,8 @@ public sealed class ExportTests
     public void The_import_of_an_export_has_the_same_settings(string example)
     {
         var cluster = SampleClusters.Read(example);
-        var imported = ImportedCluster.Read((example, CibWriter.Write(cluster)), null).Cluster;
+        var corosync = ("corosync.conf", "totem {\n token: 1000\n}");
+        var imported = ImportedCluster.Read((example, CibWriter.Write(cluster)), corosync).Cluster;
         Assert.Equal(Settings(cluster), Settings(imported));
 
         // Nodes and quorum are Corosync's. The least stickiness is 1 in Ocf, and is exported as that.

@@ -74,11 +74,11 @@ public sealed class ImportTests
             </configuration></cib>
             """), ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring2_addr: ::2\n }\n}"));
         Assert.Equal(
-            ["cib.xml:2", "cib.xml:4", "cib.xml:7", "cib.xml:8", "cib.xml:12", "cib.xml:15", "corosync.conf:5"],
+            ["cib.xml:11", "corosync.conf:5", "cib.xml:4", "cib.xml:8", "cib.xml:9"],
             imported.Remarks.Select(each => $"{each.File}:{each.Line}"));
         var resource = Assert.Single(imported.Cluster.Resources);
         Assert.Equal(
-            (90, 70, "s"),
+            (70, 70, "s"),
             (resource.StartTimeout.TotalSeconds, resource.StopTimeout.TotalSeconds, resource.Parameters[0].Value));
     }
 
@@ -97,13 +97,13 @@ public sealed class ImportTests
     }
 
     [Theory]
-    [InlineData("pcmk_host_map", @"ASH=vm\ 1;ELM:2,3", 2, "plug=vm 1")]
-    [InlineData("pcmk_host_list", "ASH", 1, "plug=ASH")]
-    [InlineData("port", "ASH", 1, "port=ASH")]
+    [InlineData("pcmk_host_map", @"ANY=vm\ 1;ELM:2,3", 2, "plug=vm 1")]
+    [InlineData("pcmk_host_list", "ANY", 1, "plug=ANY")]
+    [InlineData("port", "ANY", 1, "port=ANY")]
     public void A_renamed_node_keeps_its_plug(string name, string value, int targets, string plug)
     {
         var imported = Pacemaker.ImportedCluster.Read(("cib.xml", $"""
-            <cib><configuration><nodes><node id="1" uname="ASH"/><node id="2" uname="ELM"/></nodes>
+            <cib><configuration><nodes><node id="1" uname="ANY"/><node id="2" uname="ELM"/></nodes>
               <resources><primitive id="f" class="stonith" type="fence_x">
                 <instance_attributes><nvpair name="{name}" value="{value}"/></instance_attributes>
               </primitive></resources>
@@ -111,7 +111,9 @@ public sealed class ImportTests
             """), null);
         var device = Assert.Single(imported.Cluster.Fencing);
         Assert.Equal(targets, device.Targets.Count);
-        Assert.Equal($"action=off nodename=ash {plug}", Real.FenceBench.OrderFor(device, "ash"));
+        var node = imported.Names["ANY"];
+        Assert.NotEqual("ANY", node);
+        Assert.Equal($"action=off nodename={node} {plug}", Real.FenceBench.OrderFor(device, node));
     }
 
     [Fact]
@@ -132,7 +134,7 @@ public sealed class ImportTests
                 <fencing-topology>
                   <fencing-level id="two" target="n1" index="2" devices="left,right"/>
                   <fencing-level id="one" target="n1" index="1" devices="board"/>
-                  <fencing-level id="odd" target-pattern="n.*" index="1" devices="board"/>
+                  <fencing-level id="odd" target-pattern="n.*" index="1" devices="left"/>
                 </fencing-topology>
               </configuration>
               <status/>
@@ -140,8 +142,7 @@ public sealed class ImportTests
             """);
         var run = await ProgramRun.Of("import", file);
         File.Delete(file);
-        Assert.Contains("fencing-topology:\n  n1: [board, [left, right]]\n", run.Output);
-        Assert.Contains("target-pattern", run.Error);
+        Assert.Contains("fencing-topology:\n  n1: [board, [left, right]]\n  n2: [left]\n", run.Output);
     }
 
     [Fact]

@@ -1,0 +1,95 @@
+using System.Xml;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Builds the elements of a CIB, within limits that let all later code recurse over them.</summary>
+internal sealed class CibParser
+{
+    private const int MaxDepth = 64;
+    private const int MaxElements = 1_000_000;
+
+    /// <summary>A large cluster has half a million attributes, and few different values.</summary>
+    private readonly HashSet<string> _values = new(StringComparer.Ordinal);
+
+    private readonly Stack<CibElement> _open = new();
+    private int _count;
+
+    /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
+    public static CibElement Parse(string text)
+    {
+        if (text.Length > CibReader.MaxLength)
+            throw new XmlException($"a CIB may have at most {CibReader.MaxLength >> 20} MiB; remove its <status>");
+        var settings = new XmlReaderSettings
+        {
+            DtdProcessing = DtdProcessing.Ignore, IgnoreComments = true, IgnoreWhitespace = true,
+        };
+        using var reader = XmlReader.Create(new StringReader(text), settings);
+        if (new CibParser().Read(reader) is not { Name: "cib" } root)
+            throw new XmlException("this is no CIB: its root must be <cib>");
+        Resolve(root);
+        return root;
+    }
+
+    private CibElement? Read(XmlReader reader)
+    {
+        CibElement? ended = null;
+        while (reader.Read())
+        {
+            var isStart = reader.NodeType is XmlNodeType.Element or XmlNodeType.Text or XmlNodeType.CDATA;
+            var isEnd = reader.NodeType == XmlNodeType.Element
+                ? reader.IsEmptyElement
+                : isStart || reader.NodeType == XmlNodeType.EndElement;
+            if (isStart) _open.Push(ReadStart(reader));
+            if (!isEnd) continue;
+            ended = _open.Pop();
+            ended.Parent?.Add(ended);
+        }
+
+        return ended;
+    }
+
+    /// <summary>Text has no meaning in a CIB. As an element that no reader asks for, it is reported.</summary>
+    private CibElement ReadStart(XmlReader reader)
+    {
+        var place = (IXmlLineInfo)reader;
+        var attributes = new CibAttribute[reader.AttributeCount];
+        var element = new CibElement(
+            reader.Name == "" ? "text" : reader.Name, place.LineNumber, _open.Count > 0 ? _open.Peek() : null,
+            attributes);
+        CheckLimits(element, _open.Count, ++_count);
+        for (var i = 0; reader.MoveToNextAttribute(); i++)
+        {
+            if (!_values.TryGetValue(reader.Value, out var value)) _values.Add(value = reader.Value);
+            var use = reader.Name.StartsWith("xmlns", StringComparison.Ordinal) ? CibUse.Read : CibUse.None;
+            attributes[i] = new CibAttribute(reader.Name, value, place.LineNumber, use);
+        }
+
+        return element;
+    }
+
+    /// <summary>References can form a cycle or multiply a rule, so the limits apply to their expansion too.</summary>
+    private static void Resolve(CibElement root)
+    {
+        var references = root.Subtree.Where(each => each.Peek("id-ref") is not null).ToList();
+        if (references.Count == 0) return;
+        var byId = root.Subtree.Except(references).ToLookup(each => each.Peek("id"));
+        foreach (var each in references) each.ReferTo(byId[each.Peek("id-ref")]);
+        var count = 0;
+        Expand(root, 0);
+
+        void Expand(CibElement element, int depth)
+        {
+            CheckLimits(element, depth, ++count);
+            foreach (var child in element.Target.Content) Expand(child, depth + 1);
+        }
+    }
+
+    private static void CheckLimits(CibElement element, int depth, int count)
+    {
+        if (depth >= MaxDepth)
+            throw element.Fault($"elements may be nested {MaxDepth} deep, also through id-ref; flatten them");
+        if (count > MaxElements)
+            throw element.Fault(
+                $"a CIB may have {MaxElements} elements with each id-ref expanded; remove its <status>, or references");
+    }
+}

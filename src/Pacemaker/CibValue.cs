@@ -1,0 +1,69 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using System.Xml;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Parses values as <see cref="Written"/> does, but gives null where that would guess.</summary>
+internal static partial class CibValue
+{
+    private static readonly TimeSpan MatchTimeout = TimeSpan.FromSeconds(2);
+
+    private static readonly (string Name, string Characters)[] PosixClasses =
+    [
+        ("[:digit:]", "0-9"), ("[:alpha:]", "a-zA-Z"), ("[:alnum:]", "a-zA-Z0-9"), ("[:lower:]", "a-z"),
+        ("[:upper:]", "A-Z"), ("[:xdigit:]", "0-9a-fA-F"), ("[:space:]", @"\s"), ("[:punct:]", @"\p{P}"),
+    ];
+
+    public static bool? Flag(string text) => Written.IsTrue(text) ? true
+        : text.ToLowerInvariant() is "false" or "off" or "no" or "n" or "0" ? false
+        : null;
+
+    public static int? Score(string text) =>
+        text.Trim().ToUpperInvariant() is var plain && ScoreForm().IsMatch(plain) ? Written.Score(plain) : null;
+
+    public static int? Count(string text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= 0 ? number : null;
+
+    public static TimeSpan? Time(string text) =>
+        TimeForm().IsMatch(text.Trim()) && Written.Milliseconds(text.Trim()) is var ms
+        && ms <= TimeText.Max.TotalMilliseconds
+            ? TimeSpan.FromMilliseconds(ms)
+            : null;
+
+    public static TimeSpan? Timeout(string text) => Time(text) is { Ticks: > 0 } time ? time : null;
+
+    public static T? Choice<T>(string text) where T : struct, Enum =>
+        text.All(char.IsAsciiLetter) && Enum.TryParse<T>(text, ignoreCase: true, out var value) ? value : null;
+
+    public static Role? RoleOf(string text) => text.ToLowerInvariant() switch
+    {
+        "master" => Role.Promoted,
+        "slave" => Role.Unpromoted,
+        _ => Choice<Role>(text),
+    };
+
+    /// <summary>Matches a POSIX extended regular expression of that element.</summary>
+    /// <exception cref="XmlException">The pattern is invalid, or backtracks without end.</exception>
+    public static Match Match(CibElement element, string pattern, string name)
+    {
+        var translated = PosixClasses.Aggregate(
+            pattern, (text, each) => text.Replace(each.Name, each.Characters, StringComparison.Ordinal));
+        try
+        {
+            return Regex.Match(name, translated, RegexOptions.CultureInvariant, MatchTimeout);
+        }
+        catch (Exception fault) when (fault is ArgumentException or RegexMatchTimeoutException)
+        {
+            throw element.Fault($"the pattern '{pattern}' is invalid or too slow; simplify it");
+        }
+    }
+
+    [GeneratedRegex(@"^[+-]?(INFINITY|[0-9]{1,18}(\.[0-9]*)?)$")]
+    private static partial Regex ScoreForm();
+
+    [GeneratedRegex("^([0-9]{1,12} *(?i:[mu]?s|[mu]?sec|m|min|h|hr)?|P(T?[0-9]{1,9}[WDHMS]){1,6})$")]
+    private static partial Regex TimeForm();
+}

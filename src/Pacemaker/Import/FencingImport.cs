@@ -1,0 +1,108 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Collects the fence devices, also from clones and groups, and translates their levels.</summary>
+internal sealed class FencingImport(
+    SchedulerInput input, IReadOnlyList<CibFencingLevel> levels, NodeImport nodes, Attributes options,
+    ImportLedger ledger)
+{
+    private readonly List<FencingDevice> _devices = [];
+    private readonly Dictionary<string, NodeSet> _targets = new(StringComparer.Ordinal);
+
+    /// <summary>Null if nothing else is in the resource.</summary>
+    public static ResourceDefinition? WithoutDevices(ResourceDefinition resource)
+    {
+        if (resource.Children.Count == 0) return resource.Class == "stonith" ? null : resource;
+        var rest = resource.Children.Select(WithoutDevices).OfType<ResourceDefinition>().ToList();
+        return rest.Count == 0 ? null : resource with { Children = rest };
+    }
+
+    /// <summary>Of a device, or a clone or group of devices; null for any other id.</summary>
+    public NodeSet? TargetsOf(string id) => _targets.TryGetValue(id, out var targets) ? targets : null;
+
+    /// <param name="cluster">With its name as Corosync has it.</param>
+    public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
+    {
+        var sbd = new SbdImport(sbdFile, options, cluster, ledger);
+        var reboots = options.Take("fencing-action|stonith-action", DeviceImport.IsReboot) ?? true;
+        foreach (var resource in input.Resources) Collect([resource]);
+        var watchdog = sbd.ImpliedWatchdog(_devices);
+        if (watchdog is not null) _devices.Add(watchdog);
+        return cluster with { Fencing = _devices, Topology = Topology(watchdog) };
+
+        // The path leads from a resource to the outermost one around it.
+        NodeSet Collect(ResourceDefinition[] path)
+        {
+            var (resource, targets) = (path[0], NodeSet.Empty);
+            foreach (var child in resource.Children) targets |= Collect([child, .. path]);
+            if (WithoutDevices(resource) is not null) return targets;
+            if (resource.Kind != ResourceKind.Primitive)
+                OmitWrapper(resource);
+            else if (new DeviceImport(path, nodes, cluster, ledger).Make(reboots, LikelyTarget(resource.Id), sbd)
+                is { } device)
+            {
+                _devices.Add(device with { Index = _devices.Count });
+                targets = device.Targets;
+            }
+
+            return _targets[resource.Id] = targets;
+        }
+    }
+
+    private void OmitWrapper(ResourceDefinition wrapper)
+    {
+        foreach (var set in wrapper.Meta)
+            ledger.Omit(
+                set, ImportImpact.Cosmetic, $"the options of {wrapper.Id} are left out: every node can use a device");
+    }
+
+    /// <summary>The one node in whose levels a device is, or from which it is kept away.</summary>
+    private NodeSet LikelyTarget(string id)
+    {
+        var inLevels = nodes.FindAll(levels.Where(each => each.Devices.Contains(id)).Select(each => each.Target));
+        var avoided = nodes.FindAll(
+            input.Locations.Where(each => each.Score < 0 && each.Resources.Contains(id)).Select(each => each.Node));
+        return inLevels.Count == 1 ? inLevels : avoided.Count == 1 ? avoided : NodeSet.Empty;
+    }
+
+    /// <param name="watchdog">Pacemaker falls back on it when all levels have failed.</param>
+    private List<FencingLevel> Topology(FencingDevice? watchdog)
+    {
+        var (topology, unused) = (new List<FencingLevel>(), levels.ToList());
+        foreach (var node in nodes.Ids)
+        {
+            // A node has the levels of one target, and its own name comes before patterns and attributes.
+            var own = levels.Where(level => Fits(level, node)).OrderBy(level => level.Target is null)
+                .GroupBy(level => (level.Pattern, level.Attribute)).Take(1).SelectMany(same => same).ToList();
+            unused.RemoveAll(own.Contains);
+            var made = own.OrderBy(level => level.Index).GroupBy(level => level.Index)
+                .Select(same => Level(node, [.. same])).OfType<FencingLevel>().ToList();
+            topology.AddRange(made);
+            if (made.Count > 0 && watchdog is not null) topology.Add(new FencingLevel(node, [watchdog]));
+        }
+
+        foreach (var element in unused.Select(level => level.Element))
+            ledger.Omit(element, ImportImpact.Fencing, $"the level {element.Id} is left out: it applies to no node");
+        return topology;
+    }
+
+    private bool Fits(CibFencingLevel level, NodeId node) =>
+        level.Target is { } name ? nodes.Find(name) == node
+        : level.Pattern is { } pattern ? CibValue.Match(level.Element, pattern, nodes.FormerNames[node.Index]).Success
+        : nodes.All[node.Index].Attributes.Any(each => (each.Key, each.Value) == level.Attribute);
+
+    private FencingLevel? Level(NodeId node, CibFencingLevel[] parts)
+    {
+        var named = parts.SelectMany(part => part.Devices).Select(PlainName.Of).Distinct().ToList();
+        var found = named.SelectMany(id => _devices.Where(it => it.Id == id && it.Targets.Contains(node))).ToList();
+        if (found.Count == named.Count && found.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, found);
+        ledger.Add(
+            parts[0].Element, ImportImpact.Fencing,
+            $"the level {parts[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "
+            + $"can fence {nodes.NameOf(node)}");
+        return null;
+    }
+}

@@ -1,0 +1,51 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Pacemaker has some options for each member of a group that Ocf has for the whole group.</summary>
+internal static class GroupImport
+{
+    /// <param name="group">With its own options.</param>
+    /// <param name="metas">By member, with what it inherits.</param>
+    public static ResourceGroup Merge(ResourceGroup group, List<Attributes> metas, ClusterProperties properties)
+    {
+        var members = metas.ConvertAll(meta => meta.Take(ResourceOptions.Group, group));
+        var isStarted = group.Started || members[0].Started;
+        // Each running member adds the stickiness that it inherits.
+        var heirs = members.TakeWhile(each => each.Started || !isStarted)
+            .Select(each => each.Stickiness == group.Stickiness).ToList();
+        var merged = group with
+        {
+            Started = isStarted,
+            StaysUnpromoted = isStarted && members.Exists(each => each.StaysUnpromoted),
+            Stickiness = heirs.Where(inherits => inherits).Aggregate(0, (sum, _) => Score.Add(sum, group.Stickiness)),
+            IsManaged = members.TrueForAll(each => each.IsManaged),
+            IsUnderMaintenance = members.Exists(each => each.IsUnderMaintenance),
+            MultipleActive = members.Max(each => each.MultipleActive),
+            // The priority of a member counts only in a fence race.
+            Priority = properties.PriorityFencingDelay > TimeSpan.Zero
+                ? members.Max(each => each.Priority)
+                : group.Priority,
+            Members =
+            [
+                .. group.Members.Select((member, i) => member with
+                {
+                    Started = members[i].Started || !isStarted,
+                    Stickiness = heirs.ElementAtOrDefault(i) ? 0 : members[i].Stickiness,
+                }),
+            ],
+        };
+        foreach (var (meta, member) in metas.Zip(members))
+        foreach (var option in ResourceOptions.Group.Differing(member, group))
+        {
+            if (ResourceOptions.Member.Options.Any(each => each.Name == option.Name)) continue;
+            if (members.TrueForAll(each => option.TextOf(each) == option.TextOf(merged))) continue;
+            meta.Remark(
+                option.Name, option.Name == "priority" ? ImportImpact.Operation : ImportImpact.Placement,
+                $"is an option of the whole group here: {group.Id} has {option.TextOf(merged)}");
+        }
+
+        return merged;
+    }
+}

@@ -1,0 +1,129 @@
+using Ocf.Resources;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Records what an import has consumed of its files, and collects its remarks. <see cref="Close"/> walks all that the
+/// files contain, so a setting that no translation knows of cannot be dropped in silence.
+/// </summary>
+internal sealed class ImportLedger(string file, CibTree tree)
+{
+    private readonly List<ImportRemark> _remarks = [];
+    private readonly HashSet<CibElement> _consumed = [];
+    private readonly HashSet<CibElement> _overridden = [];
+    private readonly HashSet<CibElement> _omitted = [];
+
+    private readonly ILookup<string?, CibElement> _byId = tree.Root.Subtree
+        .Where(each => each.Name is not ("resource_ref" or "obj_ref" or "node")).ToLookup(each => each.Peek("id"));
+
+    /// <summary>Null for what the readers have made up.</summary>
+    /// <param name="source">An element, its id, or the node, operation or set that was read from it.</param>
+    public CibElement? ElementOf(object? source) => source switch
+    {
+        null or CibElement => source as CibElement,
+        string id => _byId[id].FirstOrDefault(),
+        _ => tree.Origins.GetValueOrDefault(source),
+    };
+
+    /// <summary>The value of that <c>nvpair</c> is translated, or has a remark of its own.</summary>
+    public void Consume(CibElement pair) => _consumed.Add(pair);
+
+    /// <summary>The <c>nvpair</c> does not count in one of the places that it is meant for.</summary>
+    public void Override(CibElement pair) => _overridden.Add(pair);
+
+    /// <param name="source">See <see cref="ElementOf"/>.</param>
+    public void Add(object? source, ImportImpact impact, string what) =>
+        Add(file, (ElementOf(source) ?? tree.Root).Line, impact, what);
+
+    public void Add(CorosyncSection section, string key, ImportImpact impact, string what) =>
+        Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, what);
+
+    /// <summary>One remark for an element with all that it contains.</summary>
+    public void Omit(object source, ImportImpact impact, string what)
+    {
+        Add(source, impact, what);
+        if (ElementOf(source) is { } element) _omitted.Add(element);
+    }
+
+    /// <returns>All remarks, the gravest first.</returns>
+    public List<ImportRemark> Close(IEnumerable<CorosyncSection> sections)
+    {
+        Audit(tree.Root, ImportImpact.Operation);
+        foreach (var section in sections) Audit(section);
+        return [.. _remarks.Distinct().OrderBy(each => (each.Impact, each.File != file, each.Line))];
+    }
+
+    /// <summary>A remark may end up in a report, so it shows no password.</summary>
+    public static string Describe(string name, string value, CibElement? place)
+    {
+        while (place is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
+            place = place.Parent;
+        var owner = place is null or { Name: "cluster_property_set" }
+            ? ""
+            : $" of {place.Peek("uname") ?? place.Peek("id") ?? $"<{place.Name}>"}";
+        return (ParameterName.MayBeSecret(name) ? name : $"{name}={value.ReplaceLineEndings(" ")}") + owner;
+    }
+
+    private void Add(string path, int line, ImportImpact impact, string what) =>
+        _remarks.Add(new ImportRemark(path, line, what) { Impact = impact });
+
+    private void Audit(CorosyncSection section)
+    {
+        var usual = section.Name == SbdImport.Section ? ImportImpact.Fencing : ImportImpact.Quorum;
+        foreach (var line in section.Skipped)
+            Add(section.File, line, usual, "this line is left out: it is no setting, or a later line replaces it");
+        foreach (var (key, value) in section.Values.Where(each => !section.Taken.Contains(each.Key)))
+            if (Leftovers.Judge($"{{{section.Name}}}", key, value, usual) is var (impact, why))
+                Add(section, key, impact, $"{key} of '{section.Name}' is left out: {why}");
+    }
+
+    /// <param name="usual">The impact of what is unknown in its parent.</param>
+    private void Audit(CibElement element, ImportImpact usual)
+    {
+        if (_omitted.Contains(element) || element is { Name: "status", IsAsked: true }) return;
+        usual = element.Name switch
+        {
+            _ when element.Name == "fencing-topology" || element.Peek("class") == "stonith" => ImportImpact.Fencing,
+            "crm_config" or "nodes" or "resources" or "constraints" or "rsc_defaults" => ImportImpact.Placement,
+            "operations" or "network" => ImportImpact.Operation,
+            _ => usual,
+        };
+        if (element is { IsAsked: false, Parent: { } parent })
+        {
+            if (element is { Name: "alerts" or "acls", Content: [] }) return;
+            if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", usual) is var (impact, why))
+                Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {why}");
+            return;
+        }
+
+        if (element is { Name: "nvpair", Parent: { } set } && !_consumed.Contains(element))
+            AuditPair(element, set, usual);
+        foreach (var (name, value, line, use) in element.Unread)
+            if (use == CibUse.Invalid)
+                Add(file, line, usual, $"{Describe(name, value, element)} is left out: Ocf has no such value");
+            else if (Leftovers.Judge($"<{element.Name}>", name, value, usual) is var (impact, why))
+                Add(file, line, impact, $"{Describe(name, value, element)} is left out: {why}");
+        foreach (var child in element.Content) Audit(child, usual);
+    }
+
+    private void AuditPair(CibElement pair, CibElement set, ImportImpact usual)
+    {
+        var (name, value) = AttributeReader.Pair(pair);
+        var context = (set.Parent?.Name, set.Name) switch
+        {
+            ("crm_config", _) => "property",
+            ("node", _) => "node",
+            ("op" or "op_defaults", _) => "op",
+            _ when usual == ImportImpact.Fencing => "device",
+            ("group", "meta_attributes") => "group",
+            (_, "meta_attributes") => "meta",
+            _ => set.Name,
+        };
+        var verdict = value is null || _overridden.Contains(pair)
+            ? (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too")
+            : set.Child("rule") is not null
+                ? (Attributes.ImpactOf(name, usual), "only a location can depend on the node or the date here")
+                : Leftovers.Judge(context, name, value, usual);
+        if (verdict is var (impact, why)) Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {why}");
+    }
+}

@@ -1,0 +1,58 @@
+using Ocf.Resources;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>A STONITH plug-in of cluster-glue, and the fence agent for the same hardware.</summary>
+/// <param name="Hosts">The parameter that names its nodes, perhaps each with a plug.</param>
+/// <param name="Renames">Its other parameters, each as <c>OLD:NEW</c> or by the name that both have.</param>
+/// <param name="Missing">What the agent needs beyond the CIB; null if nothing.</param>
+internal sealed record LegacyAgent(string Type, string Agent, string Hosts, string Renames, string? Missing = null)
+{
+    private const string Outlets = "give each node's outlet in pcmk_host_map";
+
+    private static readonly LegacyAgent[] All =
+    [
+        new("external/ipmi", "fence_ipmilan", "hostname",
+            "ipaddr:ip userid:username passwd:password priv:privlvl ipmitool:ipmitool_path"),
+        new("ipmilan", "fence_ipmilan", "hostname", "ipaddr:ip port:ipport login:username password auth"),
+        new("external/riloe", "fence_ilo", "hostlist", "ilo_hostname:ip ilo_user:username ilo_password:password"),
+        new("external/ibmrsa", "fence_rsa", "hostname", "ipaddr:ip userid:username passwd:password"),
+        new("external/ibmrsa-telnet", "fence_rsa", "nodename", "ip_address:ip username password"),
+        new("external/drac5", "fence_drac5", "hostname", "ipaddr:ip userid:username", "give it ssh and identity_file"),
+        new("external/libvirt", "fence_virsh", "hostlist", "", "give it an SSH login to the hypervisor"),
+        new("external/vcenter", "fence_vmware_soap", "HOSTLIST", "VI_SERVER:ip VI_PORTNUMBER:ipport",
+            "give it ssl, username and password"),
+        new("external/ec2", "fence_aws", "port", "", "give it the region, and instance ids in pcmk_host_map"),
+        new("external/gcpstonith", "fence_gce", "instance_name", ""),
+        new("external/kdumpcheck", "fence_kdump", "hostlist", "", "let the crash kernel run fence_kdump_send"),
+        new("external/rackpdu", "fence_apc_snmp", "hostlist", "pduip:ip community", Outlets),
+        new("apcmastersnmp", "fence_apc_snmp", "", "ipaddr:ip port:ipport community", Outlets),
+        new("apcmaster", "fence_apc", "", "ipaddr:ip login:username password", Outlets),
+        new("wti_nps", "fence_wti", "", "ipaddr:ip password", Outlets),
+    ];
+
+    public static LegacyAgent? Find(string type) => Array.Find(All, each => each.Type == type);
+
+    public IReadOnlyList<(string Node, string Plug)> HostsIn(Attributes parameters) =>
+        HostMap.Read(parameters.Take(Hosts) is { } list and not "AUTO" ? list.Replace(',', ' ') : "");
+
+    public IEnumerable<KeyValuePair<string, string>> Translate(Attributes parameters)
+    {
+        var isInFile = parameters.Take<bool>("passwd_method", it => it is "file" or "param" ? it == "file" : null);
+        foreach (var names in Renames.Split(' ').Select(each => each.Split(':')))
+        foreach (var (_, value) in parameters.TakeAll([names[0]]))
+            yield return names[^1] switch
+            {
+                "password" when isInFile == true => new("password" + ParameterName.FileSuffix, value),
+                "privlvl" => new("privlvl", value.ToLowerInvariant()),
+                var name => new(name, value),
+            };
+        if (parameters.Take<bool>("interface", it => it is "lan" or "lanplus" ? it == "lanplus" : null) == true)
+            yield return new("lanplus", "1");
+        if (!Uri.TryCreate(parameters.Peek("hypervisor_uri"), UriKind.Absolute, out var uri) || uri.Host == "")
+            yield break;
+        parameters.Take("hypervisor_uri");
+        yield return new("ip", uri.Host);
+        yield return new("username", uri.UserInfo == "" ? "root" : uri.UserInfo);
+    }
+}

@@ -1,0 +1,166 @@
+using System.Buffers.Binary;
+using System.Xml;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Joins the nodes of the CIB with those of corosync.conf, which come first.</summary>
+internal sealed class NodeImport
+{
+    private readonly List<NodeConfiguration> _nodes = [];
+    private readonly List<string> _formerNames = [];
+    private readonly ImportLedger _ledger;
+
+    /// <exception cref="XmlException">There are no nodes, or too many.</exception>
+    public NodeImport(SchedulerInput input, CorosyncFile? corosync, ImportLedger ledger)
+    {
+        _ledger = ledger;
+        List<CorosyncSection> listed = [.. corosync?.Nodes ?? []];
+        var connections = input.Resources.Where(IsConnection).ToList();
+        var others = input.Nodes.Where(node => !connections.Exists(each => each.Id == node.Name)).ToList();
+        var unlisted = others.FindAll(node => node.Kind == NodeKind.Member);
+        CheckCount(Math.Max(listed.Count, unlisted.Count));
+        var matches = Match(listed, unlisted);
+        // Each network must reach every node.
+        Rings = unlisted.Count + connections.Count > 0 ? 1 : 1 + Enumerable
+            .Range(1, ClusterConfiguration.MaxNetworks - 1)
+            .TakeWhile(ring => listed.All(each => AddressText.IsHost(each[$"ring{ring}_addr"] ?? ""))).Count();
+        foreach (var (section, node) in listed.Zip(matches)) AddListed(section, node, corosync?.Section("quorum"));
+        foreach (var node in unlisted) AddUnlisted(node, listed.Count > 0, corosync is not null);
+        foreach (var each in connections) AddRemote(each, input.Nodes.FirstOrDefault(node => node.Name == each.Id));
+        foreach (var node in others.Where(each => each.Kind != NodeKind.Member))
+            ledger.Omit(
+                node, ImportImpact.Placement,
+                $"the remote node {node.Name} is left out: no ocf:pacemaker:remote has it");
+    }
+
+    public IReadOnlyList<NodeConfiguration> All => _nodes;
+
+    /// <summary>By index: the names in Pacemaker.</summary>
+    public IReadOnlyList<string> FormerNames => _formerNames;
+
+    public NodeSet Ids => NodeSet.FirstNodes(_nodes.Count);
+
+    public int Rings { get; }
+
+    /// <summary>An address for documentation: no machine has it.</summary>
+    private string Placeholder => $"192.0.2.{_nodes.Count + 1}";
+
+    /// <summary>Whether Pacemaker connects to a remote node by that resource. Ocf needs none.</summary>
+    public static bool IsConnection(ResourceDefinition resource) =>
+        resource is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
+
+    public NodeId? Find(string? formerName) =>
+        _formerNames.FindIndex(each => NodeName.Same(each, formerName)) is >= 0 and var index
+            ? new NodeId((byte)index)
+            : null;
+
+    public NodeSet FindAll(IEnumerable<string?> formerNames) =>
+        formerNames.Select(Find).OfType<NodeId>().Aggregate(NodeSet.Empty, (all, node) => all + node);
+
+    public string NameOf(NodeId node) => _nodes[node.Index].Name;
+
+    private static void CheckCount(int count)
+    {
+        if (count == 0) throw new XmlException("this CIB has no nodes; give a corosync.conf with a nodelist too");
+        if (count > NodeSet.Capacity)
+            throw new XmlException($"a cluster has at most {NodeSet.Capacity} nodes here, including remote ones");
+    }
+
+    /// <summary>Without a nodeid Corosync uses the IPv4 address, perhaps without its highest bit.</summary>
+    private static bool HasIdOf(NodeDefinition node, string? address) =>
+        AddressText.Parse(address)?.GetAddressBytes() is { Length: 4 } bytes
+        && BinaryPrimitives.ReadUInt32BigEndian(bytes) is var id
+        && (node.Id == $"{id}" || node.Id == $"{id & int.MaxValue}");
+
+    /// <summary>Takes the node of each section out of <paramref name="free"/>, by the best evidence first.</summary>
+    private NodeDefinition?[] Match(List<CorosyncSection> listed, List<NodeDefinition> free)
+    {
+        var matches = new NodeDefinition?[listed.Count];
+        Pass((section, node) => NodeName.Same(node.Name, section["name"] ?? section["ring0_addr"]));
+        Pass((section, node) => section["nodeid"] is { } id ? id == node.Id : HasIdOf(node, section["ring0_addr"]));
+        Pass((section, node) => (section["name"] ?? section["ring0_addr"]) is { } host
+            && AddressText.Parse(host) is null && NodeName.Same(node.Name.Split('.')[0], host.Split('.')[0]));
+        Pass((section, _) => section["name"] is null, isGuess: true);
+        return matches;
+
+        void Pass(Func<CorosyncSection, NodeDefinition, bool> fits, bool isGuess = false)
+        {
+            foreach (var (i, section) in listed.Index())
+            {
+                if (matches[i] is not null || free.Find(each => fits(section, each)) is not { } node) continue;
+                free.Remove(matches[i] = node);
+                if (isGuess || !NodeName.Same(node.Name, section["name"] ?? node.Name))
+                    _ledger.Add(
+                        section, "name", ImportImpact.Setup,
+                        $"{section["name"] ?? section["ring0_addr"]} is taken to be the CIB's {node.Name}: check that");
+            }
+        }
+    }
+
+    private void AddListed(CorosyncSection section, NodeDefinition? node, CorosyncSection? quorum)
+    {
+        var (given, address) = (section.Take("name"), section.Take("ring0_addr") ?? "");
+        var name = node?.Name ?? given ?? address;
+        section.Take("nodeid");
+        if (!AddressText.IsHost(address))
+        {
+            address = Placeholder;
+            _ledger.Add(
+                section, "ring0_addr", ImportImpact.Setup, $"the IP address of {name} is not known: replace {address}");
+        }
+
+        var votes = section.TakeNumber("quorum_votes") ?? quorum?.TakeNumber("votes") ?? 1;
+        Add(node, new NodeConfiguration(name, votes, address)
+        {
+            FurtherAddresses = [.. Enumerable.Range(1, Rings - 1).Select(i => section.Take($"ring{i}_addr") ?? "")],
+        });
+    }
+
+    private void AddUnlisted(NodeDefinition node, bool hasList, bool hasFile)
+    {
+        _ledger.Add(node, hasList ? ImportImpact.Quorum : ImportImpact.Setup, hasList
+            ? $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace {Placeholder}"
+            : $"the address of {node.Name} is not known: replace {Placeholder}"
+                + (hasFile ? "" : ", or give corosync.conf too"));
+        Add(node, new NodeConfiguration(node.Name, 1, Placeholder));
+    }
+
+    private void AddRemote(ResourceDefinition connection, NodeDefinition? node)
+    {
+        var (name, parameters) = (connection.Id, new Attributes(_ledger, connection.Parameters));
+        var address = parameters.Take("server|addr") ?? name;
+        foreach (var key in (string[])["port", "reconnect_interval"])
+            parameters.Remark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
+        foreach (var each in connection.Operations)
+            _ledger.Omit(
+                each, ImportImpact.Operation, $"the operations of {name} are left out: heartbeats watch a remote node");
+        if (!AddressText.IsHost(address))
+        {
+            address = Placeholder;
+            _ledger.Add(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
+        }
+
+        Add(node, new NodeConfiguration(name, 0, address) { IsRemote = true });
+    }
+
+    private void Add(NodeDefinition? source, NodeConfiguration node)
+    {
+        CheckCount(_nodes.Count + 1);
+        var (name, attributes) = (PlainName.Of(node.Name), new Attributes(_ledger, source?.Attributes ?? []));
+        if (name != node.Name) _ledger.Add(source, ImportImpact.Setup, $"{node.Name} is called {name} here");
+        // Only a plan uses the score of a node.
+        _ledger.ElementOf(source)?.Without("score");
+        _formerNames.Add(node.Name);
+        _nodes.Add(node with
+        {
+            Name = name,
+            Port = NodeConfiguration.DefaultPort,
+            Utilization = new Attributes(_ledger, source?.Utilization ?? []).TakeAmounts(),
+            Attributes = attributes.TakeAll(attributes.Names.Where(it => NodeAttributesText.Check(name, it) is null)),
+        });
+    }
+}

@@ -1,0 +1,168 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Translates the operations of a primitive into its monitors, timeouts and responses to failures.</summary>
+/// <param name="defaultTimeout">The property of Pacemaker 1.1.</param>
+internal sealed class OperationImport(
+    IReadOnlyList<AttributeBlock> defaults, TimeSpan? defaultTimeout, ClusterProperties properties, ImportLedger ledger)
+{
+    private const int MaxDepth = 100;
+    private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>Pacemaker needs different intervals for the two roles, so people write 10 s and 11 s.</summary>
+    private static readonly TimeSpan SameInterval = TimeSpan.FromSeconds(2);
+
+    /// <param name="resource">Has its id, its meta attributes and its clone's options.</param>
+    public Resource AddTo(Resource resource, ResourceDefinition definition, bool isPromotable)
+    {
+        var all = Operations(definition,
+        [
+            "start", "stop", "monitor", "reload", "reload-agent", .. If(isPromotable, "promote", "demote"),
+            .. If(resource.CloneOptions is { Notifies: true }, "notify"),
+            .. If(resource.AllowsMigration, "migrate_to", "migrate_from"),
+        ]);
+        var recurring = all.FindAll(each => each.Source.IntervalMs > 0);
+        var (plain, further) = Monitors(recurring);
+        return resource with
+        {
+            StartTimeout = Shared(definition, Once("start", "promote", "reload", "reload-agent")),
+            StopTimeout = Shared(definition, Once("stop", "demote")),
+            MigrateTimeout = Shared(definition, Once("migrate_to", "migrate_from")),
+            MonitorTimeout = Shared(definition, [.. plain, .. Once("monitor", "notify")]),
+            Monitor = plain.Select(each => each.Interval).DefaultIfEmpty().Min(),
+            Watch = new WatchOptions
+            {
+                Monitors = further, StartGrace = recurring.Select(StartDelay).DefaultIfEmpty().Max(),
+            },
+            OnFail = new FailurePolicy(
+                After("start"), After("monitor"), After("promote"), After("demote"), After("stop")),
+        };
+
+        static string[] If(bool applies, params string[] actions) => applies ? actions : [];
+
+        List<Operation> Once(params string[] actions) =>
+            [.. actions.SelectMany(action => all.Except(recurring).Where(each => each.Source.Name == action))];
+
+        OnFail After(string action) => Response(action, all.FindAll(each => each.Source.Name == action), isPromotable);
+    }
+
+    /// <summary>The configured operations that can happen, and those to which only the defaults apply.</summary>
+    private List<Operation> Operations(ResourceDefinition definition, string[] actions)
+    {
+        var used = new List<Operation>();
+        foreach (var each in definition.Operations)
+        {
+            var (operation, name) = (Read(each, definition), $"the operation {each.Name} of {definition.Id}");
+            if (!each.Enabled || !operation.Meta.Flag("enabled", true))
+                ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: it is disabled");
+            else if (each.IntervalMs > 0 && each.Name != "monitor")
+                ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: only a monitor has an interval here");
+            else if (!actions.Contains(each.Name) || (each.Role == Role.Promoted && !actions.Contains("promote")))
+                ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: the cluster never calls it");
+            else used.Add(operation);
+            if (each.IntervalMs == 0) ledger.ElementOf(each)?.Without("role");
+            ledger.ElementOf(each)?.Without("on-fail");
+        }
+
+        var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Source.Name)]);
+        return [.. used, .. implied.Select(it => Read(new("", it, 0, Role.Unknown, true, null, null, []), definition))];
+    }
+
+    private Operation Read(OperationDefinition source, ResourceDefinition definition)
+    {
+        var context = new RuleContext(0)
+        {
+            Resource = definition, Operation = source.Name, OperationIntervalMs = source.IntervalMs,
+        };
+        var meta = new Attributes(ledger, context, source.Meta, source.Parameters, defaults)
+        {
+            Impact = ImportImpact.Operation,
+        };
+        var element = ledger.ElementOf(source);
+        var own = element?.Value("timeout", CibValue.Timeout) ?? CibValue.Timeout(source.Timeout ?? "");
+        return new Operation(source, element, meta, meta.Unless(own, "timeout", CibValue.Timeout) ?? defaultTimeout);
+    }
+
+    /// <summary>The plain monitor watches all roles. One that is clearly faster or deeper is a further one.</summary>
+    private (List<Operation> Plain, List<RecurringMonitor> Further) Monitors(List<Operation> recurring)
+    {
+        var plain = recurring.FindAll(each => DepthOf(each) == 0 && each.Source.Role != Role.Stopped);
+        plain = plain.FindAll(each => plain.Max(other => other.Interval) - each.Interval <= SameInterval);
+        foreach (var each in plain.Where(each => each.Interval > plain.Min(other => other.Interval)))
+            ledger.Add(
+                each.Source, ImportImpact.Cosmetic,
+                $"the monitor {each.Source.Id} is merged with that of nearly the same interval");
+        if (plain is [{ Source.Role: > Role.Started } only])
+            ledger.Add(
+                only.Source, ImportImpact.Cosmetic,
+                $"the monitor {only.Source.Id} watches all roles here, not only {only.Source.Role}");
+        var further = recurring.Except(plain).ToList();
+        foreach (var each in further.Skip(WatchOptions.MaxMonitors))
+            ledger.Omit(
+                each.Source, ImportImpact.Operation,
+                $"{each.Source.Id} is left out: a resource has at most {WatchOptions.MaxMonitors} further monitors");
+        return (plain,
+        [
+            .. further.Take(WatchOptions.MaxMonitors).Select(each => new RecurringMonitor(
+                each.Interval, each.Timeout ?? UsualTimeout, DepthOf(each),
+                CibValue.Choice<MonitorRole>($"{each.Source.Role}") ?? MonitorRole.Started)),
+        ]);
+    }
+
+    private static int DepthOf(Operation monitor) => monitor.Meta.Number("OCF_CHECK_LEVEL", 0, 0, MaxDepth);
+
+    private static TimeSpan StartDelay(Operation monitor) => monitor.Take("start-delay", CibValue.Time) ?? default;
+
+    /// <summary>Where several actions share one timeout here, the longest counts.</summary>
+    private TimeSpan Shared(ResourceDefinition definition, List<Operation> operations)
+    {
+        var longest = operations.Select((each, i) => i == 0 ? each.Timeout ?? UsualTimeout : each.Timeout).Max()
+            ?? UsualTimeout;
+        foreach (var (source, element, _, timeout) in operations)
+            if (timeout is { } own && own < longest)
+                ledger.Add(
+                    element ?? ledger.ElementOf(definition.Id), ImportImpact.Operation,
+                    $"the {source.Name} timeout of {definition.Id} grows from {TimeText.Write(own)} to "
+                    + $"{TimeText.Write(longest)}: one timeout limits each "
+                    + string.Join(" and ", operations.Select(each => each.Source.Name).Distinct()));
+        return longest;
+    }
+
+    /// <summary>Of several monitors the gravest counts.</summary>
+    private OnFail Response(string action, List<Operation> operations, bool isPromotable)
+    {
+        var usual = action == "stop" ? OnFail.Fence : OnFail.Restart;
+        var given = operations.ConvertAll(each => each.Take("on-fail", CibValue.Choice<OnFail>));
+        var response = given.Where(each => each is { } value && IsPossible(value)).Max() ?? usual;
+        // Without fencing Pacemaker blocks a failed stop, and stops after any other failure.
+        if (response == OnFail.Fence && action != "stop" && !properties.FencingEnabled) return OnFail.Stop;
+        // An unpromoted instance is restarted, as it has nothing to demote.
+        foreach (var (operation, own) in operations.Zip(given, (each, value) => (each, value ?? usual)))
+            if (own != response && (own, response) != (OnFail.Restart, OnFail.Demote))
+                ledger.Add(
+                    operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
+                    $"on-fail={own} of {action} became {response}: ".ToLowerInvariant()
+                    + (IsPossible(own) ? "all monitors of a resource share one" : "Ocf has none like it there"));
+        return response;
+
+        bool IsPossible(OnFail value) => action switch
+        {
+            "stop" => value is OnFail.Fence or OnFail.Block,
+            "monitor" => value != OnFail.Demote || isPromotable,
+            _ => value != OnFail.Demote && (value != OnFail.Ignore || action == "start"),
+        };
+    }
+
+    /// <param name="Timeout">Null if neither the operation nor a default gives one.</param>
+    private sealed record Operation(OperationDefinition Source, CibElement? Element, Attributes Meta, TimeSpan? Timeout)
+    {
+        public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
+
+        public T? Take<T>(string name, Func<string, T?> parse) where T : struct =>
+            Meta.Unless(Element?.Value(name, parse), name, parse);
+    }
+}

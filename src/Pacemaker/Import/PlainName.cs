@@ -1,0 +1,20 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Changes a name only where a cluster file would refuse it.</summary>
+internal static class PlainName
+{
+    /// <summary>Leaves room for a hash and the number of an instance.</summary>
+    private const int KeptLength = 50;
+
+    public static string Of(string name)
+    {
+        var plain = string.Concat(
+            name.Select(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-' ? each : '-'));
+        if (plain == "" || !char.IsAsciiLetterOrDigit(plain[0])) plain = "x" + plain;
+        return Names.CheckReferable(plain, "") is null && plain is not ("with" or "then" or "if" or "needs")
+            ? plain
+            : $"{plain[..Math.Min(plain.Length, KeptLength)]}-{StableHash.Of(plain) & 0xffff:x4}";
+    }
+}

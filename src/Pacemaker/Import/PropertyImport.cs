@@ -1,0 +1,63 @@
+using Ocf.Configuration;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Translates the properties of the cluster, by their names in Pacemaker 1.1 to 3.</summary>
+internal static class PropertyImport
+{
+    private const string Policy = "no-quorum-policy";
+    private const int MaxLimit = 1000;
+
+    public static ClusterProperties Of(Attributes options, Attributes defaults)
+    {
+        var usual = ClusterProperties.Default;
+        var health = options.Take("node-health-strategy", Health) ?? usual.NodeHealthStrategy;
+        return new ClusterProperties(
+            options.Flag("fencing-enabled|stonith-enabled", usual.FencingEnabled),
+            options.Take(Policy, text => CibValue.Choice<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
+                ?? usual.NoQuorumPolicy,
+            options.Take("fencing-timeout|stonith-timeout", CibValue.Timeout) ?? usual.FencingTimeout,
+            options.Flag("startup-fencing", usual.StartupFencing),
+            options.Take("dc-deadtime", CibValue.Timeout) ?? usual.DcDeadtime,
+            defaults.Take("resource-stickiness", CibValue.Score) ?? options.Score("default-resource-stickiness", 0))
+        {
+            PlacementStrategy = options.Take("placement-strategy", CibValue.Choice<PlacementStrategy>) ?? default,
+            NodeHealthStrategy = health,
+            HealthScores = HealthScores.Read(
+                (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),
+            StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
+            MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
+            StopAllResources = options.Flag("stop-all-resources", false),
+            SymmetricCluster = options.Flag("symmetric-cluster", true),
+            ShutdownLock = options.Flag("shutdown-lock", false),
+            ShutdownLockLimit = options.Time("shutdown-lock-limit"),
+            PriorityFencingDelay = options.Time("priority-fencing-delay"),
+            BatchLimit = Limit("batch-limit"),
+            NodeActionLimit = Limit("node-action-limit") is > 0 and var most ? most : usual.NodeActionLimit,
+            MigrationLimit = Limit("migration-limit"),
+        };
+
+        int Limit(string name) => Math.Max(0, options.Number(name, 0, -1, MaxLimit, ImportImpact.Operation));
+    }
+
+    /// <summary>Replaces a <c>no-quorum-policy</c> that the rest of the cluster rules out.</summary>
+    public static ClusterConfiguration WithValidPolicy(ClusterConfiguration cluster, Attributes options)
+    {
+        var properties = cluster.Properties;
+        var hasLocks = properties.ShutdownLock
+            || cluster.Groups.Any(group => group.MultipleActive == Resources.MultipleActivePolicy.StopOnly);
+        var obstacle = properties.NoQuorumPolicy switch
+        {
+            NoQuorumPolicy.Fence when !properties.FencingEnabled => "fencing is off",
+            NoQuorumPolicy.Ignore when !cluster.RemoteNodes.IsEmpty => "remote nodes need quorum",
+            NoQuorumPolicy.Ignore when hasLocks => "shutdown-lock and multiple-active=stop_only need quorum",
+            _ => null,
+        };
+        if (obstacle is null) return cluster;
+        options.Remark(Policy, ImportImpact.Quorum, $"became 'stop': {obstacle}");
+        return cluster with { Properties = properties with { NoQuorumPolicy = NoQuorumPolicy.Stop } };
+    }
+
+    private static NodeHealthStrategy? Health(string text) =>
+        CibValue.Choice<NodeHealthStrategy>(text.Replace("-", "", StringComparison.Ordinal));
+}

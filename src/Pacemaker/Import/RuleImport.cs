@@ -1,0 +1,48 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Adapts the rules of locations.</summary>
+internal static class RuleImport
+{
+    /// <summary>The built-in node attributes of Pacemaker that the rule reads, and Ocf does not have.</summary>
+    public static IEnumerable<string> UnknownIn(Rule rule) => NodeFacts.AttributesOf(rule)
+        .Where(name => name.StartsWith('#') && !Leftovers.Matches("#uname #kind #health*", name));
+
+    /// <summary>The rule with the names that the nodes have now.</summary>
+    public static Rule Renamed(Rule rule, NodeImport nodes) => rule with
+    {
+        Conditions =
+        [
+            .. rule.Conditions.Select(condition => condition switch
+            {
+                NestedCondition nested => new NestedCondition(Renamed(nested.Rule, nodes)),
+                AttributeCondition { Attribute: "#uname" } asked when nodes.Find(asked.Value) is { } node =>
+                    asked with { Value = nodes.NameOf(node) },
+                _ => condition,
+            }),
+        ],
+    };
+
+    /// <summary>A ban where none of the rules holds; null if one of their conditions has no opposite.</summary>
+    public static Rule? NoneOf(IEnumerable<Rule> rules) =>
+        Not(new Rule("", true, Score.MinusInfinity, null, Role.Unknown, [.. rules.Select(AsCondition)]));
+
+    private static Condition AsCondition(Rule rule) => rule.Conditions is [var only] ? only : new NestedCondition(rule);
+
+    private static Rule? Not(Rule rule) =>
+        rule.Conditions.Select(Not).OfType<Condition>().ToList() is var all && all.Count == rule.Conditions.Count
+            ? rule with { Any = !rule.Any, Conditions = all }
+            : null;
+
+    private static Condition? Not(Condition condition) => condition switch
+    {
+        NestedCondition nested when Not(nested.Rule) is { } rule => new NestedCondition(rule),
+        AttributeCondition { Operation: "eq" } asked => asked with { Operation = "ne" },
+        AttributeCondition { Operation: "ne" } asked => asked with { Operation = "eq" },
+        AttributeCondition { Operation: "defined" } asked => asked with { Operation = "not_defined" },
+        AttributeCondition { Operation: "not_defined" } asked => asked with { Operation = "defined" },
+        _ => null,
+    };
+}

@@ -1,0 +1,116 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Translates SBD: with a disk into a poison pill, and without one into a watchdog.</summary>
+/// <param name="file">The settings of <c>/etc/sysconfig/sbd</c>; none if it was not given.</param>
+internal sealed class SbdImport(
+    CorosyncSection file, Attributes options, ClusterConfiguration cluster, ImportLedger ledger)
+{
+    public const string Section = "sbd";
+    public const string NoPair = "watchdogs cannot fence with two_node; use a quorum device or auto-tie-breaker";
+
+    private const string WatchdogTimeout = "fencing-watchdog-timeout|stonith-watchdog-timeout";
+    private const string UnknownDisk = "/dev/disk/by-id/REPLACE-ME";
+    private const int DefaultWatchdogSeconds = 5;
+
+    public static bool HasDisk(ResourceDefinition resource) =>
+        resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(HasDisk);
+
+    public static bool IsDiskless(Attributes options) =>
+        CibValue.Timeout(options.Peek(WatchdogTimeout)?.TrimStart('-') ?? "") is not null;
+
+    /// <summary>The file has the assignments of a shell script. An empty value means the default.</summary>
+    public static CorosyncSection Parse(string name, string text)
+    {
+        var section = new CorosyncSection(name, Section, 1);
+        foreach (var (index, line) in text.Split('\n').Select(each => each.Split(" #")[0].Trim()).Index())
+        {
+            if (line is "" or ['#', ..]) continue;
+            if (line.Split('=', 2) is not [var key, var quoted]) section.Skipped.Add(index + 1);
+            else if (quoted.Trim('"', '\'') is not "" and var value)
+                section.Set(key.Trim().Split(' ')[^1], value, index + 1);
+        }
+
+        return section;
+    }
+
+    /// <summary>The device that <c>stonith-watchdog-timeout</c> stands for, unless a resource does.</summary>
+    public FencingDevice? ImpliedWatchdog(IReadOnlyList<FencingDevice> devices)
+    {
+        if (Wait() is not { } wait || devices.Any(each => each.Agent == FencingDevice.WatchdogAgent)) return null;
+        var obstacle = devices.Any(each => each.IsPoisonPill) ? "a node obeys either a poison pill or a plain watchdog"
+            : !options.Flag("have-watchdog", true) ? "have-watchdog says that SBD does not run"
+            : cluster.Quorum.TwoNode ? NoPair
+            : null;
+        if (obstacle is null)
+            return new FencingDevice(
+                devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, Watchdog(),
+                Sufficient(wait, isPill: false, what => options.Remark(WatchdogTimeout, ImportImpact.Fencing, what)),
+                new TimeSpan[cluster.Nodes.Count]);
+        options.Remark(WatchdogTimeout, ImportImpact.Fencing, $"is left out: {obstacle}");
+        return null;
+    }
+
+    /// <summary>Gives a watchdog or poison pill its parameters and its wait.</summary>
+    public FencingDevice Complete(FencingDevice device, ResourceDefinition resource, Attributes parameters)
+    {
+        var (id, hasDisk) = (resource.Id, HasDisk(resource));
+        var wait = hasDisk ? MessageWait(device) : device.IsPoisonPill ? device.Timeout : Wait() ?? device.Timeout;
+        var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.TakeAll(["disk", "device"]);
+        var timeout = Sufficient(
+            wait, device.IsPoisonPill, what => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {what}"));
+        if (hasDisk && timeout == wait)
+            ledger.Add(
+                id, ImportImpact.Setup,
+                $"the wait of {id} is estimated as {TimeText.Write(wait)}: set 'timeout' to the msgwait of 'sbd dump'");
+        if (cluster.Quorum.TwoNode && device.Delays.Max() - device.Delays.Min() < timeout / 4)
+            ledger.Add(
+                id, ImportImpact.Fencing,
+                $"with {id} a cut link can reset both nodes: give one a 'delay' of {TimeText.Write(timeout / 4)}");
+        return device with { Timeout = timeout, Parameters = [.. own.UnionBy(Watchdog(), each => each.Key)] };
+    }
+
+    /// <summary>Null without watchdog fencing. A negative value leaves the time to SBD.</summary>
+    private TimeSpan? Wait() => options.Take(WatchdogTimeout, it => it is ['-', ..] ? UsualWait() : CibValue.Time(it))
+        is { Ticks: > 0 } wait ? wait : null;
+
+    private TimeSpan UsualWait() =>
+        2 * TimeSpan.FromSeconds(file.TakeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
+
+    /// <summary>Only the disk has msgwait. Vendors advise a fencing timeout that exceeds it by a fifth.</summary>
+    private TimeSpan MessageWait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
+        ? UsualWait()
+        : TimeSpan.FromSeconds((long)device.Timeout.TotalSeconds * 5 / 6);
+
+    private TimeSpan Sufficient(TimeSpan wait, bool isPill, Action<string> report)
+    {
+        var least = !isPill && cluster.Quorum.Witness is { } witness
+            ? WatchdogTimes.LeastWith(witness, cluster.Timing)
+            : cluster.Timing.Token * WatchdogTimes.LeastTokens;
+        if (wait >= least) return wait;
+        report(
+            $"became {TimeText.Write(least)}: a watchdog needs at least {WatchdogTimes.LeastTokens} tokens here; a "
+            + "shorter 'token' allows a faster failover");
+        return least;
+    }
+
+    private KeyValuePair<string, string>[] Watchdog() =>
+        file.Take("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
+
+    private string Disk(string id, Attributes parameters)
+    {
+        var disks = $"{parameters.Take("devices|sbd_device")};{file.Take("SBD_DEVICE")}"
+            .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
+        if (disks.Count > 1)
+            ledger.Add(
+                id, ImportImpact.Fencing, $"{id} uses one disk here; left out: {string.Join(", ", disks.Skip(1))}");
+        ledger.Add(id, ImportImpact.Setup, disks is [var disk, ..]
+            ? $"{id} became a poison pill, which needs 17 MiB of zeros on {disk}: erase it once SBD has stopped"
+            : $"the disk of {id} is not known: replace {UnknownDisk}, or give /etc/sysconfig/sbd too");
+        return disks.FirstOrDefault(UnknownDisk);
+    }
+}

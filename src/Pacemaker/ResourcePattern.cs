@@ -1,0 +1,43 @@
+using System.Text.RegularExpressions;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Expands <c>rsc-pattern</c> to one location for each resource that it matches.</summary>
+internal static class ResourcePattern
+{
+    /// <param name="ids">The outermost resources: a pattern does not look into groups and clones.</param>
+    public static List<LocationConstraint> Expand(
+        CibElement element, LocationConstraint location, IEnumerable<string> ids)
+    {
+        var pattern = element.Text("rsc-pattern");
+        var isInverted = pattern.StartsWith('!');
+        List<LocationConstraint> expanded =
+        [
+            .. from id in ids
+               let match = CibValue.Match(element, isInverted ? pattern[1..] : pattern, id)
+               where match.Success != isInverted
+               select location with { Resources = [id], Rules = [.. location.Rules.Select(rule => Fill(rule, match))] },
+        ];
+        if (expanded.Count == 0) element.Without("rsc-pattern");
+        return expanded;
+    }
+
+    private static Rule Fill(Rule rule, Match match) => rule with
+    {
+        ScoreAttribute = rule.ScoreAttribute is { } name ? Fill(name, match) : null,
+        Conditions =
+        [
+            .. rule.Conditions.Select(condition => condition switch
+            {
+                NestedCondition nested => new NestedCondition(Fill(nested.Rule, match)),
+                AttributeCondition asked => asked with { Attribute = Fill(asked.Attribute, match) },
+                _ => condition,
+            }),
+        ],
+    };
+
+    /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the groups of the match.</summary>
+    private static string Fill(string name, Match match) => Enumerable.Range(0, match.Success ? 10 : 0)
+        .Aggregate(name, (text, i) => text.Replace($"%{i}", match.Groups[i].Value, StringComparison.Ordinal));
+}
