@@ -34,7 +34,13 @@ internal sealed class AttributeReader
 
     public static int Score(CibElement element) => element.Value("score", CibValue.Score) ?? 0;
 
-    public static Role Role(CibElement element, string name) => element.Value(name, CibValue.RoleOf) ?? default;
+    public static Role Role(CibElement element, string name)
+    {
+        var role = element.Value(name, CibValue.RoleOf) ?? default;
+        // In a cluster file only a monitor can have this role.
+        if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.Without(name);
+        return role;
+    }
 
     /// <summary>The elements of the values of a block, in their order.</summary>
     public static List<CibElement> PairsOf(CibElement set) =>

@@ -12,6 +12,7 @@ internal sealed class ClusterImport(
     private const int DefaultTokenMs = 3000;
     private const int DefaultCoefficientMs = 650;
     private const string Bootstrap = "cib-bootstrap-options";
+    private const string ExpectedVotes = "expected-quorum-votes";
 
     private readonly NodeImport _nodes = new(input, corosync, ledger);
     private readonly CorosyncSection _totem = corosync?.Section("totem") ?? new("", "totem", 0);
@@ -37,6 +38,7 @@ internal sealed class ClusterImport(
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
         foreach (var (former, node) in _nodes.FormerNames.Zip(_nodes.All)) Names[former] = node.Name;
         var quorum = corosync is null ? AssumedQuorum(members) : new QuorumImport(corosync, members, ledger).Make();
+        if (_options.Peek(ExpectedVotes) == $"{members.Sum(node => node.Votes)}") _options.Take(ExpectedVotes);
         var cluster = new ClusterConfiguration(
             name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, [],
             resources.Groups);

@@ -86,8 +86,6 @@ internal sealed class DeviceImport(
         var isSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
         var own = isCustom || _parameters.Take($"{RebootAction}|action", IsReboot) != false;
-        if (!reboots && device.IsWatchdog)
-            ledger.Add(_id, ImportImpact.Fencing, $"{_id} resets a node: a watchdog cannot switch it off");
         var timeout = reboots && own ? "pcmk_reboot_timeout|pcmk_off_timeout" : "pcmk_off_timeout|pcmk_reboot_timeout";
         return device with
         {
@@ -149,7 +147,8 @@ internal sealed class DeviceImport(
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
         var given = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
-        var entries = device.Targets.Select(node => (Node: nodes.NameOf(node), Plug: needsKeys
+        var inOrder = given.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
+        var entries = inOrder.Select(node => (Node: nodes.NameOf(node), Plug: needsKeys
             ? ReservationKey(node)
             : given[node].LastOrDefault(nodes.FormerNames[node.Index])));
         var isNeeded = needsKeys || given.Count > 0

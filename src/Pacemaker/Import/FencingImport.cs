@@ -9,6 +9,8 @@ internal sealed class FencingImport(
     SchedulerInput input, IReadOnlyList<CibFencingLevel> levels, NodeImport nodes, Attributes options,
     ImportLedger ledger)
 {
+    private const string Action = "fencing-action|stonith-action";
+
     private readonly List<FencingDevice> _devices = [];
     private readonly Dictionary<string, NodeSet> _targets = new(StringComparer.Ordinal);
 
@@ -27,10 +29,12 @@ internal sealed class FencingImport(
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
         var sbd = new SbdImport(sbdFile, options, cluster, ledger);
-        var reboots = options.Take("fencing-action|stonith-action", DeviceImport.IsReboot) ?? true;
+        var reboots = options.Take(Action, DeviceImport.IsReboot) ?? true;
         foreach (var resource in input.Resources) Collect([resource]);
         var watchdog = sbd.ImpliedWatchdog(_devices);
         if (watchdog is not null) _devices.Add(watchdog);
+        if (!reboots && _devices.Exists(device => device.IsWatchdog))
+            options.Remark(Action, ImportImpact.Fencing, "does not apply to a watchdog, which resets its node");
         return cluster with { Fencing = _devices, Topology = Topology(watchdog) };
 
         // The path leads from a resource to the outermost one around it.

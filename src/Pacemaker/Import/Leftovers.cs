@@ -18,7 +18,7 @@ internal static class Leftovers
             + "generated num_peers cib_feature_revision ignore_dtd origin debug_source"),
         ("property", "dc-version cluster-infrastructure last-lrm-refresh have-watchdog pe-*-series-max"),
         ("<op> op", "record-pending start-delay=0 start-delay=0s"),
-        ("{totem}", "version config_version clear_node_high_bit"),
+        ("{totem}", "version config_version cluster_uuid clear_node_high_bit"),
         ("{interface}", "ringnumber linknumber"),
         // What Ocf always does.
         ("property", "concurrent-fencing=true enable-startup-probes=true stop-orphan-*=true stop-removed-*=true "
@@ -63,6 +63,7 @@ internal static class Leftovers
         ("device", "resource-stickiness migration-threshold failure-timeout requires", Cosmetic,
             "a fence device is not placed on a node here"),
         ("<rsc_location>", "rsc-pattern", Placement, "it matches no resource"),
+        ("<*>", "*role=Stopped", Placement, "a constraint cannot be about a stopped resource here"),
         ("<resource_set>", "action role sequential ordering", Cosmetic, "it does not apply to this kind of constraint"),
         ("{logg*}", "*", Cosmetic, "a node logs to its standard error"),
         ("{node}", "ring*", Quorum, "each of up to four networks needs an address on every node, also on a remote one"),

@@ -27,6 +27,14 @@ internal sealed class OperationImport(
         ]);
         var recurring = all.FindAll(each => each.Source.IntervalMs > 0);
         var (plain, further) = Monitors(recurring);
+        // Probes and notifications use 'monitor-timeout'. A longer one must not delay the detection of a hung service.
+        if (Once("monitor", "notify").Max(each => each.Timeout) > plain.Max(each => (TimeSpan?)each.Limit)
+            && further.Count < WatchOptions.MaxMonitors)
+        {
+            further.Insert(0, new RecurringMonitor(plain.Min(each => each.Interval), Shared(definition, plain)));
+            plain.Clear();
+        }
+
         return resource with
         {
             StartTimeout = Shared(definition, Once("start", "promote", "reload", "reload-agent")),
@@ -45,9 +53,9 @@ internal sealed class OperationImport(
         static string[] If(bool applies, params string[] actions) => applies ? actions : [];
 
         List<Operation> Once(params string[] actions) =>
-            [.. actions.SelectMany(action => all.Except(recurring).Where(each => each.Source.Name == action))];
+            [.. actions.SelectMany(action => all.Except(recurring).Where(each => each.Name == action))];
 
-        OnFail After(string action) => Response(action, all.FindAll(each => each.Source.Name == action), isPromotable);
+        OnFail After(string action) => Response(action, all.FindAll(each => each.Name == action), isPromotable);
     }
 
     /// <summary>The configured operations that can happen, and those to which only the defaults apply.</summary>
@@ -63,12 +71,14 @@ internal sealed class OperationImport(
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: only a monitor has an interval here");
             else if (!actions.Contains(each.Name) || (each.Role == Role.Promoted && !actions.Contains("promote")))
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: the cluster never calls it");
+            else if (each.IntervalMs == 0 && used.Exists(it => it.Source.IntervalMs == 0 && it.Name == each.Name))
+                ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: it is defined twice");
             else used.Add(operation);
             if (each.IntervalMs == 0) ledger.ElementOf(each)?.Without("role");
             ledger.ElementOf(each)?.Without("on-fail");
         }
 
-        var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Source.Name)]);
+        var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
         return [.. used, .. implied.Select(it => Read(new("", it, 0, Role.Unknown, true, null, null, []), definition))];
     }
 
@@ -96,7 +106,7 @@ internal sealed class OperationImport(
             ledger.Add(
                 each.Source, ImportImpact.Cosmetic,
                 $"the monitor {each.Source.Id} is merged with that of nearly the same interval");
-        if (plain is [{ Source.Role: > Role.Started } only])
+        if (plain.DistinctBy(each => each.Source.Role).ToList() is [{ Source.Role: > Role.Started } only])
             ledger.Add(
                 only.Source, ImportImpact.Cosmetic,
                 $"the monitor {only.Source.Id} watches all roles here, not only {only.Source.Role}");
@@ -108,7 +118,7 @@ internal sealed class OperationImport(
         return (plain,
         [
             .. further.Take(WatchOptions.MaxMonitors).Select(each => new RecurringMonitor(
-                each.Interval, each.Timeout ?? UsualTimeout, DepthOf(each),
+                each.Interval, each.Limit, DepthOf(each),
                 CibValue.Choice<MonitorRole>($"{each.Source.Role}") ?? MonitorRole.Started)),
         ]);
     }
@@ -120,15 +130,14 @@ internal sealed class OperationImport(
     /// <summary>Where several actions share one timeout here, the longest counts.</summary>
     private TimeSpan Shared(ResourceDefinition definition, List<Operation> operations)
     {
-        var longest = operations.Select((each, i) => i == 0 ? each.Timeout ?? UsualTimeout : each.Timeout).Max()
-            ?? UsualTimeout;
-        foreach (var (source, element, _, timeout) in operations)
-            if (timeout is { } own && own < longest)
-                ledger.Add(
-                    element ?? ledger.ElementOf(definition.Id), ImportImpact.Operation,
-                    $"the {source.Name} timeout of {definition.Id} grows from {TimeText.Write(own)} to "
-                    + $"{TimeText.Write(longest)}: one timeout limits each "
-                    + string.Join(" and ", operations.Select(each => each.Source.Name).Distinct()));
+        var longest = operations.Select((each, i) => i == 0 ? each.Limit : each.Timeout).Max() ?? UsualTimeout;
+        foreach (var each in operations.Where(each => each.Limit != longest))
+            ledger.Add(
+                each.Element ?? ledger.ElementOf(definition.Id),
+                each.Name is "reload" or "reload-agent" ? ImportImpact.Cosmetic : ImportImpact.Operation,
+                $"the {each.Name} timeout of {definition.Id} became {TimeText.Write(longest)} instead of "
+                + $"{TimeText.Write(each.Limit)}: it is shared with "
+                + operations.First(other => other.Limit == longest).Name);
         return longest;
     }
 
@@ -160,6 +169,10 @@ internal sealed class OperationImport(
     /// <param name="Timeout">Null if neither the operation nor a default gives one.</param>
     private sealed record Operation(OperationDefinition Source, CibElement? Element, Attributes Meta, TimeSpan? Timeout)
     {
+        public string Name => Source.Name;
+
+        public TimeSpan Limit => Timeout ?? UsualTimeout;
+
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 
         public T? Take<T>(string name, Func<string, T?> parse) where T : struct =>

@@ -49,7 +49,8 @@ public sealed class UniqueImportTests
     {
         var cib = CibWriter.Write(Read(Text));
         Assert.DoesNotContain("ip-0", cib);
-        Assert.Equal(Settings(Read(Text)), Settings(ImportedCluster.Read(("cib.xml", cib), null).Cluster));
+        var corosync = ("corosync.conf", "totem {\n token: 1000\n}");
+        Assert.Equal(Settings(Read(Text)), Settings(ImportedCluster.Read(("cib.xml", cib), corosync).Cluster));
 
         static IEnumerable<string> Settings(ClusterConfiguration cluster) =>
             from setting in SettingList.Of(cluster).All
