@@ -7,6 +7,53 @@ namespace Ocf.Hosting;
 /// <c>notify</c>).
 /// </summary>
 /// <param name="Action">What is done with the instances on the nodes <paramref name="Subjects"/>.</param>
+/// <param name="Transition">Absent for a change that was not planned, such as the loss of a node.</param>
 [Wire, Since(2)]
 public readonly partial record struct PeerNews(
-    bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted);
+    bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted,
+    [Since(3)] CloneTransition? Transition)
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public PeerNews(bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted)
+        : this(IsBefore, Action, Subjects, Active, Promoted, null)
+    {
+    }
+
+    public void Deconstruct(
+        out bool IsBefore, out AgentAction Action, out NodeSet Subjects, out NodeSet Active, out NodeSet Promoted) =>
+        (IsBefore, Action, Subjects, Active, Promoted, _) = this;
+}
+
+/// <summary>
+/// The instances of a clone before a transition, and all actions of that transition. From these an agent tells a
+/// switchover from a failover, and a restart from a stop.
+/// </summary>
+[Wire]
+public sealed partial record CloneTransition(
+    NodeSet Active, NodeSet Promoted, NodeSet Demote, NodeSet Stop, NodeSet Start, NodeSet Promote)
+{
+    internal NodeSet NodesOf(AgentAction action) => action switch
+    {
+        AgentAction.Demote => Demote,
+        AgentAction.Stop => Stop,
+        AgentAction.Start => Start,
+        AgentAction.Promote => Promote,
+        _ => NodeSet.Empty,
+    };
+
+    internal CloneTransition Without(AgentAction action, NodeSet nodes) => action switch
+    {
+        AgentAction.Demote => this with { Demote = Demote - nodes },
+        AgentAction.Stop => this with { Stop = Stop - nodes },
+        AgentAction.Start => this with { Start = Start - nodes },
+        AgentAction.Promote => this with { Promote = Promote - nodes },
+        _ => this,
+    };
+
+    /// <summary>What remains once the action has succeeded on those nodes.</summary>
+    internal CloneTransition After(AgentAction action, NodeSet nodes) => Without(action, nodes) with
+    {
+        Active = action == AgentAction.Stop ? Active - nodes : Active | nodes,
+        Promoted = action == AgentAction.Promote ? Promoted | nodes : Promoted - nodes,
+    };
+}

@@ -26,7 +26,9 @@ internal sealed class PeerWord(World world, int resource)
         }
         else if (!instance.Owed.IsEmpty && instance.OwedIn == ViewOf(node))
         {
-            Missed++;
+            // A failed instance is notified of nothing but its own stop.
+            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Life);
+            if (!isFailed || news.Action != AgentAction.Stop || !news.Subjects.Contains(node)) Missed++;
         }
     }
 

@@ -14,6 +14,8 @@ internal sealed class AttributeChanges
 
     public int Count => _changes.Count;
 
+    public IEnumerable<AttributeChange> All => _changes.Values;
+
     public bool IsFull => _changes.Count >= MaxChanges;
 
     public AttributeChange? Find(string key) => _changes.GetValueOrDefault(key);

@@ -20,6 +20,43 @@ public sealed partial record SetAttribute(
 [Wire(16, 1), Since(2)]
 public sealed partial record AttributeSet(StateOutcome Outcome) : ClientAnswer;
 
+/// <summary>
+/// The attributes as this node's agents see them, at once and also without quorum. They include the node's pending
+/// changes of its own attributes, and no transient attributes of nodes that are no members.
+/// </summary>
+/// <param name="Name">Only those of this name; absent for all.</param>
+[Wire(16, 2), Since(3)]
+internal sealed partial record GetAttributes([Max(AttributeName.Longest)] string? Name) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>The next attributes. Each part repeats the other fields.</summary>
+/// <param name="Node">The node that answers.</param>
+/// <param name="Level">The protocol level of its view; zero without one.</param>
+/// <param name="IsCatchingUp">The node has quorum, and may still lack changes from before its view.</param>
+[Wire(16, 3), Since(3)]
+internal sealed partial record AttributesListed(
+    [Max(AttributeName.Longest)] string Node, bool IsQuorate, int Level, bool IsCatchingUp,
+    [Max(NodeSet.Capacity)] IReadOnlyList<AttributeOwner> Nodes,
+    [Max(AttributesListed.MaxAttributes)] IReadOnlyList<ListedAttribute> Attributes) : ClientAnswer
+{
+    /// <summary>So many of the longest values fit a frame.</summary>
+    public const int MaxAttributes = 24;
+
+    internal override bool IsObservation => true;
+}
+
+/// <summary>A configured node.</summary>
+/// <param name="Id">Its number plus one, because agents take zero for none.</param>
+[Wire]
+internal sealed partial record AttributeOwner(
+    [Max(AttributeName.Longest)] string Name, int Id, bool IsMember, bool IsRemote);
+
+/// <summary>An attribute and its value.</summary>
+[Wire]
+internal sealed partial record ListedAttribute(AttributeName Name, [Max(StateLimits.Value)] string Value);
+
 /// <summary>An attribute as it is now. Null: there is none of that name.</summary>
 public readonly record struct AttributeValue(AttributeName Name, string? Value);
 

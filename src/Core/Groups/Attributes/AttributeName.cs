@@ -28,7 +28,10 @@ public readonly partial record struct AttributeName(
     /// <summary>The state of a ticket that the cluster holds.</summary>
     public const string Granted = "granted";
 
-    private const int Longest = 128;
+    /// <summary>Begins the name of a transient attribute that reports a call which Ocf does not support.</summary>
+    internal const string UnsupportedCall = "unsupported-call";
+
+    internal const int Longest = 128;
     private const string Promotion = "master-";
 
     /// <summary>The score with which that node wants the promoted instance of a resource.</summary>

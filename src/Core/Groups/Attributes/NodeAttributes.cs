@@ -33,6 +33,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isBootTold;
     private bool _isBootRenewed;
     private bool _isQuorate;
+    private bool _hasVotes;
     private bool _isCurrent;
     private View? _view;
 
@@ -42,6 +43,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     // This member may lack changes from before its view.
     private bool _isCatchingUp;
+    private ViewId _currentIn;
 
     // The boot to which the known attributes of this node belong.
     private string? _knownBoot;
@@ -51,7 +53,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Interface = typeof(IAttributes),
         RunsOnRemoteNodes = true,
         Create = node => new NodeAttributes(node.Self, node.Configuration),
-        Messages = [SetAttribute.Wire, AttributeSet.Wire],
+        Messages = [SetAttribute.Wire, AttributeSet.Wire, GetAttributes.Wire, AttributesListed.Wire],
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
@@ -88,6 +90,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case SetAttribute set:
                 OnSet(set, effects);
                 break;
+            case GetAttributes get:
+                OnGet(get, effects);
+                break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(input.Now, changed, effects);
                 break;
@@ -95,13 +100,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
                 break;
             case QuorumDecided decided:
-                (_view, _isQuorate) = (decided.View, !decided.IsLost);
+                (_view, _isQuorate, _hasVotes) = (decided.View, !decided.IsLost, decided.Quorate);
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
                 _held?.ReleaseAll(Find, effects);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
                 break;
             case StateCurrent current:
-                _isCatchingUp = false;
+                (_isCatchingUp, _currentIn) = (false, current.View);
                 if (_view?.Coordinator == self) ReportCurrent(current, effects);
                 break;
             case Reconfigured reconfigured:
@@ -141,6 +146,39 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool HaveRemotesRenewed() => _view is not { Level: >= RenewalLevel } view
         || view.Remotes.Select(node => _renewed.GetValueOrDefault(configuration.NameOf(node)))
             .SequenceEqual(view.Remotes.Select(view.LastLifeOf));
+
+    private void OnGet(GetAttributes get, Effects effects)
+    {
+        var members = (_view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes) + self;
+        var nodes = configuration.AllNodes.Select(node => new AttributeOwner(
+            configuration.NameOf(node), node.Index + 1, members.Contains(node),
+            configuration.RemoteNodes.Contains(node)));
+        var level = _view?.Level ?? 0;
+        var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
+        var head = new AttributesListed(_self, _hasVotes, level, _hasVotes && level > 1 && isBehind, nodes, []);
+        var parts = Visible(_knownBoot == _boot ? members : members - self)
+            .Where(each => get.Name is null || each.Name.Name == get.Name)
+            .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
+        foreach (var part in parts) effects.Answer(get.Call, head with { Attributes = part }, part == parts[^1]);
+    }
+
+    /// <param name="present">The nodes whose committed transient attributes count.</param>
+    private IEnumerable<ListedAttribute> Visible(NodeSet present)
+    {
+        var values = new SortedDictionary<string, ListedAttribute>(StringComparer.Ordinal);
+        foreach (var (name, value) in All.Changes)
+            if (name.Scope != AttributeName.Transient
+                || (configuration.FindNode(name.Owner) is { } node && present.Contains(node)))
+                Put(name, value);
+        foreach (var change in _changes.All.Where(each => each.Name.Owner == _self)) Put(change.Name, change.Value);
+        return values.Values;
+
+        void Put(AttributeName name, string? value)
+        {
+            if (value is null) values.Remove(name.Key);
+            else values[name.Key] = new ListedAttribute(name, value);
+        }
+    }
 
     private void OnSet(SetAttribute set, Effects effects)
     {

@@ -329,7 +329,8 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public PeerNews? AdvanceNotice()
     {
         Invariant.That(CallId == 0 && Notice is not null);
-        var news = _notified != Notice && State.IsRunning() ? Notice.News : null;
+        var precedesStop = State == ResourceState.Failed && Notice.News is { IsBefore: true, Action: AgentAction.Stop };
+        var news = _notified != Notice && (State.IsRunning() || precedesStop) ? Notice.News : null;
         Notice = _notified = news is null ? null : Notice;
         return news;
     }

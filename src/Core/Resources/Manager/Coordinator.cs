@@ -284,7 +284,7 @@ internal sealed class Coordinator
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
-            if (Peers.MayBegin(action, Plan.Actions, effects)
+            if (Peers.MayBegin(action, Plan, effects)
                 && Actions.TryOrder(action, effects, Peers.NewsOf(action.Resource)))
                 History?.Add(action, Observe(Reports), Plan, effects);
         }

@@ -26,11 +26,15 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     // The resources whose agents are told of their peers. No other one has a round.
     private int[] _notifying = NotifyingIn(view.Configuration);
 
+    // By resource: its last transition, and what should remain of it after the last round.
+    private readonly SortedDictionary<int, (CloneTransition Whole, CloneTransition Remainder)> _transitions = [];
+
     private View? _last;
 
     public void Begin(View begun)
     {
         Array.Clear(_rounds);
+        _transitions.Clear();
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
         // A node that has just started does not know which nodes were lost meanwhile.
         var gone = _last is null ? view.Configuration.AllNodes : NodeSet.Empty;
@@ -48,6 +52,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         var resources = view.Configuration.Resources;
         _lost = [.. resources.Select(each => former.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
         for (var i = 0; i < _lost.Length; i++) _lost[i] &= view.Configuration.AllNodes;
+        _transitions.Clear();
         (_rounds, _notifying) = (new Round?[resources.Count], NotifyingIn(view.Configuration));
     }
 
@@ -60,22 +65,23 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         if (!actions.TakeBack(order)) return false;
         var resource = view.Configuration.FindResource(order.Resource);
         Invariant.That(resource >= 0);
-        if (order.Action == AgentAction.Notify && _rounds[resource] is { } round) round.ToTell = Active(resource);
+        if (order.Action == AgentAction.Notify && _rounds[resource] is { } round)
+            round.ToTell = Recipients(resource, round);
         return true;
     }
 
     /// <summary>Whether all agents know of the action, or need not.</summary>
-    public bool MayBegin(in PlannedAction action, IReadOnlyList<PlannedAction> planned, Effects effects)
+    public bool MayBegin(in PlannedAction action, Plan plan, Effects effects)
     {
         var resource = action.Resource;
         if (view.Configuration.Resources[resource].CloneOptions is not { Notifies: true }) return true;
         if (!IsQuiet(resource) && _rounds[resource] is null) return false;
         var subjects = NodeSet.Empty;
-        foreach (var each in planned)
+        foreach (var each in plan.Actions)
             if (each.Resource == resource && each.Action == action.Action)
                 subjects += each.Node;
         Invariant.That(subjects.Contains(action.Node));
-        var round = _rounds[resource] ??= new Round(action.Action, subjects) { ToTell = Active(resource) };
+        var round = _rounds[resource] ??= PlanRound(resource, action.Action, subjects, plan);
         if (!HaveAllBeenTold(resource, round, effects) || round.IsAfter) return false;
         var isMeant = round.Action == action.Action && round.Subjects.Contains(action.Node);
         round.HasBegun |= isMeant;
@@ -116,6 +122,21 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         }
 
         Invariant.That(_rounds.Length == view.Configuration.Resources.Count);
+    }
+
+    /// <summary>A transition outlasts new schedules for as long as they contain exactly what remains of it.</summary>
+    private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
+    {
+        var ahead = new CloneTransition(
+            Active(resource) | Open(AgentAction.Stop), Promoted(resource), Open(AgentAction.Demote),
+            Open(AgentAction.Stop), Open(AgentAction.Start), Open(AgentAction.Promote));
+        var whole = _transitions.TryGetValue(resource, out var last) && last.Remainder == ahead ? last.Whole : ahead;
+        _transitions[resource] = (whole, ahead.After(action, subjects));
+        var round = new Round(action, subjects) { Transition = whole, Later = ahead.NodesOf(action) - subjects };
+        round.ToTell = Recipients(resource, round);
+        return round;
+
+        NodeSet Open(AgentAction step) => plan.Scheduled?.NodesAwaiting(step, resource) ?? NodeSet.Empty;
     }
 
     /// <summary>
@@ -171,7 +192,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     private bool HaveAllBeenTold(int resource, Round round, Effects effects)
     {
         Invariant.That(!round.IsAfter || round.HasBegun);
-        round.ToTell &= Active(resource);
+        round.ToTell &= Recipients(resource, round);
         foreach (var node in round.ToTell)
         {
             if (actions.HasOn(resource, node)) continue;
@@ -184,9 +205,17 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         return round.ToTell.IsEmpty && (isActing || IsQuiet(resource));
     }
 
+    /// <summary>After an action agents take its whole list for done, so that omits the nodes of later rounds.</summary>
     private PeerNews NewsOf(int resource, Round round) => new(
-        !round.IsAfter, round.Action, round.Subjects, Active(resource),
-        reports.Table.In(resource, ResourceState.Promoted) & view.Members);
+        !round.IsAfter, round.Action, round.Subjects, Active(resource), Promoted(resource),
+        round.IsAfter ? round.Transition?.Without(round.Action, round.Later) : round.Transition);
+
+    /// <summary>A failed instance learns of its own stop: PAF can stop a crashed standby only after that.</summary>
+    private NodeSet Recipients(int resource, Round round) => round is { Action: AgentAction.Stop, HasBegun: false }
+        ? Active(resource) | (round.Subjects & reports.Table.In(resource, ResourceState.Failed))
+        : Active(resource);
+
+    private NodeSet Promoted(int resource) => reports.Table.In(resource, ResourceState.Promoted) & view.Members;
 
     private NodeSet Active(int resource)
     {
@@ -199,6 +228,11 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         public AgentAction Action => action;
 
         public NodeSet Subjects => subjects;
+
+        public CloneTransition? Transition { get; init; }
+
+        /// <summary>The nodes on which the transition has the same action in a later round.</summary>
+        public NodeSet Later { get; init; }
 
         /// <summary>The nodes whose agents have yet to be told.</summary>
         public NodeSet ToTell { get; set; }

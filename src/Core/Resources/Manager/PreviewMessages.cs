@@ -126,6 +126,13 @@ public sealed partial record GetCib : PreviewRequest
         [new CibPart(default(Payload)) { Source = Manager.Description }];
 }
 
+/// <summary>The configuration alone as a CIB. The node answers at once, also without quorum.</summary>
+[Wire(7, 70), Since(3)]
+internal sealed partial record GetConfiguredCib : HostedRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
 /// <summary>The next bytes of a CIB in UTF-8. It is empty without quorum, or while a member does not answer.</summary>
 [Wire(7, 45), Since(3)]
 public sealed partial record CibPart([Max(CibPart.MaxBytes)] Payload Xml) : ClientAnswer
@@ -134,6 +141,9 @@ public sealed partial record CibPart([Max(CibPart.MaxBytes)] Payload Xml) : Clie
 
     /// <summary>Core knows no XML, so the client port replaces this answer by the parts of the text.</summary>
     public Scheduling.SchedulerInput? Source { get; init; }
+
+    /// <summary>In the place of <see cref="Source"/>, for <see cref="GetConfiguredCib"/>.</summary>
+    internal ClusterConfiguration? Configured { get; init; }
 
     internal override bool IsObservation => true;
 }

@@ -16,7 +16,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
 {
     private const string DataStatus = "-data-status";
 
-    private (int? Score, bool IsOutdated)[,]? _reported;
+    private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
+    private (int? Transient, int? Permanent, bool IsOutdated)[,]? _reported;
 
     /// <summary>By resource and node; null where nothing has been said, and as a whole until then.</summary>
     public int?[,]? All { get; private set; }
@@ -27,29 +28,54 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         if (changed.IsWhole && All is not null) Array.Clear(All);
         if (changed.IsWhole) _reported = null;
+        if (changed.IsWhole) _bans.Clear();
         var isNews = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
-        {
-            if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) continue;
-            if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
-            All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count];
-            _reported ??= new (int?, bool)[configuration.Resources.Count, configuration.Nodes.Count];
-            ref var reported = ref _reported[resource, node.Index];
-            if (name.Scope == AttributeName.Transient) reported.Score = value is null ? null : Score.Parse(value);
-            else reported.IsOutdated = IsOutdated(configuration.Resources[resource], value);
-            All[resource, node.Index] = reported.IsOutdated ? Score.MinusInfinity : reported.Score;
-            Invariant.That(All[resource, node.Index] is null or (>= Score.MinusInfinity and <= Score.Infinity));
-            isNews = true;
-        }
-
+            isNews |= name.Scope == PromotionBan.Scope ? TakeBan(name, value) : TakeReport(name, value);
         return isNews;
+    }
+
+    private bool TakeBan(AttributeName name, string? value)
+    {
+        if (configuration.FindGroup(name.Owner) is not (>= 0 and var group)) return false;
+        if (PromotionBan.Read(name, value) is { } ban) _bans[name.Key] = ban;
+        else _bans.Remove(name.Key);
+        foreach (var member in configuration.Groups[group].Members)
+        foreach (var node in configuration.AllNodes)
+            Update(member.Index, node);
+        return true;
+    }
+
+    private bool TakeReport(AttributeName name, string? value)
+    {
+        if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
+        if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
+        _reported ??= new (int?, int?, bool)[configuration.Resources.Count, configuration.Nodes.Count];
+        ref var reported = ref _reported[resource, node.Index];
+        if (name.PromotedResource != id) reported.IsOutdated = IsOutdated(configuration.Resources[resource], value);
+        else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
+        else reported.Permanent = value is null ? null : Score.Parse(value);
+        Update(resource, node);
+        return true;
+    }
+
+    private void Update(int resource, NodeId node)
+    {
+        var reported = _reported?[resource, node.Index] ?? default;
+        var score = reported.IsOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
+        Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
+        foreach (var ban in _bans.Values)
+            if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
+                && ban.Covers(configuration.NameOf(node)))
+                score = Score.MinusInfinity;
+        (All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count])[resource, node.Index] = score;
     }
 
     private static string? ResourceOf(AttributeName name) => name.Scope switch
     {
-        AttributeName.Transient => name.PromotedResource,
         AttributeName.Permanent when name.Name.EndsWith(DataStatus, StringComparison.Ordinal) =>
             name.Name[..^DataStatus.Length],
+        AttributeName.Transient or AttributeName.Permanent => name.PromotedResource,
         _ => null,
     };
 

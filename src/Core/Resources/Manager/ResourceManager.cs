@@ -25,7 +25,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Messages =
         [
             PreviewCommand.Wire, PreviewLoss.Wire, PreviewAttribute.Wire, Previewed.Wire, GetCib.Wire, CibPart.Wire,
-            AwaitSettled.Wire, OrphanReport.Wire,
+            AwaitSettled.Wire, OrphanReport.Wire, GetConfiguredCib.Wire,
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
@@ -220,7 +220,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case QuorumEnding or StopCluster or DepartureKnown or DetachDue or DeparturesOverdue:
                 StepOperator(input, effects);
                 break;
-            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest:
+            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest or GetConfiguredCib:
                 StepQuestions(input, effects);
                 break;
             case Reconfigured changed:

@@ -58,6 +58,9 @@ internal sealed class ScheduledPlan
     /// <summary>Whether its steps wait for an action outside the schedule, such as a notification.</summary>
     public bool IsHeld(int resource) => _isOvertaken[_model.Related[resource]];
 
+    /// <summary>Where the schedule has yet to complete that action.</summary>
+    public NodeSet NodesAwaiting(AgentAction action, int resource) => _steps.NodesAwaiting(action, resource);
+
     /// <summary>
     /// Goes on after a change of one resource on one node. False if that is not what was planned, or all is done: then
     /// a new plan is needed.

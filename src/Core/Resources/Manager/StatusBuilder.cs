@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -99,19 +100,20 @@ public sealed class StatusBuilder
             node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
         var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var differences = Stack.Of<IConfigurationComparison>().Differences;
+        var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return new StatusDetails(
             _cluster.Name, name, _host.Machine.Version, _cluster.Agreed.Number, _view,
             IsQuorate: Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
             _manager.IsCoordinator, _manager.IsStable, _manager is ResourceManager { HasLeft: true },
             [.. pending, .. FenceHistory.Of(Stack).Reverse()],
             [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
-            [.. Bans()],
+            [.. Bans(), .. PromotionBans(attributes)],
             [.. Moves()],
             [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
             [.. Stack.Status.Select(Summarize)],
             _host.Machine.Missing,
             [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused],
-            _host.Machine.Concerns,
+            [.. _host.Machine.Concerns, .. UnsupportedCalls(attributes)],
             [.. FindWaits().Take(WaitSummary.MaxListed)],
             _host.Machine.LastChange.At, _host.Machine.LastChange.By);
     }
@@ -171,6 +173,22 @@ public sealed class StatusBuilder
                     $"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score,
                     IsPromotedOnly: each.Role == Scheduling.Role.Promoted);
     }
+
+    private IEnumerable<LocationSummary> PromotionBans(IEnumerable<AttributeValue> attributes) =>
+        from ban in attributes.Select(each => PromotionBan.Read(each.Name, each.Value)).OfType<PromotionBan>()
+        where _cluster.FindGroup(ban.Group) >= 0
+        from node in _cluster.AllNodes.Select(_cluster.NameOf)
+        where ban.Covers(node)
+        select new LocationSummary(ban.Id, ban.Group, node, Score.MinusInfinity, IsPromotedOnly: true);
+
+    private IEnumerable<string> UnsupportedCalls(IEnumerable<AttributeValue> attributes) =>
+        from each in attributes
+        let name = each.Name
+        where name.Scope == AttributeName.Transient
+            && name.Name.StartsWith(AttributeName.UnsupportedCall, StringComparison.Ordinal)
+            && _cluster.FindNode(name.Owner) is not null
+        select $"on {name.Owner}, {each.Value}; to clear this warning: "
+            + $"ocf node attribute {name.Name} --node {name.Owner} --until-boot --remove";
 
     private IEnumerable<LocationSummary> Moves()
     {

@@ -20,6 +20,12 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
     public void OnRequest(Instant now, HostedRequest request, Effects effects)
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
+        if (request is GetConfiguredCib)
+        {
+            effects.Answer(request.Call, new CibPart(default(Payload)) { Configured = view.Configuration });
+            return;
+        }
+
         var timeout = request is not GetStatus { Timeout: var wanted } ? PreviewRequest.Timeout
             : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
             : wanted < MaxTimeout ? wanted : MaxTimeout;

@@ -46,8 +46,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
                 && !MeetsForbidden(resource, node)
                 && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
                 && HasRoomOnNode(model.GroupOf(resource), node),
+            // Galera's first primary scores the others before its promotion ends, and they must find it promoted.
             (AgentAction.Promote, ResourceState.Started) =>
                 HasRoom(resource, node, definition.MaxPromoted, MayBePromoted(resource), isPromotion: true)
+                && !situation.Table.In(resource, ResourceState.Promoting).Overlaps(situation.Members)
                 && HasRoomForRole(resource, node),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsItsTurn(resource, node, action),
             // It has left already, and the members behind it may stay (a-group-turns-back-in-mid-migration).

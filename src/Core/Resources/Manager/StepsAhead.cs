@@ -50,6 +50,8 @@ internal sealed class StepsAhead(SchedulerModel model)
 
     public bool Contain(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
 
+    public NodeSet NodesAwaiting(AgentAction action, int resource) => _open[(int)action, resource];
+
     /// <summary>Where something is still to be done with the resource, or to be learnt of it.</summary>
     public NodeSet NodesOf(int resource)
     {

@@ -22,6 +22,26 @@ public sealed class OutdatedDataTests
     }
 
     [Fact]
+    public void A_ban_overrules_a_transient_score_and_that_a_permanent_one()
+    {
+        var cluster = Database("sync");
+        var (scores, transient) = (new PromotionScores(cluster), AttributeName.PromotionScore("n1", "r0"));
+        var ban = new PromotionBan(cluster.Groups[0].Id, "fence", ["n0"], "");
+        Assert.Equal(5, After(transient with { Scope = AttributeName.Permanent }, "5"));
+        Assert.Equal(7, After(transient, "7"));
+        Assert.Equal(Score.MinusInfinity, After(ban.Name, ban.Value));
+        Assert.Null(scores.All?[0, 0]);
+        Assert.Equal(Score.MinusInfinity, After(transient, null));
+        Assert.Equal(5, After(ban.Name, null));
+
+        int? After(AttributeName name, string? value)
+        {
+            Assert.True(scores.Take(new([new(name, value)], IsWhole: false)));
+            return scores.All?[0, 1];
+        }
+    }
+
+    [Fact]
     public void A_move_demotes_no_primary_for_an_instance_that_refuses_the_role()
     {
         var table = new PlannerTable(Database("sync"), "P", ".");

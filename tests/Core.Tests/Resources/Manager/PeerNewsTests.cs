@@ -8,6 +8,8 @@ namespace Ocf.Tests.Resources;
 /// <summary>RA10. The agents of a clone with <c>notify</c> hear of each change before and after it.</summary>
 public sealed class PeerNewsTests
 {
+    private static readonly CloneTransition AllActive = new(Set(0, 1, 2), default, default, default, default, default);
+
     private readonly MiniCluster _cluster = new(TestResources.Cluster(
         3, Ocf.Configuration.ClusterProperties.Default,
         resource => resource with { CloneOptions = new CloneOptions(3, 0, false, false) { Notifies = true } },
@@ -22,7 +24,8 @@ public sealed class PeerNewsTests
         Assert.Equal(
             ["notify 0", "notify 1", "notify 2", "stop 1", "notify 0", "notify 2"],
             calls.Select(each => $"{each.Call.Action} {each.Node.Index}".ToLowerInvariant()));
-        PeerNews before = new(true, AgentAction.Stop, Set(1), Set(0, 1, 2), NodeSet.Empty);
+        PeerNews before = new(
+            true, AgentAction.Stop, Set(1), Set(0, 1, 2), NodeSet.Empty, AllActive with { Stop = Set(1) });
         Assert.All(calls.Take(4), each => Assert.Equal(before, each.Call.News));
         Assert.All(calls.Skip(4), each => Assert.Equal(
             before with { IsBefore = false, Active = Set(0, 2) }, each.Call.News));
@@ -37,8 +40,26 @@ public sealed class PeerNewsTests
         _cluster.RunSeconds(5);
         _cluster.Nodes[0].Raise(new OperatorCommand(OperatorAction.Unstandby, new NodeId(1), 0));
         Assert.Equal(
-            new PeerNews(true, AgentAction.Start, Set(1), Set(0, 2), NodeSet.Empty),
+            new PeerNews(
+                true, AgentAction.Start, Set(1), Set(0, 2), NodeSet.Empty,
+                AllActive with { Active = Set(0, 2), Start = Set(1) }),
             CallsWithin(5).Single(each => each.Call.Action == AgentAction.Start).Call.News);
+    }
+
+    [Fact]
+    public void Each_notification_of_a_recovery_has_the_whole_transition_and_the_failed_instance_gets_the_first()
+    {
+        Up();
+        var failures = 0;
+        _cluster.Agents.Fault = (node, call) => node.Index == 1 && call.Action == AgentAction.Monitor && failures++ == 0
+            ? new AgentReply(call.Id, AgentOutcome.Exited, 1, "")
+            : null;
+        var calls = CallsWithin(30);
+        Assert.Equal(
+            [AgentAction.Notify, AgentAction.Stop, AgentAction.Start, AgentAction.Notify],
+            calls.Where(each => each.Node.Index == 1).Select(each => each.Call.Action));
+        var whole = AllActive with { Stop = Set(1), Start = Set(1) };
+        Assert.All(calls, each => Assert.Equal(whole, each.Call.News?.Transition));
     }
 
     [Fact]
