@@ -49,6 +49,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>The clock of the leases of elections.</summary>
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Decodes the answers; null for those of all components.</summary>
+    internal Ocf.Hosting.Codec? Codec { get; init; }
+
     internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>
@@ -263,7 +266,7 @@ public sealed class Cluster(string? socket = null)
     }
 
     internal Task<Connection> ConnectAsync(CancellationToken cancellation) =>
-        Connection.OpenAsync(socket ?? NodeSocket.Find(), cancellation);
+        Connection.OpenAsync(socket ?? NodeSocket.Find(), cancellation, Codec);
 
     private async Task UntilAsync(bool isQuorate, CancellationToken cancellation)
     {

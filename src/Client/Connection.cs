@@ -12,13 +12,15 @@ internal sealed class Connection : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly NetworkStream _stream;
+    private readonly Codec _codec;
 
     // What has come and is not read yet, by one reader at a time.
     private byte[] _bytes = new byte[512];
     private int _begin;
     private int _end;
 
-    private Connection(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
+    private Connection(Socket socket, Codec codec) =>
+        (_stream, _codec) = (new NetworkStream(socket, ownsSocket: true), codec);
 
     /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
     public bool ReadsInPlace { get; set; }
@@ -43,7 +45,7 @@ internal sealed class Connection : IDisposable
     }
 
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
-    public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation)
+    public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation, Codec? codec = null)
     {
         while (true)
         {
@@ -51,7 +53,7 @@ internal sealed class Connection : IDisposable
             try
             {
                 await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation).ConfigureAwait(false);
-                return new Connection(socket);
+                return new Connection(socket, codec ?? Composition.Codec);
             }
             catch (SocketException fault)
             {
@@ -132,7 +134,7 @@ internal sealed class Connection : IDisposable
             if (ClientFrames.LengthOf(header.Span, ClientFrames.MaxTold) is not { } length) return null;
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
             LastLength = length;
-            return ClientFrames.TryDecode<ClientTold>(frame.Span, Composition.Codec, out var told) ? told : null;
+            return ClientFrames.TryDecode<ClientTold>(frame.Span, _codec, out var told) ? told : null;
         }
         catch (IOException)
         {

@@ -20,6 +20,8 @@ public enum Need
     Chromium,
     Databases,
     ResourceAgents,
+    ReplicationAgents,
+    RabbitMq,
     Services,
     FenceAgents,
     Pacemaker,

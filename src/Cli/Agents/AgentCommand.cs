@@ -15,6 +15,7 @@ internal static class AgentCommand
         Validate(terminal),
         AgentTestCommand.Create(terminal),
         AgentMeasureCommand.Create(terminal),
+        LinkCommand.Create(terminal),
     };
 
     private static Command List(Terminal terminal)

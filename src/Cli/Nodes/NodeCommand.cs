@@ -49,6 +49,7 @@ internal static class NodeCommand
                 {
                     Node = parsed.GetValue(node),
                     WriteCib = Pacemaker.CibWriter.Write,
+                    WriteConfiguredCib = Pacemaker.CibWriter.Write,
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),

@@ -73,6 +73,9 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         foreach (var resource in cluster.Resources)
             if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } why)
                 yield return Warning(KeyIn(Find(resource.Id), "agent"), "missing-agent", why, remedy);
+        foreach (var resource in cluster.Resources.DistinctBy(each => each.Agent))
+        foreach (var found in StandInSurvey.Of(resource.Agent))
+            yield return Warning(KeyIn(Find(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
         using var devices = new FenceBench(cluster, null);
         foreach (var device in cluster.Fencing)
             if (devices.WhyNotUsable(device) is { } why)

@@ -19,9 +19,14 @@ internal static class StatusXml
 
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
-        var (rows, failures) = (ResourceRow.AllOf(status), ResourceRow.FailuresOf(status));
         using var xml = XmlWriter.Create(stream, XmlText.Settings);
-        Element(
+        Build(status, now).Save(xml);
+    }
+
+    public static XElement Build(ClusterStatus status, DateTimeOffset now)
+    {
+        var (rows, failures) = (ResourceRow.AllOf(status), ResourceRow.FailuresOf(status));
+        return Element(
             "pacemaker-result", ("api-version", ApiVersion), ("request", "ocf status -o xml"),
             status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
             Summary(status, rows, now),
@@ -34,7 +39,7 @@ internal static class StatusXml
             Element("failures", failures.Select(each => Failure(each.Resource.Id, each.Instance))),
             Element("fence_history", status.Details.Fencing.Select(FenceEvent)),
             Element("bans", status.Details.Bans.Select(Ban)),
-            Element("status", ("code", 0), ("message", "OK"))).Save(xml);
+            Element("status", ("code", 0), ("message", "OK")));
     }
 
     private static XElement Summary(

@@ -24,7 +24,14 @@ public sealed class AgentBench : IDisposable
     {
         _root = root is null ? AgentHost.UsualRoot : Path.GetFullPath(root);
         _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home)) { Time = time };
-        _host = new AgentHost(_root, Node, new AgentCommands(_home, Node, [Node]), _children);
+        var cib = Path.Combine(_home, "cib.xml");
+        File.WriteAllText(cib, $"""
+            <cib have-quorum="1" dc-uuid="1">
+              <configuration><nodes><node id="1" uname="{Node}"/></nodes></configuration>
+              <status><node_state id="1" uname="{Node}" in_ccm="true" crmd="online"/></status>
+            </cib>
+            """);
+        _host = new AgentHost(_root, Node, new AgentCommands(_home, Node), _children, cib: cib);
     }
 
     /// <summary>The name of the node that agents are told.</summary>

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace Ocf.Real;
 
@@ -8,35 +10,46 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class AgentCommands
 {
-    private static readonly string[] Names =
-    [
-        "crm_master", "crm_attribute", "attrd_updater", "crm_node", "crm_resource", "crm_mon", "pacemakerd",
-        "ha_logger",
-    ];
-
     /// <summary>The program that runs services of systemd and init scripts as if they were OCF agents.</summary>
     public const string ServiceAgent = "service-agent";
 
+    /// <summary>Pacemaker's tools. Those without a stand-in are linked too, so that their calls are reported.</summary>
+    public static readonly string[] Tools =
+    [
+        "attrd_updater", "cibadmin", "crm_attribute", "crm_diff", "crm_failcount", "crm_master", "crm_mon", "crm_node",
+        "crm_resource", "crm_rule", "crm_shadow", "crm_simulate", "crm_standby", "crm_ticket", "crm_verify", "crmadmin",
+        "stonith_admin",
+    ];
+
+    /// <summary>The names under which <see cref="Program"/> acts as a stand-in.</summary>
+    public static readonly string[] Names = [.. Tools, "pacemakerd", "ha_logger"];
 
     /// <param name="home">A folder of this node alone, on a disk from which programs can be run.</param>
     /// <param name="node">The name of this node.</param>
-    /// <param name="members">The names of all configured nodes.</param>
-    public AgentCommands(string home, string node, IEnumerable<string> members)
+    public AgentCommands(string home, string node)
     {
         Home = home;
         Directory.CreateDirectory(Folder);
         Boot = NoteBoot();
         Keep(Path.Combine(home, "node"), Text(node));
-        NoteMembers(members);
-        foreach (var name in Names) Link(name, Install("agent-commands"));
+        foreach (var name in Names) Link(Path.Combine(Folder, name), Program);
         Install(ServiceAgent);
         LinkSystemPrograms();
+        // The commands of release 0.1.0 would wait for ever for an answer of this node.
+        if (Directory.Exists(Path.Combine(home, "bin"))) Directory.Delete(Path.Combine(home, "bin"), recursive: true);
     }
+
+    /// <summary>The file of <c>ocf</c>. The native program may have any name.</summary>
+    public static string Program =>
+        !RuntimeFeature.IsDynamicCodeSupported && Assembly.GetEntryAssembly()?.GetName().Name == "ocf"
+        && Environment.ProcessPath is { } own
+            ? own
+            : Path.Combine(AppContext.BaseDirectory, "ocf");
 
     public string Home { get; }
 
-    /// <summary>Where the commands are.</summary>
-    public string Folder => Path.Combine(Home, "bin");
+    /// <summary>Not that of release 0.1.0, which would keep these links after a downgrade.</summary>
+    public string Folder => Path.Combine(Home, "sbin");
 
     /// <summary>
     /// The same for as long as what runs here may outlive this process: a new one follows a boot of the machine, and
@@ -49,9 +62,16 @@ internal sealed class AgentCommands
     /// <summary>The node has left: its next life begins without what agents said while it was a member.</summary>
     public void ForgetBoot() => File.Delete(BootNote);
 
-    /// <param name="members">The names of all configured nodes.</param>
-    public void NoteMembers(IEnumerable<string> members) =>
-        Keep(Path.Combine(Home, "members"), Text(string.Join('\n', members)));
+    /// <summary>Replaces a link atomically, because the daemon of an agent may use it at any time.</summary>
+    public static void Link(string path, string target)
+    {
+        var present = new FileInfo(path).LinkTarget;
+        if (present is null) File.CreateSymbolicLink(path, target);
+        if (present is null || present == target) return;
+        File.Delete(path + ".new");
+        File.CreateSymbolicLink(path + ".new", target);
+        File.Move(path + ".new", path, overwrite: true);
+    }
 
     private string NoteBoot()
     {
@@ -64,7 +84,7 @@ internal sealed class AgentCommands
     }
 
     /// <summary>An agent may be running the program, so it is replaced and never written to.</summary>
-    private string Install(string file)
+    private void Install(string file)
     {
         using var script = typeof(AgentCommands).Assembly.GetManifestResourceStream($"Ocf.Real.{file}.sh")
             ?? throw new InvalidOperationException($"{file} is not part of the program");
@@ -74,7 +94,6 @@ internal sealed class AgentCommands
         Keep(program, content);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        return file;
     }
 
     /// <summary>Agents look here for the system's programs too: the folder stands in the place of theirs.</summary>
@@ -82,13 +101,9 @@ internal sealed class AgentCommands
     {
         const string programs = "/usr/sbin";
         if (!Directory.Exists(programs)) return;
-        foreach (var path in Directory.EnumerateFiles(programs)) Link(Path.GetFileName(path), path);
-    }
-
-    private void Link(string name, string target)
-    {
-        var link = new FileInfo(Path.Combine(Folder, name));
-        if (link.LinkTarget is null) link.CreateAsSymbolicLink(target);
+        foreach (var path in Directory.EnumerateFiles(programs))
+            if (Path.GetFileName(path) is var name && !Names.Contains(name))
+                Link(Path.Combine(Folder, name), path);
     }
 
     private static void Keep(string path, byte[] content)

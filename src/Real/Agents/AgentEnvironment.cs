@@ -10,7 +10,8 @@ namespace Ocf.Real;
 /// <param name="Node">The name of this node.</param>
 /// <param name="Commands">The folder of the commands that agents call.</param>
 /// <param name="Socket">Where a service reaches its node; empty where no node runs.</param>
-internal sealed record AgentEnvironment(string Root, string Node, string Commands, string Socket = "")
+/// <param name="Cib">The file on which those commands work where no node runs; else empty.</param>
+internal sealed record AgentEnvironment(string Root, string Node, string Commands, string Socket = "", string Cib = "")
 {
     /// <summary>The version of Pacemaker's features that agents may count on.</summary>
     private const string FeatureSet = "3.16.2";
@@ -41,6 +42,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         // Nodes that share a machine need separate folders for the state files of agents.
         if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } run) environment.Add($"HA_VARRUN={run}");
         if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
+        if (Cib != "") environment.Add($"CIB_file={Cib}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
         foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");
         return environment;
@@ -110,7 +112,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     private static IEnumerable<(string Name, NotifiedInstance[] Instances)> Parts(AgentNotification told)
     {
         foreach (var operation in (string[])["start", "stop", "promote", "demote"])
-            yield return (operation, [.. told.Instances.Where(each => each.IsSubject && operation == told.Operation)]);
+            yield return (operation, [.. told.Instances.Where(each =>
+                each.Planned.Contains(operation) || (each.IsSubject && operation == told.Operation))]);
         yield return ("active", [.. told.Instances.Where(each => each.IsActive)]);
         yield return ("inactive", [.. told.Instances.Where(each => !each.IsActive)]);
         NotifiedInstance[] promoted = [.. told.Instances.Where(each => each.IsPromoted)];

@@ -12,8 +12,9 @@ namespace Ocf.Real;
 /// <param name="node">The name of this node.</param>
 /// <param name="commands">What agents call.</param>
 /// <param name="socket">The local socket of this node; empty where no node runs.</param>
+/// <param name="cib">See <see cref="AgentEnvironment.Cib"/>.</param>
 internal sealed class AgentHost(
-    string root, string node, AgentCommands commands, ChildRunner children, string socket = "")
+    string root, string node, AgentCommands commands, ChildRunner children, string socket = "", string cib = "")
 {
     public const string DefaultRoot = "/usr/lib/ocf";
 
@@ -27,7 +28,7 @@ internal sealed class AgentHost(
     /// <summary>An agent may describe itself at greater length than others say why they failed.</summary>
     private const int MaxMetaData = 1 << 20;
 
-    private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket);
+    private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
     private readonly ParameterFiles _files = new();
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>

@@ -46,4 +46,8 @@ public sealed record AgentNotification(bool IsBefore, string Operation, IReadOnl
 /// <summary>An instance of a clone as a notification tells of it.</summary>
 /// <param name="IsSubject">Whether it is the one that is started, stopped, promoted or demoted.</param>
 public sealed record NotifiedInstance(
-    string Resource, string Node, bool IsActive, bool IsPromoted, bool IsSubject);
+    string Resource, string Node, bool IsActive, bool IsPromoted, bool IsSubject)
+{
+    /// <summary>Its operations in the whole transition, before which it was active or promoted.</summary>
+    internal IReadOnlyList<string> Planned { get; init; } = [];
+}

@@ -170,11 +170,14 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     private AgentNotification Describe(PeerNews news, Resource resource)
     {
-        var instances = new List<NotifiedInstance>();
-        foreach (var node in configuration.AllNodes)
-            instances.Add(new NotifiedInstance(
-                resource.Id, configuration.NameOf(node), news.Active.Contains(node), news.Promoted.Contains(node),
-                news.Subjects.Contains(node)));
+        var whole = news.Transition ?? new(news.Active, news.Promoted, default, default, default, default);
+        AgentAction[] actions = [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
+        var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
+            resource.Id, configuration.NameOf(node), whole.Active.Contains(node), whole.Promoted.Contains(node),
+            news.Subjects.Contains(node))
+        {
+            Planned = [.. actions.Where(each => whole.NodesOf(each).Contains(node)).Select(each => each.Word())],
+        });
         return new AgentNotification(news.IsBefore, news.Action.Word(), instances);
     }
 }

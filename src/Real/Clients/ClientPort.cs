@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Text;
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -33,6 +34,9 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     /// <summary>Makes the text for <see cref="GetCib"/>; without it that text is empty.</summary>
     public Func<SchedulerInput, string>? WriteCib { get; set; }
+
+    /// <summary>The same for <see cref="GetConfiguredCib"/>.</summary>
+    public Func<ClusterConfiguration, string>? WriteConfiguredCib { get; set; }
 
     /// <summary>Makes one call as an administrator, and returns all its answers.</summary>
     /// <exception cref="IOException">The call is lost.</exception>
@@ -130,17 +134,18 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     {
         if (!_sessions.TryGetValue(answered.Call.Session, out var session)) return;
         if (answered.Answer is CibPart { Source: { } source } && WriteCib is { } write)
-            SendCib(session, answered.Call, source, write);
+            SendCib(session, answered.Call, () => write(source));
+        else if (answered.Answer is CibPart { Configured: { } cluster } && WriteConfiguredCib is { } export)
+            SendCib(session, answered.Call, () => export(cluster));
         else
             session.Tell(answered, standing);
     }
 
     /// <summary>Writes in the pool, because the XML of a large cluster would delay heartbeats.</summary>
-    private void SendCib(
-        IClientSession session, ClientCall asked, SchedulerInput source, Func<SchedulerInput, string> write) =>
+    private void SendCib(IClientSession session, ClientCall asked, Func<string> write) =>
         _ = Task.Run(() =>
         {
-            var parts = Encoding.UTF8.GetBytes(write(source)).Chunk(CibPart.MaxBytes).ToList();
+            var parts = Encoding.UTF8.GetBytes(write()).Chunk(CibPart.MaxBytes).ToList();
             call(() => parts.ForEach(part =>
                 session.Tell(new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
         });

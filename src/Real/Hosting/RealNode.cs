@@ -1,6 +1,7 @@
 using System.Net;
 using System.Reflection;
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -58,7 +59,6 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly FileDisk _disk;
     private readonly AgentCommands _commands;
     private readonly AgentRunner _agents;
-    private readonly AgentVoice? _voice;
     private readonly FenceRunner _power;
     private readonly NodeEvents? _events;
     private CarrierWatch _carrier;
@@ -93,14 +93,14 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             Folder = place.FenceAgentFolder,
         };
-        _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name, configuration.Names);
+        _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name);
         var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
         Parameters = new ParameterValidator(agents);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
         {
             Ran = events is null ? null : events.OnAgentRan,
             Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
-            SawRole = (resource, isPromoted) => _voice?.TellRole(resource, isPromoted),
+            SawRole = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
         };
         Stack = Composition.Build(configuration, self);
         Clients = new ClientPort(Pump.PostAsked, Pump.PostAsked, Pump.Poller, Codec, Stack)
@@ -108,14 +108,12 @@ internal sealed class RealNode : IClusterFile, IDisposable
             IsCrowded = Pump.IsCrowded,
         };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
-        _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
         Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply) { Time = place.Time };
-        _host = new NodeHost(self, Stack, ports with { ClusterFile = this, Witnesses = Witnesses }, _voice)
+        _host = new NodeHost(self, Stack, ports with { ClusterFile = this, Witnesses = Witnesses }, events)
         {
             Speaks = place.Speaks, Machine = ReadMachine,
         };
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
-        _voice.Failed += reason => End(NodeEnd.Store, $"agents cannot keep attributes: {reason}");
         Pump.Ended += () =>
         {
             if (Pump.Fault is { } bug) End(NodeEnd.Bug, $"a bug of ours: {bug}");
@@ -224,15 +222,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     void IClusterFile.Ask(int component, ConfigurationCall call) => ClusterFile?.Ask(component, call);
 
-    /// <summary>Names the nodes of that configuration to agents.</summary>
-    public void NoteMembers(ClusterConfiguration next) => _commands.NoteMembers(next.Names);
-
     /// <summary>Goes on with another configuration, between two steps.</summary>
     /// <param name="addresses">Null if no node has another address.</param>
     public void Take(ClusterConfiguration next, NodeAddresses? addresses)
     {
         _agents.Take(next);
-        _voice?.Take(next);
         (Missing, WrongParameters) = (FindMissing(next), []);
         Pump.PostCall(() =>
         {
@@ -274,9 +268,16 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _carrier.Dispose();
         _children.Dispose();
         _agents.Processes?.Dispose();
-        _voice?.Dispose();
         _power.Dispose();
         _disk.Dispose();
+    }
+
+    /// <summary>Agents on other nodes find the promoted instance by this, also while this node is slow.</summary>
+    private void PublishRole(Resource resource, bool isPromoted)
+    {
+        var name = AttributeName.Promoted(Configuration.NameOf(Self), resource.Id);
+        var value = isPromoted ? resource.Agent : null;
+        if (Stack.Of<IAttributes>().Find(name) != value) _host.OnCommand(new SetAttribute(name, value, TimeSpan.Zero));
     }
 
     private MachineFacts ReadMachine() => new(

@@ -172,7 +172,6 @@ internal sealed class ClusterFilePort(
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
-            node.NoteMembers(next);
             hosts.Save(next);
             Keep(kept);
         }

@@ -48,7 +48,7 @@ internal sealed class NodeLife(
         var port = new ClusterFilePort(options, read, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
         var commands = new ControlCommands(node, events, () => port.Shown, read);
-        node.Clients.WriteCib = options.WriteCib;
+        (node.Clients.WriteCib, node.Clients.WriteConfiguredCib) = (options.WriteCib, options.WriteConfiguredCib);
         using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
         Listen(node, events, port, log);
         port.Installed += access =>

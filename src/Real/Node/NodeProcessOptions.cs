@@ -30,6 +30,9 @@ public sealed record NodeProcessOptions(
     /// <summary>Writes the cluster as a CIB, for <c>ocf simulate</c>; null if the program cannot.</summary>
     public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
 
+    /// <summary>The same for a configuration alone.</summary>
+    internal Func<ClusterConfiguration, string>? WriteConfiguredCib { get; init; }
+
     /// <summary>How long a clean stop may take before the process gives up and ends all the same.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(60);
 

@@ -242,7 +242,7 @@ public sealed class AgentRunnerTests : IDisposable
         var cluster = new ClusterConfiguration(
             "c", [new NodeConfiguration("n")], new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
             [], [new ResourceGroup(0, "r", resources, [0], 0, true)]);
-        var commands = new AgentCommands(_folder.At("commands"), "n", ["n"]);
+        var commands = new AgentCommands(_folder.At("commands"), "n");
         return new AgentRunner(cluster, new AgentHost(root, "n", commands, children), answer);
     }
 }

@@ -12,7 +12,7 @@ serves() { exec 3<> "/dev/tcp/$1/$2" && printf 'GET /page HTTP/1.0\r\n\r\n' >&3 
 listens() { ss -Hltn "sport = :$1" | grep -q .; }
 
 # What the node knows of itself.
-says() { grep -qsxE "$2" "/run/node/data/agents/attributes/${3:-reboot}/$HOSTNAME/$1"; }
+says() { tool "$HOSTNAME" crm_attribute -n "$1" "${3:---lifetime=reboot}" -Gq 2> /dev/null | grep -qxE "$2"; }
 
 postgres() { timeout 20 psql -h /run/postgresql -U postgres -XqAtc "$1"; }
 
@@ -92,7 +92,7 @@ resource system heartbeat:SysInfo
     effect 'says arch "$(uname -m)"'
     lasts
 resource utilization heartbeat:NodeUtilization utilization_hv_memory=false
-    effect 'says host_memory "[0-9]+" utilization'
+    effect 'says host_memory "[0-9]+" --utilization'
     lasts
 
 resource dummy heartbeat:Dummy state=/run/dummy

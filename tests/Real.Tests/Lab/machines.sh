@@ -97,6 +97,14 @@ until_done() {
     done
 }
 
+# Runs the stand-in for one of Pacemaker's tools against a node.
+tool() (
+    export OCF_SOCKET="$folder/$1/socket"
+    command=$folder/$1/data/agents/sbin/$2
+    shift 2
+    exec "$command" "$@"
+)
+
 has_no_power() { [ ! -e "$folder/$1/power" ]; }
 
 make_network() {

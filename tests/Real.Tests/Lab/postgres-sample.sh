@@ -130,9 +130,9 @@ await_writes() { until_done 600 has_rows $(($(wc -l < "$folder/acknowledged") + 
 
 # The cluster knows a synchronous replica, which is left in "replica".
 can_fail_over() {
-    score=$(grep -lsx 100 "$folder/n$primary/data/agents/attributes/reboot/"*/master-db) || return 1
-    score=${score%/*}
-    replica=${score##*/db}
+    replica=$(on "$primary" /run/node/data/agents/sbin/attrd_updater -n master-db -QA |
+        sed -n 's/.*host="db\(.\)" value="100"/\1/p')
+    [ -n "$replica" ] || return 1
     answers "$primary" "select application_name from pg_stat_replication where sync_state = 'sync'" "db$replica"
 }
 

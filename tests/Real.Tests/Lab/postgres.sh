@@ -155,7 +155,7 @@ renew_others() {
 is_whole() {
     for name in n1 n2 n3; do [ -e "$folder/$name/power" ] || power_on "$name"; done
     for name in n1 n2 n3; do [ "$name" = "$1" ] || follows "$name" || return 1; done
-    grep -qsx 100 "$folder/$1/data/agents/attributes/reboot/"*/master-db
+    tool "$1" attrd_updater -n master-db -QA | grep -q 'value="100"'
 }
 
 has_other_primary() { now=$(primary) && [ -n "$now" ] && [ "$now" != "$1" ]; }

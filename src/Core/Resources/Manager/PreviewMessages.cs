@@ -127,7 +127,7 @@ public sealed partial record GetCib : PreviewRequest
 }
 
 /// <summary>The configuration alone as a CIB. The node answers at once, also without quorum.</summary>
-[Wire(7, 70), Since(3)]
+[Wire(7, 61), Since(3)]
 internal sealed partial record GetConfiguredCib : HostedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
