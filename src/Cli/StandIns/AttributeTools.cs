@@ -8,6 +8,14 @@ namespace Ocf.Cli;
 internal sealed class AttributeTools(
     ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken limit)
 {
+    /// <summary>How the properties begin that the CIB may omit. As an agent's option none would be obeyed.</summary>
+    private static readonly string[] UnlistedProperties =
+    [
+        "stonith-", "fencing-", "fence-reaction", "concurrent-fencing", "priority-fencing-", "shutdown-", "batch-limit",
+        "migration-limit", "node-action-limit", "node-health-", "start-failure-is-fatal", "stop-orphan-",
+        "cluster-recheck-", "cluster-delay", "enable-acl", "enable-startup-probes", "load-threshold",
+    ];
+
     private bool IsPromotion => call.Tool == "crm_master" || call.Has("promotion");
 
     private bool IsWrite => call.Has("update") || call.Has("delete");
@@ -137,7 +145,8 @@ internal sealed class AttributeTools(
         var value = call.Has("delete") ? null : call["update"];
         if (value?.StartsWith("value+", StringComparison.Ordinal) == true)
             throw new UnsupportedCall($"{call.Tool} --update value++");
-        if (name.Scope == CibAttributes.Options && await FindConfiguredAsync(name) is not null)
+        if (name.Scope == CibAttributes.Options && store is LiveCib
+            && (UnlistedProperties.Any(name.Name.StartsWith) || await FindConfiguredAsync(name) is not null))
             throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
         if (store is LiveCib && name.Name is "standby" or "maintenance" or "terminate")
             await CommandAsync(name, CibXml.IsTrue(value));

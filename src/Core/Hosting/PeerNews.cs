@@ -32,6 +32,10 @@ public readonly partial record struct PeerNews(
 public sealed partial record CloneTransition(
     NodeSet Active, NodeSet Promoted, NodeSet Demote, NodeSet Stop, NodeSet Start, NodeSet Promote)
 {
+    /// <summary>In the order that agents assume.</summary>
+    internal static IReadOnlyList<AgentAction> Phases { get; } =
+        [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
+
     internal NodeSet NodesOf(AgentAction action) => action switch
     {
         AgentAction.Demote => Demote,

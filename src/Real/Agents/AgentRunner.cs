@@ -171,12 +171,12 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     private AgentNotification Describe(PeerNews news, Resource resource)
     {
         var whole = news.Transition ?? new(news.Active, news.Promoted, default, default, default, default);
-        AgentAction[] actions = [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
             resource.Id, configuration.NameOf(node), whole.Active.Contains(node), whole.Promoted.Contains(node),
             news.Subjects.Contains(node))
         {
-            Planned = [.. actions.Where(each => whole.NodesOf(each).Contains(node)).Select(each => each.Word())],
+            Planned =
+                [.. from each in CloneTransition.Phases where whole.NodesOf(each).Contains(node) select each.Word()],
         });
         return new AgentNotification(news.IsBefore, news.Action.Word(), instances);
     }

@@ -10,8 +10,8 @@ prepare() {
     echo 'host all,replication all 10.78.0.0/24 trust' >> "$first/pg_hba.conf"
     printf '%s\n' "listen_addresses = '*'" "synchronous_standby_names = '*'" 'shared_buffers = 16MB' \
         'wal_keep_size = 256MB' 'wal_receiver_timeout = 15s' 'logging_collector = on' >> "$first/postgresql.conf"
-    as_postgres pg_ctl -D "$first" -o "-k $first" -w start
-    for name in n2 n3; do as_postgres pg_basebackup -h "$first" -D "$folder/$name/database" -c fast --no-sync; done
+    as_postgres pg_ctl -D "$first" -o "-k ''" -w start
+    for name in n2 n3; do as_postgres pg_basebackup -h 127.0.0.1 -D "$folder/$name/database" -c fast --no-sync; done
     as_postgres pg_ctl -D "$first" -w stop
     for name in n1 n2 n3; do
         echo "primary_conninfo = 'host=n1,n3,n2 target_session_attrs=primary application_name=$name'" \

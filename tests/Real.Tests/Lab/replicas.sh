@@ -83,6 +83,6 @@ END
 switch &
 for name in n1 n2 n3; do power_on $name; done
 exercise
-ocf n3 status | tee "$folder/status"
-if grep -q 'does not support' "$folder/status"; then fail 'a call was not supported'; fi
+ocf n3 status > "$folder/status"
+if grep 'does not support' "$folder/status"; then fail 'a call was not supported'; fi
 say passed

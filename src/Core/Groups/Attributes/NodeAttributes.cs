@@ -171,6 +171,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 || (configuration.FindNode(name.Owner) is { } node && present.Contains(node)))
                 Put(name, value);
         foreach (var change in _changes.All.Where(each => each.Name.Owner == _self)) Put(change.Name, change.Value);
+        foreach (var node in configuration.AllNodes)
+        foreach (var (key, value) in configuration.Nodes[node.Index].Attributes)
+        {
+            var name = new AttributeName(AttributeName.Permanent, configuration.NameOf(node), key);
+            values.TryAdd(name.Key, new ListedAttribute(name, value));
+        }
+
         return values.Values;
 
         void Put(AttributeName name, string? value)

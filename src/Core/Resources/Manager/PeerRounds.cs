@@ -75,7 +75,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     {
         var resource = action.Resource;
         if (view.Configuration.Resources[resource].CloneOptions is not { Notifies: true }) return true;
-        if (!IsQuiet(resource) && _rounds[resource] is null) return false;
+        if (_rounds[resource] is null && (!IsQuiet(resource) || YieldsToStart(action, plan))) return false;
         var subjects = NodeSet.Empty;
         foreach (var each in plan.Actions)
             if (each.Resource == resource && each.Action == action.Action)
@@ -124,6 +124,14 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         Invariant.That(_rounds.Length == view.Configuration.Resources.Count);
     }
 
+    /// <summary>
+    /// PAF elects among the instances that run, and one that can start may have the newest data. One that has failed
+    /// might restart for ever.
+    /// </summary>
+    private bool YieldsToStart(PlannedAction action, Plan plan) => action.Action == AgentAction.Promote
+        && plan.Actions.Exists(each => each.Resource == action.Resource && each.Action == AgentAction.Start
+            && reports.Table[each.Node, each.Resource].FailCount == 0);
+
     /// <summary>A transition outlasts new schedules for as long as they contain exactly what remains of it.</summary>
     private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
     {
@@ -132,6 +140,15 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             Open(AgentAction.Stop), Open(AgentAction.Start), Open(AgentAction.Promote));
         var whole = _transitions.TryGetValue(resource, out var last) && last.Remainder == ahead ? last.Whole : ahead;
         _transitions[resource] = (whole, ahead.After(action, subjects));
+        // Agents take the lists of earlier phases for done, so what this round overtakes is left to a new transition.
+        foreach (var earlier in CloneTransition.Phases.TakeWhile(phase => phase != action))
+        {
+            if (ahead.NodesOf(earlier) is not { IsEmpty: false } open) continue;
+            var failed = earlier == AgentAction.Stop ? open - Active(resource) : NodeSet.Empty;
+            whole = whole.Without(earlier, open) with { Active = whole.Active - failed };
+            _transitions.Remove(resource);
+        }
+
         var round = new Round(action, subjects) { Transition = whole, Later = ahead.NodesOf(action) - subjects };
         round.ToTell = Recipients(resource, round);
         return round;
