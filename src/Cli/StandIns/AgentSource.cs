@@ -41,8 +41,8 @@ internal static partial class AgentSource
         var text = Read(path);
         var libraries = Path.Combine(AgentHost.UsualRoot, "lib", "heartbeat");
         text += string.Concat(Library().Matches(text).Select(each => Read($"{libraries}/{each.Groups[1]}")));
-        text = Continuation().Replace(Prose().Replace(text, ""), " ").Replace("ocf_promotion_score", "crm_attribute -p")
-            .Replace("crm_mon_no_validation", "crm_mon");
+        text = Continuation().Replace(Prose().Replace(text, ""), " ")
+            .Replace("ocf_promotion_score ", "crm_attribute -p ").Replace("crm_mon_no_validation", "crm_mon");
         var aliases = new Dictionary<string, string>();
         text = Alias().Replace(text, match =>
         {

@@ -8,6 +8,8 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
 {
+    private const string Variable = $"{AgentSource.Unknown}|^node$";
+
     private readonly StandInNode _node = new();
 
     public void Dispose() => _node.Dispose();
@@ -62,19 +64,20 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("ClusterMon calls 'crm_mon -p'", Assert.Single(lines, each => each.Contains("[unsupported")));
     }
 
-    /// <summary>An attribute may be absent and a constraint present, and this cluster has no fence device.</summary>
+    /// <summary>An attribute may be absent and a constraint present, and nothing is fenced or managed here.</summary>
     private static bool IsAnswer(string[] words, int code) => code switch
     {
         ExitCode.Success => true,
         ExitCode.NoSuchObject => !new ToolCall(words[0], words[1..]).Has("update"),
         ExitCode.Exists => words.Contains("-C"),
-        _ => code == ExitCode.Unsatisfied && (words.Contains("terminate") || words.Contains("--fence")),
+        _ => code == ExitCode.Unsatisfied && words.Intersect(["terminate", "--fence", "--fail"]).Any(),
     };
 
     /// <summary>Gives each variable a value that suits its option.</summary>
     private static string[] Fill(SourceCall source, string cib)
     {
-        string[] words = [.. source.Words.Select((word, i) => word.Replace(AgentSource.Unknown, $"<{i}>"))];
+        // "node" is a variable of the agents in Python.
+        string[] words = [.. source.Words.Select((word, i) => Regex.Replace(word, Variable, $"<{i}>"))];
         var call = new ToolCall(source.Tool, words);
         (string Option, string Value)[] values =
         [
@@ -91,7 +94,7 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
             "cibadmin" => ["--modify", "--allow-create"],
             _ => [],
         };
-        var options = words.Where(word => !(word.StartsWith('<') && call.Operands.Contains(word)));
+        var options = words.Where(word => !(word.Contains('<') && call.Operands.Contains(word)));
         return [source.Tool, .. command, .. options.Select(word => Regex.Replace(word, @"<\d+>", "1"))];
     }
 }

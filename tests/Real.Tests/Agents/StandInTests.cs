@@ -34,17 +34,18 @@ public sealed class StandInTests : IDisposable
         crm_resource --resource db --locate
         crm_resource -r db-clone -W -Q
         crm_resource -r none -W
+        crm_resource -r vm -W
+        cibadmin -Ql -o resources
         crm_resource -r db --meta --get-parameter notify
         crm_resource -r db -g state
-        crm_resource -Q -r db -z -g cpu
-        crm_resource -r db -z -p cpu -v 4
-        crm_resource -Q -r db -z -g cpu
-        crm_resource --resource=db --utilization --delete-parameter=cpu
+        crm_resource -Q -r vm -z -g cpu
+        crm_resource -r vm -z -p cpu -v 4
+        crm_resource -Q -r vm -z -g cpu
+        crm_resource --resource=vm --utilization --delete-parameter=cpu
         cibadmin -Q --xpath //node_state[@crmd='online']//nvpair[@name='t']
         cibadmin -Q --xpath //op/@name
         cibadmin -Q --xpath //nothing
         cibadmin -Q --xpath //[
-        cibadmin -Ql -o resources
         cibadmin --replace -o constraints -X BAN
         cibadmin -C -o constraints -X BAN
         cibadmin -C -o constraints -X BAN
@@ -122,6 +123,10 @@ public sealed class StandInTests : IDisposable
         await ExpectAsync("crm_attribute -N n2 -n standby -v on", 0);
         await ExpectAsync("crm_attribute -N n2 -n standby -Gq", 0, "on");
         Assert.True((await new Ocf.Client.Cluster(_node.Socket).GetStatusAsync()).Nodes[1].IsStandby);
+        await ExpectAsync("crm_resource --fail --resource db", 0);
+        await Patience.UntilAsync(
+            async () => (await Shell.OutputAsync($"ocf status --socket {_node.Socket}")).Contains("resource --fail"),
+            "the failure shows");
     }
 
     /// <summary>Of a failure the code, and of <c>crm_mon</c> what agents read, in its order.</summary>

@@ -19,7 +19,7 @@ resource() {
     agent: "ocf:heartbeat:rabbitmq-cluster"
     params: {set_policy: 'all ^ {"ha-mode":"all","ha-sync-mode":"automatic"}'}
     clone: {ordered: true, notify: true}
-    monitor: 2m
+    monitor: 20m
 END
 }
 
@@ -28,6 +28,8 @@ queue() { on "$1" rabbitmqctl -s list_queues messages synchronised_slave_pids | 
 
 exercise() {
     await is 'n1 n2 n3' running n3
+    # Only a monitor publishes the name by which the others forget a lost node.
+    for name in n1 n2 n3; do await tool n3 crm_attribute -N $name -n rmq-node-attr-last-known-db; done
     on n1 amqp-declare-queue --durable --queue jobs
     seq 1 50 | on n1 amqp-publish --persistent --line-buffered --routing-key jobs
     await is '50 2' queue n3

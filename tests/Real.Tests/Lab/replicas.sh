@@ -49,7 +49,7 @@ is_fenced() { tool "$1" cibadmin -Q --xpath "//node_state[@uname='$2'][@expected
 # The second node loses its power, and the first one sees it fenced.
 lose() {
     say "$2 loses its power"
-    power_off "$2"
+    power_off "$2" 2> /dev/null
     await is_fenced "$1" "$2"
 }
 

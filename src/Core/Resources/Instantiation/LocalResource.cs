@@ -235,7 +235,11 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
             ResourceState.Stopped when !IsUnprobed => MonitorRole.Stopped,
             _ => null,
         };
-        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown || before == state, isDue, effects);
+        // A RabbitMQ that has joined publishes its name only in a monitor. Without that it could never rejoin.
+        var isPrompt = (before, state) is (ResourceState.Starting, ResourceState.Started)
+            && Definition.CloneOptions is { Notifies: true };
+        Monitors.Begin(
+            role, Generation, staggers: before == ResourceState.Unknown || before == state, isDue, isPrompt, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
         if (state == ResourceState.Starting) StartToken = Token;
         var lives = state.IsRunning()

@@ -14,6 +14,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     /// <summary>Its multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
     private const uint GoldenRatio = 2654435769;
 
+    private static readonly TimeSpan Prompt = TimeSpan.FromMilliseconds(1);
+
     private long _generation;
     private uint _due;
     private uint _draws;
@@ -31,7 +33,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     /// <param name="staggers">A node that starts finds all resources at once, and must not check them all at once.
     /// </param>
     /// <param name="isDue">The plain monitor runs at once, also if it has no interval.</param>
-    public void Begin(MonitorRole? role, long generation, bool staggers, bool isDue, Effects effects)
+    /// <param name="isPrompt">Each monitor first runs at once, and not after its interval.</param>
+    public void Begin(MonitorRole? role, long generation, bool staggers, bool isDue, bool isPrompt, Effects effects)
     {
         Invariant.That(generation > _generation);
         Invariant.That(role != MonitorRole.Started); // The state says in which role it runs.
@@ -42,7 +45,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
             var monitor = this[i];
             var applies = monitor.Role == role || (monitor.Role == MonitorRole.Started && role != MonitorRole.Stopped);
             if (!applies || monitor.Interval == TimeSpan.Zero) continue;
-            Arm(i, staggers ? monitor.Interval : resource.Watch.Jitter, effects);
+            if (isPrompt) effects.After(Prompt, new MonitorDue(number, _generation, i));
+            else Arm(i, staggers ? monitor.Interval : resource.Watch.Jitter, effects);
         }
     }
 

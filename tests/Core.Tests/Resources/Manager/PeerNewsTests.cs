@@ -63,6 +63,15 @@ public sealed class PeerNewsTests
     }
 
     [Fact]
+    public void An_instance_is_monitored_right_after_its_start()
+    {
+        _cluster.BootAll();
+        while (_cluster.Agents.ActiveOn(0).Count < 3) _cluster.Run(AgentWorld.Span);
+        _cluster.Run(AgentWorld.Span * 10);
+        Assert.Equal(3, _cluster.Agents.Calls.Count(each => each.Call.Interval > TimeSpan.Zero));
+    }
+
+    [Fact]
     public void The_others_hear_of_an_instance_that_was_lost_with_its_node()
     {
         Up();
