@@ -64,8 +64,8 @@ exercise() {
     write n2
     await is 300 rows n3
     crash n2
-    await is f sql n2 'select pg_is_in_recovery()'
-    await is n2 promoted n3
+    # The agent starts the crashed primary once before it is demoted, so the server's role proves nothing.
+    await is 2 grep -c 'promote db: exit code 0' "$folder/nodes/n2"
     write n2
     for name in n1 n3; do await is 400 rows $name; done
     for name in n1 n3; do await is_scored $name; done

@@ -55,7 +55,7 @@ lose() {
 
 if [ "$3" = machine ]; then machine "$4" "$5"; fi
 
-trap '[ $? = 0 ] || [ -z "${OCF_HOLD:-}" ] || sleep infinity' EXIT
+trap '[ $? = 0 ] || [ -z "${OCF_HOLD:-}" ] || { say holding; sleep infinity; }' EXIT
 cd /
 make_network
 mkdir -p "$folder"/n{1,2,3}
