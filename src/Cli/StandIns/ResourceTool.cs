@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Resources;
 
@@ -48,8 +49,16 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     {
         var view = await store.ReadAttributesAsync("");
         if (view.NodeNamed(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
-        if (!await store.Cluster.Health.Of(Id).ReportAsync(ResourceHealth.Failed, call.ToString(), "", limit))
-            throw new CommandFailure(ExitCode.NotRunning, $"{Id} does not run on this node");
+        if (Id != caller.Resource) FindIn(await store.ReadConfigurationAsync());
+        try
+        {
+            if (!await store.Cluster.Health.Of(Id).ReportAsync(ResourceHealth.Failed, call.ToString(), "", limit))
+                throw new CommandFailure(ExitCode.NotRunning, $"{Id} does not run here, or is under maintenance");
+        }
+        catch (RequestRefusedException)
+        {
+            throw new UnsupportedCall("crm_resource --fail of a resource without watch: {reports: true}");
+        }
     }
 
     private async Task GetAsync(string name)

@@ -10,7 +10,9 @@ public sealed class AgentBenchTests
     public async Task Everything_that_resource_agents_installs_describes_itself_well()
     {
         using var bench = new AgentBench();
-        var agents = await Task.WhenAll(bench.Installed().Select(each => bench.DescribeAsync(each)));
+        // Other packages have faults: DRBD's agent gives validate-all no timeout.
+        var own = bench.Installed().Where(each => each.Provider is "heartbeat" or "pacemaker");
+        var agents = await Task.WhenAll(own.Select(each => bench.DescribeAsync(each)));
         Assert.InRange(agents.Length, 100, 1000);
         var faults = agents.SelectMany(each => each.Faults.Select(fault => $"{each.Agent}: {fault}"));
         Assert.Equal("", string.Join('\n', faults));

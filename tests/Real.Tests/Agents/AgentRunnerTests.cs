@@ -113,7 +113,7 @@ public sealed class AgentRunnerTests : IDisposable
     public async Task RA8_A_service_of_systemd_is_an_agent_like_others()
     {
         var file = _folder.At("runs");
-        _folder.Script("commands/bin/systemctl", $$"""
+        _folder.Script("commands/sbin/systemctl", $$"""
             [ "${2:-ocf-test}" = ocf-test ] || exit 5
             case $1 in
             start) touch {{file}} ;;
@@ -139,7 +139,7 @@ public sealed class AgentRunnerTests : IDisposable
     [InlineData("auto-restart-queued", 1)]
     public async Task A_service_that_systemd_restarts_has_failed(string state, int code)
     {
-        _folder.Script("commands/bin/systemctl", $"[ $1 = show ] && echo SubState={state} || echo activating");
+        _folder.Script("commands/sbin/systemctl", $"[ $1 = show ] && echo SubState={state} || echo activating");
         Assert.Equal((AgentOutcome.Exited, code), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
     }
 
@@ -169,7 +169,7 @@ public sealed class AgentRunnerTests : IDisposable
     [Fact]
     public async Task RA8_A_service_is_not_taken_for_stopped_if_systemd_does_not_answer()
     {
-        _folder.Script("commands/bin/systemctl", "echo 'Failed to connect to bus' >&2; exit 1");
+        _folder.Script("commands/sbin/systemctl", "echo 'Failed to connect to bus' >&2; exit 1");
         var hasSystemd = Directory.Exists("/run/systemd/system");
         Assert.Equal((AgentOutcome.Exited, hasSystemd ? 1 : 5), await CodeOf("systemd:nginx", AgentAction.Monitor));
     }

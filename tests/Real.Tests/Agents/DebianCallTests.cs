@@ -64,13 +64,13 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("ClusterMon calls 'crm_mon -p'", Assert.Single(lines, each => each.Contains("[unsupported")));
     }
 
-    /// <summary>An attribute may be absent and a constraint present, and nothing is fenced or managed here.</summary>
+    /// <summary>An attribute may be absent and a constraint present, and this cluster has no fence device.</summary>
     private static bool IsAnswer(string[] words, int code) => code switch
     {
         ExitCode.Success => true,
         ExitCode.NoSuchObject => !new ToolCall(words[0], words[1..]).Has("update"),
         ExitCode.Exists => words.Contains("-C"),
-        _ => code == ExitCode.Unsatisfied && words.Intersect(["terminate", "--fence", "--fail"]).Any(),
+        _ => code == ExitCode.Unsatisfied && (words.Contains("terminate") || words.Contains("--fence")),
     };
 
     /// <summary>Gives each variable a value that suits its option.</summary>

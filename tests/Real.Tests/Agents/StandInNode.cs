@@ -34,6 +34,7 @@ internal sealed class StandInNode : IDisposable
                 agent: "ocf:heartbeat:Stateful"
                 params: {state: {{Folder.At("state")}} }
                 clone: {promotable: true, notify: true}
+                watch: {reports: true}
               - {id: vm, agent: "ocf:heartbeat:Dummy", meta: {target-role: Stopped} }
             """);
         _node = new OcfProgram(

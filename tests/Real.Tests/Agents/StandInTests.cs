@@ -122,11 +122,12 @@ public sealed class StandInTests : IDisposable
 
         await ExpectAsync("crm_attribute -N n2 -n standby -v on", 0);
         await ExpectAsync("crm_attribute -N n2 -n standby -Gq", 0, "on");
-        Assert.True((await new Ocf.Client.Cluster(_node.Socket).GetStatusAsync()).Nodes[1].IsStandby);
+        var cluster = new Ocf.Client.Cluster(_node.Socket);
+        Assert.True((await cluster.GetStatusAsync()).Nodes[1].IsStandby);
+        await ExpectAsync("crm_resource --fail --resource vm", 3);
         await ExpectAsync("crm_resource --fail --resource db", 0);
         await Patience.UntilAsync(
-            async () => (await Shell.OutputAsync($"ocf status --socket {_node.Socket}")).Contains("resource --fail"),
-            "the failure shows");
+            async () => (await cluster.GetStatusAsync())["db"].Instances is [{ FailCount: 1 }], "the failure counts");
     }
 
     /// <summary>Of a failure the code, and of <c>crm_mon</c> what agents read, in its order.</summary>
