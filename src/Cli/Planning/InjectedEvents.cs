@@ -65,7 +65,8 @@ internal sealed record InjectedEvents
         var supposed = input with
         {
             HasQuorum = HasQuorum ?? input.HasQuorum,
-            Status = [.. input.Nodes.Select(node => Record(input, node))],
+            // Guests and remote nodes need not be in the list of nodes. The order of the records numbers instances.
+            Status = [.. input.Status.Concat(Unrecorded(input)).Select(Record)],
             Tickets =
             [
                 .. input.Tickets.Select(ticket => ticket.Id).Union(Granted).Union(Revoked).Union(Standby).Union(Active)
@@ -84,15 +85,18 @@ internal sealed record InjectedEvents
         return Active.Contains(ticket.Id) ? ticket with { Standby = false } : ticket;
     }
 
-    private NodeRecord Record(SchedulerInput input, NodeDefinition node)
+    private static IEnumerable<NodeRecord> Unrecorded(SchedulerInput input) =>
+        from node in input.Nodes
+        where !input.Status.Any(known => known.Id == node.Id || known.Name == node.Name)
+        select new NodeRecord(node.Id, node.Name, null, false, "down", "", false, false, false, [], []);
+
+    private NodeRecord Record(NodeRecord record)
     {
-        var record = input.Status.FirstOrDefault(known => known.Id == node.Id)
-            ?? new NodeRecord(node.Id, node.Name, null, false, "down", "", false, false, false, [], []);
-        if (Up.Contains(node.Name))
+        if (Up.Contains(record.Name))
             record = record with { InCluster = true, ProcessOnline = true, Join = "member", Expected = "member" };
-        if (Down.Contains(node.Name))
+        if (Down.Contains(record.Name))
             record = record with { InCluster = false, ProcessOnline = false, Join = "down", Expected = "down" };
-        return Failed.Contains(node.Name)
+        return Failed.Contains(record.Name)
             ? record with { InCluster = false, ProcessOnline = false, Join = "member", Expected = "member" }
             : record;
     }

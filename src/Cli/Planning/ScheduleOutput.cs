@@ -96,8 +96,8 @@ internal static class ScheduleOutput
     {
         if (action.IsPseudo) return $"Pseudo action:   {action.Resource ?? action.Node}_{action.Task}_0";
         if (action.Task is "do_shutdown") return $"Cluster action:  do_shutdown on {action.Node}";
-        if (action.Task is "clear_failcount")
-            return $"Cluster action:  clear_failcount for {action.Resource} on {action.Node}";
+        if (action.Task is "clear_failcount" or "lrm_delete")
+            return $"Cluster action:  {action.Task} for {action.Resource} on {action.Node}";
         return action.Resource is null
             ? $"Fencing {action.Node} ({action.Task})"
             : $"Resource action: {action.Resource,-15} {Task(action)} on {action.Node}";

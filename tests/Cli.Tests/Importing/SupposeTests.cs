@@ -38,6 +38,15 @@ public sealed class SupposeTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Fact]
+    public async Task What_runs_on_a_node_outside_the_list_of_nodes_is_seen()
+    {
+        var run = await ProgramRun.Of(
+            "simulate", "tests/Scheduler.Tests/Histories/a-guest-migrates.xml", "-t", "2023-318");
+        Assert.Contains("* a: Started far", run.Output);
+        Assert.DoesNotContain("start on far", run.Output);
+    }
+
+    [Fact]
     public async Task An_added_constraint_moves_the_primary_and_its_address()
     {
         var run = await ProgramRun.Of(

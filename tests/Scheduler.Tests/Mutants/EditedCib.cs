@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Tests;
 
-/// <summary>A CIB that is being mutated. It reads the XML by itself, so that no mutant depends on our planner.</summary>
+/// <summary>A CIB that is being mutated. It reads the XML itself, so no mutant depends on our planner.</summary>
 internal sealed class EditedCib
 {
     /// <summary>Later than every record of the suite.</summary>
@@ -22,6 +22,9 @@ internal sealed class EditedCib
         foreach (var time in Root.Descendants("lrm_rsc_op").Attributes())
             if (time.Name.LocalName is "last-rc-change" or "last-run" && (long)time > DefaultDate)
                 time.SetValue(Now);
+        // It also records a cancellation, where a node would delete the record of the monitor.
+        foreach (var cancel in Root.Descendants("lrm_rsc_op").Where(each => Of(each, "operation") == "cancel").ToList())
+            cancel.Parent?.Elements().Where(each => Of(each, "interval") == Of(cancel, "interval")).Remove();
     }
 
     public XElement Root { get; }
@@ -40,8 +43,8 @@ internal sealed class EditedCib
     public IEnumerable<XElement> Nodes => Members.Concat(Root.Descendants("node_state").Where(IsRemote));
 
     /// <summary>The <c>lrm_resource</c> of what runs.</summary>
-    public IEnumerable<XElement> Active => Nodes.Descendants("lrm_resource")
-        .Where(record => Last(record) is { } last && Of(last, "operation") != "stop" && Of(last, "rc-code") is "0" or "8");
+    public IEnumerable<XElement> Active => Nodes.Descendants("lrm_resource").Where(
+        record => Last(record) is { } last && Of(last, "operation") != "stop" && Of(last, "rc-code") is "0" or "8");
 
     public static string Of(XElement? element, string name) => element?.Attribute(name)?.Value ?? "";
 

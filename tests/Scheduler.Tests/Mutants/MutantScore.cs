@@ -82,7 +82,8 @@ internal sealed class MutantScore
         var mutations = new Mutations(cib, dice);
         if (dice.Chance(40)) mutations.EnableFencing();
         var (kind, description) = mutations.ApplyOne();
-        if (dice.Chance(20)) (kind, description) = ("two mutations", $"{description}; {mutations.ApplyOne().Description}");
+        if (dice.Chance(20))
+            (kind, description) = ("two mutations", $"{description}; {mutations.ApplyOne().Description}");
         return (feature, kind, $"{name}: {description}", cib.ToString());
     }
 }

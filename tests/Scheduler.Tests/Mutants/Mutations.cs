@@ -4,7 +4,7 @@ using static Ocf.Tests.EditedCib;
 
 namespace Ocf.Tests;
 
-/// <summary>What can happen to a cluster. Each mutation returns its description, or null if it does not apply.</summary>
+/// <summary>What can happen to a cluster. A mutation returns its description, or null if it does not apply.</summary>
 internal sealed class Mutations(EditedCib cib, Dice dice)
 {
     private const string Meta = "meta_attributes";
@@ -126,7 +126,7 @@ internal sealed class Mutations(EditedCib cib, Dice dice)
         return $"{Of(record, "id")}_{task}_{interval}@{Of(NodeOf(record), "uname")}={code} {policy}";
     }
 
-    /// <summary>A node records a failure beside the last operation. Any action but a monitor ends the monitors.</summary>
+    /// <summary>A node records a failure beside the last operation. Other actions end the monitors.</summary>
     private void Record(XElement record, XElement failure, string task, string code, int expected)
     {
         var (id, interval) = (Of(record, "id"), Of(failure, "interval"));

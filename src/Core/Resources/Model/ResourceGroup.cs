@@ -45,7 +45,7 @@ public sealed record ResourceGroup(
     /// <summary>Its instances run, and none is promoted (<c>target-role: Unpromoted</c>).</summary>
     internal bool StaysUnpromoted { get; init; }
 
-    /// <summary>How many members decide its node. The first that is not critical, and those behind it, follow.</summary>
+    /// <summary>How many members decide its node. They end before the first that is not critical.</summary>
     internal int CriticalMembers
     {
         get

@@ -30,7 +30,7 @@ internal sealed class Transition
         foreach (var instance in _state.Primitives) _steps.Add(planner.Plan(instance));
         _steps.Sort();
         new ProbeSteps(_state, _graph, _steps).Add();
-        new UnfencingSteps(_state, _graph).Admit();
+        new UnfencingSteps(_state, _graph).Add();
         new OrderReader(_state, _graph, _steps).Read();
         AddShutdowns();
         _graph.Settle();
@@ -38,7 +38,7 @@ internal sealed class Transition
         AddReloads();
         new Cleanup(_state, _graph, _steps).Add();
         new MigrationSteps(_graph).Add(_steps.All);
-        var monitors = new MonitorSteps(_state, _graph);
+        var monitors = new MonitorSteps(_state, _graph, _steps);
         foreach (var steps in _steps.All) monitors.Add(steps);
         var notifications = new NotificationSteps(_graph, Fencing, _steps);
         foreach (var resource in _state.Resources)

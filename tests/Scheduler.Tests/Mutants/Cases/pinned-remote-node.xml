@@ -1,4 +1,4 @@
-<cib validate-with="pacemaker-3.7" crm_feature_set="3.16.2" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1" dc-uuid="1" execution-date="1700000000">
+<cib validate-with="pacemaker-3.7" crm_feature_set="3.16.1" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1" dc-uuid="1" execution-date="1700000000">
   <configuration>
     <crm_config />
     <nodes>
@@ -44,7 +44,7 @@
     </resources>
     <constraints>
       <rsc_location id="c1" rsc="far" node="ash" score="-INFINITY" />
-      <rsc_location id="c2" rsc="link" node="far" score="-INFINITY" />
+      <rsc_location id="c2" rsc="link" node="far" score="-INFINITY" resource-discovery="never" />
       <rsc_order id="c3" first="link" then="far" />
       <rsc_location id="c4" rsc="site" node="far" score="100" />
       <rsc_location id="c5" rsc="easy" node="far" score="100" />

@@ -10,8 +10,9 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     public void Add()
     {
         foreach (var (id, node) in state.Obsolete)
-            if (!state.Options.Maintenance)
+            if (!state.Options.Maintenance && state.Find(id)?.Meta.Flag("maintenance") != true)
                 Delete(id, node, null);
+        if (state.Options is { ShutdownLock: true, ShutdownLockLimit: > 0 }) DeleteExpiredLocks();
         foreach (var instance in state.Primitives)
         {
             foreach (var node in state.Nodes)
@@ -26,6 +27,14 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         Invariant.That(graph.Actions.TrueForAll(action => action.Task != "delete" || action.Node is not null));
     }
 
+    private void DeleteExpiredLocks()
+    {
+        foreach (var node in state.Nodes)
+        foreach (var record in node.Record?.Resources ?? [])
+            if (record.ShutdownLock > 0 && state.Input.Now > record.ShutdownLock + state.Options.ShutdownLockLimit)
+                graph.Add("lrm_delete", null, node, true, "the shutdown lock has expired").RecordId = record.Id;
+    }
+
     /// <summary>The records of a remote node go with its connection.</summary>
     private static bool IsReachable(Node node)
     {
@@ -37,7 +46,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     private void Delete(string id, Node node, ResourceSteps? steps)
     {
         Invariant.That(id.Length > 0);
-        if (!IsReachable(node)) return;
+        if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
         var delete = graph.Add("delete", steps?.Instance, node, true, "no longer configured");
         delete.RecordId = id;
         foreach (var stop in steps?.Stops ?? [])
@@ -50,6 +59,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
     {
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
+        if (node.Connection?.Container is { } container && table.Of(container).Start is { IsPossible: false }) return;
         if (instance is { IsOrphan: true, IsManaged: false }) return;
         var failures = new FailCount(state, instance, node);
         var isOutdated = _changes.HaveOutdatedFailure(instance, node);

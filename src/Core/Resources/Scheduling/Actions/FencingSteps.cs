@@ -14,7 +14,8 @@ internal sealed class FencingSteps
         _fences = new ClusterAction?[state.Nodes.Count];
         foreach (var node in state.Nodes)
         {
-            if (!node.IsUnclean || !state.Options.FencingEnabled || state.Options.Maintenance) continue;
+            if (!node.IsUnclean || state.Options.Maintenance) continue;
+            if (!state.Options.FencingEnabled && node.Kind != NodeKind.Guest) continue;
             // Pacemaker waits with fencing until it has something to manage.
             if (state.Input.IsOfPacemaker && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(state.Options.FencingAction, null, node, true, node.FenceReason ?? "unclean");
@@ -56,5 +57,5 @@ internal sealed class FencingSteps
                 ClusterAction.Connect(fence, promote, Link.Order);
     }
 
-    public bool WillFence(Node node) => _fences[node.Index] is { IsPlanned: true } && _state.Options.FencingEnabled;
+    public bool WillFence(Node node) => _fences[node.Index] is { IsPlanned: true };
 }

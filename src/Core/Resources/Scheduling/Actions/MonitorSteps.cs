@@ -6,7 +6,7 @@ namespace Ocf.Resources.Scheduling;
 /// Recurring monitors of what will be active: begun with the resource, and exchanged when its role changes. Some watch
 /// the nodes on which a resource must not be active.
 /// </summary>
-internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
+internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
     private readonly ParameterChanges _changes = new(state);
 
@@ -28,9 +28,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
         {
             var operation = operations[index];
             if (isLeftAlone || isPointless || !Operations.IsRecurring(instance, operation)) continue;
-            if (operation.Role == Role.Stopped) WatchElsewhere(steps, operation, node);
+            if (operation.Role == Role.Stopped) WatchElsewhere(steps, operation, node ?? instance.Target);
             else if (node is not null && Fits(operation.Role, role)
-                && (isFresh || !node.IsOnline || !IsUpToDate(instance, node, operation.IntervalMs)))
+                && (isFresh || IsReconnected(node) || !IsUpToDate(instance, node, operation.IntervalMs)))
             {
                 var monitor = graph.Add("monitor", instance, node, true, "recurring", operation.IntervalMs);
                 if (isFresh && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
@@ -46,18 +46,27 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
         Invariant.That(node is null || instance.IsPrimitive);
     }
 
+    /// <summary>The monitors of a remote node end with its connection, unless that migrates.</summary>
+    private bool IsReconnected(Node node) => !node.IsOnline
+        || (node.Connection is { } way && table.Of(way) is { Start.IsPlanned: true, IsMigrating: false });
+
     private static Node? Staying(ResourceSteps steps)
     {
         Invariant.That(steps.Instance.IsPrimitive);
         if (steps.StopOn(steps.Instance.RunningOn.FirstOrDefault()) is { IsRequired: true }) return null;
-        return steps.Instance.RunningOn.FirstOrDefault(node => !node.IsShuttingDown && !node.IsUnclean
+        return steps.Instance.RunningOn.FirstOrDefault(node => !node.IsUnclean
             && (node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }));
     }
 
-    private static Role RoleAfter(ResourceSteps steps) =>
-        Placement.IsManaged(steps.Instance) ? steps.Instance.NextRole : steps.Instance.Role;
+    private Role RoleAfter(ResourceSteps steps) => steps.Instance switch
+    {
+        var instance when !Placement.IsManaged(instance) => instance.Role,
+        { NextRole: Role.Promoted } when !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Demote =>
+            Role.Unpromoted,
+        var instance => instance.NextRole,
+    };
 
-    private static bool Fits(Role wanted, Role role) => wanted == Role.Promoted == (role == Role.Promoted);
+    private static bool Fits(Role wanted, Role role) => wanted == Role.Unknown ? role != Role.Promoted : wanted == role;
 
     private static bool IsRecorded(Instance instance, Node node, long interval)
     {
@@ -78,7 +87,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
         for (var index = 0; index < all.Count; index++)
             if (all[index] is var operation && operation.IntervalMs == interval && IsRunning(operation, since)
                 && !(Replay.Failed(operation) && new FailCount(state, instance, node).HasExpired)
-                && !_changes.HasChanged(instance, node, operation))
+                && (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)))
                 return true;
         return false;
     }
@@ -97,7 +106,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
 
     /// <summary>Is this a recurring monitor that its node carries out?</summary>
     private static bool IsRunning(OperationRecord operation, int since) =>
-        operation is { IntervalMs: > 0, Task: "monitor", Status: OperationStatus.Done }
+        operation is { IntervalMs: > 0, Task: "monitor", Status: not OperationStatus.Cancelled }
+        && (operation.Status == OperationStatus.Done || operation is { ExitCode: 8, Expected: 8 })
         && (operation.Call > since || operation.Call < 0);
 
     /// <summary>What ends on the node ends its configured monitors too.</summary>
@@ -105,7 +115,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
     {
         Invariant.That(instance.RunningOn.Contains(node));
         var operations = instance.Definition.Operations;
-        var since = LastChange(instance, node, role == Role.Unknown);
+        var since = LastChange(instance, node, true);
         var recorded = instance.Records[node.Index]?.Operations ?? [];
         for (var i = 0; i < recorded.Count; i++)
         {
@@ -122,6 +132,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
             }
 
             if (isWanted || (ends && isConfigured)) continue;
+            // Pacemaker takes an outdated monitor of the other role for one that has ended.
+            if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, old)) continue;
             if (isConfigured || (state.Options.StopOrphanActions && role != Role.Unknown))
                 graph.Add("cancel", instance, node, true, "no longer configured", old.IntervalMs);
         }

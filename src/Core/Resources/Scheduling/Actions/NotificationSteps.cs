@@ -16,10 +16,10 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         Invariant.That(all.Count > 0);
         foreach (var steps in all)
         {
-            foreach (var node in steps.Instance.RunningOn)
-                if (node.IsOnline && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node))
-                    graph.Add("notify", steps.Instance, node, true, "peers change");
-            if (steps.Start is { IsPlanned: true, Node: { } entered } && !steps.Instance.RunningOn.Contains(entered))
+            var told = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)
+                && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node));
+            foreach (var node in told) graph.Add("notify", steps.Instance, node, true, "peers change");
+            if (steps.Start is { IsPlanned: true, Node: { } entered } && !told.Contains(entered))
                 graph.Add("notify", steps.Instance, entered, true, "peers have changed");
         }
     }

@@ -36,14 +36,31 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             Pair(connection, "stop", container, "stop", Link.NeedsFirst);
         }
 
-        if (each.Instance.Target?.Connection is { } way && each.Start is { } start)
-            foreach (var connect in StepsOf(way).Of("start"))
-                ClusterAction.Connect(connect, start, way.Container is null ? Link.NeedsFirstToAct : Mandatory);
+        if (each.Instance.Target?.Connection is { } way)
+        {
+            Pair(way, "start", each.Instance, "start", way.Container is null ? Link.NeedsFirstToAct : Link.NeedsFirst);
+            if (way.Container is { } host) Pair(host, "start", each.Instance, "start", Mandatory);
+        }
+
         foreach (var stop in each.Stops)
-            if (stop.Node?.Connection is { } old)
-                foreach (var disconnect in StepsOf(old).Stops)
-                    ClusterAction.Connect(stop, disconnect, Link.Order);
+            if (stop.Node is { Connection: { } old } node)
+                ReadStop(stop, each.Instance, node, old);
         Invariant.That(each.Instance.IsPrimitive);
+    }
+
+    /// <summary>A stop uses the present connection, or the next one if that is lost.</summary>
+    private void ReadStop(ClusterAction stop, Instance instance, Node node, Instance connection)
+    {
+        // A lost guest is off once its container has stopped.
+        if (node.IsUnclean && connection.Container is { } container)
+            Pair(container, "stop", instance, "start", Link.NeedsFirstToAct);
+        if (node.IsUnclean) return;
+        if (connection.Container is null
+            && (!node.IsOnline || Array.TrueForAll(connection.RunningOn, host => host.IsUnclean)))
+            foreach (var connect in StepsOf(connection).Of("start"))
+                ClusterAction.Connect(connect, stop, Link.NeedsFirstToAct);
+        else
+            foreach (var disconnect in StepsOf(connection).Stops) ClusterAction.Connect(stop, disconnect, Link.Order);
     }
 
     private void ReadGroups(Instance instance)
@@ -75,12 +92,14 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                 constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order, true);
     }
 
-    /// <summary>An order that is not symmetrical restarts no instance of a clone.</summary>
+    /// <summary>An order that is not symmetrical restarts no instance of a clone, and in Pacemaker nothing.</summary>
     private Link LinkOf(OrderConstraint constraint, Instance first, Instance then) => constraint switch
     {
         { Kind: OrderKind.Mandatory, Symmetrical: true } => Mandatory,
         _ when state.Input.IsOfPacemaker && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } =>
             Link.NeedsFirst,
+        { Kind: OrderKind.Mandatory } when state.Input.IsOfPacemaker => Link.NeedsFirstToAct,
+        { Kind: OrderKind.Optional } when then.Meta["restart-type"] == "restart" => Link.RequiresThen,
         { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
         _ => Link.Order,
     };
@@ -119,7 +138,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         foreach (var each in first.Children.Select(child => child.Primitives[^1]))
             foreach (var action in StepsOf(each).Of(firstTask))
                 ClusterAction.Connect(action, gate, toGate);
-        foreach (var each in then.Primitives)
+        foreach (var each in Followers(then))
             foreach (var action in StepsOf(each).Of(thenTask))
             {
                 ClusterAction.Connect(gate, action, link);
@@ -127,6 +146,11 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                     ConnectOnNode(first, firstTask, action, link & Link.RequiresThen);
             }
     }
+
+    /// <summary>The addresses of a bundle do not wait for what is ordered before it.</summary>
+    private static Instance[] Followers(Instance then) => then is { IsPrimitive: false, Definition.IsImplied: true }
+        ? Array.FindAll(then.Primitives, each => each.Definition.Type != "IPaddr2")
+        : then.Primitives;
 
     /// <summary>A resource follows the restart of that instance of a clone which runs on its own node.</summary>
     private void ConnectOnNode(Instance clone, string task, ClusterAction then, Link link)
@@ -177,7 +201,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             // A group has restarted once its last member has.
             var isOver = first.Kind != ResourceKind.Group || one == first.Primitives[^1];
             var each = isOver || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
-            foreach (var other in then.Primitives)
+            foreach (var other in Followers(then))
             foreach (var before in earlier)
             foreach (var after in StepsOf(other).Of(thenTask))
                 ClusterAction.Connect(before, after, each);

@@ -14,11 +14,11 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         {
             var isReached = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
                 || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
-            if (!isReached || node.IsUnclean) continue;
-            if (node.IsRemote && !node.Attributes.Flag("resource-discovery-enabled", true)) continue;
-            // A guest that is about to move or to restart comes back with nothing inside.
-            if (node.Connection?.Container is { } container
-                && table.Of(container).Stops.Any(stop => stop.IsRequired)) continue;
+            if (!isReached || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
+            if (!node.Attributes.Flag("probe_complete", true)) continue;
+            // A guest that is about to move or to be recovered comes back with nothing inside.
+            if (node.Connection is { Container: { RunningOn: [var host, ..] } container } connection
+                && (container.Target != host || container.MustRestart || connection.Target is null)) continue;
             foreach (var resource in state.Resources) Add(resource, node);
         }
 
@@ -61,21 +61,17 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     private void Probe(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        if (instance.IsOrphan || instance.Mentions[node.Index] == Mention.Hidden) return;
-        if (instance.Home is { } home ? home != node : node.IsReserved) return;
-        if (instance is { Container: not null, RemoteNode: null }) return;
-        if (node.Kind == NodeKind.Guest && instance.Definition.IsImplied) return;
-        if (instance.IsExclusive && instance.Mentions[node.Index] != Mention.Exclusive) return;
-        if (node.IsRemote && (instance.IsFenceDevice || instance.RemoteNode is not null)) return;
-        if (node.Kind == NodeKind.Guest && instance.Guest is not null) return;
+        if (!instance.IsProbedOn(node)) return;
         var probe = graph.Add("monitor", instance, node, true, "probe");
         if (table.Of(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.
         if (instance is { RemoteNode: not null, Container: { } around } && table.Of(around).Start is { } begin)
             ClusterAction.Connect(
-                begin, probe, around.IsActive ? Link.Order : Link.NeedsFirst);
-        if (node.Connection is { } way && table.Of(way).Start is { } connect)
+                begin, probe, around.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
+        if (node.Connection is { Target: null } ending)
+            foreach (var disconnect in table.Of(ending).Stops) ClusterAction.Connect(probe, disconnect, Link.Order);
+        else if (node.Connection is { } way && table.Of(way).Start is { } connect)
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
         if (!node.IsPending) return;
         graph.Forbid(probe, "the node is still joining");

@@ -53,12 +53,14 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         var target = instance.Target;
         var stays = target is not null && instance.RunningOn.Contains(target);
-        // What runs on a node that is switched off ends there by itself.
+        // What runs on a node that is switched off ends there by itself. Pacemaker counts it as a second copy.
+        var ignoresLost = state.Options.FencingEnabled
+            && !(state.Input.IsOfPacemaker && instance is { NeedsFencing: true, RemoteNode: null });
         foreach (var node in instance.RunningOn)
-            stays &= node == target || (node.IsUnclean && state.Options.FencingEnabled);
+            stays &= node == target || (node.IsUnclean && ignoresLost);
         var change = stays && target is not null ? _changes.Of(instance, target) : Change.None;
         var isBroken = (instance.IsFailed && !instance.RecoversByDemotion) || instance.MustRestart
-            || change == Change.Restart
+            || change == Change.Restart || (instance.IsOnlyInferred && state.Input.IsOfPacemaker)
             || (instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true });
         steps.Reloads = change == Change.Reload;
         Invariant.That(stays || change == Change.None);
@@ -72,6 +74,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (steps.Start is { } arrival && MigrationSteps.IsPossible(instance)) arrival.IsMigration = true;
         AddPromotion(instance, leaves, stays, steps);
         if (steps.Start is not { } start) return;
+        if (!stays && !isBroken && instance.Meta["multiple-active"] == "stop_unexpected"
+            && steps.StopOn(target) is { } kept) kept.IsPseudo = start.IsPseudo = true;
         foreach (var stop in steps.Stops)
         {
             if (instance.Leftovers.Contains(stop.Node ?? throw new InvalidOperationException())) continue;
@@ -146,8 +150,9 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         {
             if (!isWanted || instance.IsFailed) graph.Require(demote, isWanted ? "failed" : "no longer promoted");
             if (!isWanted) continue;
-            ClusterAction.Connect(demote, promote, isThere
-                ? Link.RequiresThen | Link.RequiresFirst | Link.NeedsFirst : Link.NeedsFirst);
+            // For an order Pacemaker repeats a promotion without a demotion.
+            var again = state.Input.IsOfPacemaker ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
+            ClusterAction.Connect(demote, promote, isThere ? again | Link.NeedsFirst : Link.NeedsFirst);
             if (isThere) promote.Undo = demote;
         }
 

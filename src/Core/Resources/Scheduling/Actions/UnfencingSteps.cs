@@ -1,47 +1,57 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Some devices cut a node off from its storage instead of switching it off. A node that starts anew has to be let in
-/// again before anything may run there.
+/// Some devices fence a node from its storage and leave it on. Such a node is unfenced before anything is probed or
+/// started there, and again when the device changes. What already runs there restarts.
 /// </summary>
-internal sealed class UnfencingSteps
+internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
 {
-    private readonly ActionGraph _graph;
-    private readonly ClusterAction?[] _admissions = [];
-
-    public UnfencingSteps(ClusterState state, ActionGraph graph)
+    public void Add()
     {
-        _graph = graph;
-        if (!state.Options.FencingEnabled || !Array.Exists(state.Primitives, IsDevice)) return;
-        _admissions = new ClusterAction?[state.Nodes.Count];
+        if (!state.Options.FencingEnabled
+            || !Array.Exists(state.Primitives, each => Unfences(each) || each.Meta["requires"] == "unfencing")) return;
+        var devices = Array.FindAll(state.Primitives, Unfences);
+        var hasChanged = Array.Exists(devices, HasOtherAgent);
+        var waiting = graph.Actions.FindAll(Waits);
         foreach (var node in state.Nodes)
-            if (node is { IsOnline: true, IsUnclean: false, Kind: not NodeKind.Guest }
-                && node.Attributes["#node-unfenced"] is null or "0")
-                _admissions[node.Index] = graph.Add("on", null, node, false);
-        Invariant.That(_admissions.Length == state.Nodes.Count);
+        {
+            if (!node.IsAvailable && node is not { IsOnline: true, IsUnclean: false, IsShuttingDown: false }) continue;
+            var actions = waiting.FindAll(action => action.Node == node);
+            if ((hasChanged && !node.IsRemote) || Array.Exists(devices, device => IsOutdated(device, node)))
+                Unfence(node, "the device has changed", actions);
+            else if (actions is [var first, ..] && node.Attributes["#node-unfenced"] is null or "0")
+                Unfence(node, $"required by {first.Instance?.Id} {first.Task}", actions);
+        }
     }
 
-    public void Admit()
+    private static bool Unfences(Instance instance) => instance.IsFenceDevice
+        && (instance.Meta["provides"]?.Contains("unfencing", StringComparison.Ordinal) == true
+            || instance.Meta["requires"] == "unfencing");
+
+    private static bool Waits(ClusterAction action) => action is { Task: "start" or "monitor", Instance: { } instance }
+        && !(instance.IsBlocked && action.IsFixed) && instance.Meta["requires"] switch
+        {
+            "unfencing" => true,
+            "nothing" or "quorum" or "fencing" => instance.IsFenceDevice,
+            _ => instance.RemoteNode is null,
+        };
+
+    private void Unfence(Node node, string reason, List<ClusterAction> actions)
     {
-        if (Array.TrueForAll(_admissions, admission => admission is null)) return;
-        Invariant.That(_graph.Actions.Count > 0);
-        foreach (var action in _graph.Actions)
-            if (action is { Task: "start" or "monitor", IsPossible: true, IsFixed: false })
-                Admit(action);
+        var unfencing = graph.Add("on", null, node, true, reason);
+        foreach (var action in actions)
+            ClusterAction.Connect(unfencing, action, action.IsMigration ? Link.Order : Link.RequiresThen);
     }
 
-    private void Admit(ClusterAction action)
+    private bool HasOtherAgent(Instance device) =>
+        Array.Exists(device.RunningOn, node => state.Obsolete.Contains((device.ActionId(node), node)));
+
+    /// <summary>A node records a checksum of each device that unfenced it. Masked secrets never match that.</summary>
+    private bool IsOutdated(Instance device, Node node)
     {
-        Invariant.That(action.Instance is not null);
-        if (action.Node is not { } node || _admissions[node.Index] is not { } admission) return;
-        if (action.Instance.Meta["requires"] is "nothing" or "quorum" or "fencing") return;
-        // A device may be started at any time: it is what lets nodes in.
-        if (action is { Task: "start", Instance.IsFenceDevice: true }) return;
-        ClusterAction.Connect(admission, action, Link.RequiresFirst | Link.NeedsFirst);
+        if (node.Attributes["#digests-all"] is not { } recorded || state.Input.Digest is not { } digest) return false;
+        var parameters = (state.Rules with { NodeAttributes = node.Attributes }).Evaluate(device.Definition.Parameters);
+        return !parameters.All.Any(ParameterChanges.IsMasked)
+            && !recorded.Contains($":{device.Definition.Type}:{digest(parameters.All)}", StringComparison.Ordinal);
     }
-
-    private static bool IsDevice(Instance instance) =>
-        instance.IsFenceDevice && instance.Meta["provides"]?.Contains("unfencing", StringComparison.Ordinal) == true;
 }

@@ -48,8 +48,11 @@ internal sealed class ClusterState
         definition.Class == "stonith" || (definition.Children.Count > 0 && definition.Children.Any(IsFenceDevice));
 
     /// <summary>May this partition switch a node off? Without quorum only one of its own.</summary>
-    public bool CanFence(Node node) => Options.FencingEnabled && (Options.HasWatchdogFencing || HasFenceDevice)
-        && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
+    /// <remarks>A guest needs no device: it ends with its container.</remarks>
+    public bool CanFence(Node node) => node.Connection?.Container is { } container
+        ? Array.TrueForAll(container.RunningOn, at => at.IsOnline || (at.Kind != NodeKind.Guest && CanFence(at)))
+        : Options.FencingEnabled && (Options.HasWatchdogFencing || HasFenceDevice)
+            && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
 
     public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf([.. Resources]);
 

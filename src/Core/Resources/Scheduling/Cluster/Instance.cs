@@ -146,6 +146,14 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>The node that a connection resource reaches.</summary>
     public Node? RemoteNode { get; set; }
 
+    /// <summary>How long a lost connection is left alone (<c>reconnect_interval</c>).</summary>
+    public long ReconnectMs { get; set; }
+
+    public long FailureTimeoutMs => ReconnectMs > 0 ? ReconnectMs : Meta.Milliseconds("failure-timeout");
+
+    /// <summary>It is recovered in the unpromoted role.</summary>
+    public bool HasFailedToPromote { get; set; }
+
     /// <summary>Half of a live migration is done: the source and the target.</summary>
     public (Node Source, Node Target)? PartialMigration { get; set; }
 
@@ -168,6 +176,18 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
         Array.TrueForAll(resources, each => each.IsPrimitive)
             ? resources
             : [.. resources.SelectMany(each => each.Primitives)];
+
+    /// <summary>Whether the node is asked for this primitive, if it has no record of it.</summary>
+    public bool IsProbedOn(Node node)
+    {
+        if (IsOrphan || Mentions[node.Index] == Mention.Hidden) return false;
+        if (Home is { } home ? home != node : node.IsReserved) return false;
+        if (Container is not null && RemoteNode is null) return false;
+        if (IsExclusive && Mentions[node.Index] != Mention.Exclusive) return false;
+        if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
+        return !node.IsRemote
+            || (!IsFenceDevice && RemoteNode is null && node.Attributes.Flag("resource-discovery-enabled", true));
+    }
 
     public void PreferPromotion(Node node, int score) =>
         PromotionPreferences = [.. PromotionPreferences, (node, score)];

@@ -98,8 +98,8 @@ internal sealed class ResourceTree(ClusterState state)
     }
 
     private bool IsManaged(Values meta) =>
-        meta.Flag("is-managed", true) && !meta.Flag("maintenance") && !state.Options.Maintenance
-        && !state.LacksFencing;
+        (meta.Flag("is-managed", true) || meta["is-managed"] is "default" or "#default") && !meta.Flag("maintenance")
+        && !state.Options.Maintenance && !state.LacksFencing;
 
     private KeyValuePair<string, int>[] NeedsOf(ResourceDefinition definition) =>
         definition.Utilization.Count == 0 ? []

@@ -15,7 +15,7 @@ internal sealed class FailCount
         _isAnonymous = instance.EnclosingClone is { Clone.IsUnique: false };
         if (node.Failures.Count == 0) return;
         Count = Sum(node, 0);
-        if (instance.IsContainer)
+        if (instance is { IsContainer: true, Definition.IsImplied: false })
         {
             // What fails in a container counts as its failure.
             foreach (var inside in state.Primitives)
@@ -23,7 +23,7 @@ internal sealed class FailCount
                     Count = new FailCount(inside).Sum(node, Count);
         }
 
-        var timeout = instance.Meta.Milliseconds("failure-timeout");
+        var timeout = instance.FailureTimeoutMs;
         if (Count == 0 || timeout <= 0) return;
         long last = 0;
         foreach (var value in ValuesOf("last-failure-", node)) last = Math.Max(last, Written.Milliseconds(value));

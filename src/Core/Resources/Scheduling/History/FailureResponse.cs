@@ -7,6 +7,9 @@ internal enum FailureResponse
     Demote,
     Restart,
     RestartContainer,
+
+    /// <summary>The default for the connection with a remote node: that node is fenced, not the member.</summary>
+    ResetRemote,
     Block,
     Stop,
     Standby,

@@ -29,9 +29,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         if (order.Exists(node => node.IsRemote))
             foreach (var node in order.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
-                RemoteNodes.ConnectRemoved(state, node);
                 RemoteNodes.Read(state, node);
                 Read(node);
+                RemoteNodes.RecoverGuest(node);
             }
 
         new Migrations(state).Read(_departures);
@@ -91,28 +91,23 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         if (isGone && !IsThoughtActive(node, record)) return;
         var (instance, replay) = Match(node, record);
         if (instance is null) return;
-        // An expired failure says nothing of the present, and a node that is still joining cannot be asked again.
-        if (!node.IsPending || replay is not { HasExpiredFailure: true, Role: Role.Stopped })
-            instance.Records[node.Index] = record;
+        if (replay.IsKnown || replay.Role > Role.Stopped) instance.Records[node.Index] = record;
+        instance.HasFailedToPromote |= replay.HasFailedToPromote;
         if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
-        if (replay.IsHopeless) Array.Fill(instance.Scores, Score.MinusInfinity);
+        if (replay.IsHopeless)
+            foreach (var each in Alike(instance))
+                Array.Fill(each.Scores, Score.MinusInfinity);
         if (replay.IsUnfit) Ban(instance, node);
         if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
         if (replay.Departure is { } departure) _departures.Add((instance, node, departure));
-        if (replay.MustWait) instance.NextRole = Role.Stopped;
         if (replay.Role <= Role.Stopped)
         {
-            // What could not be stopped ends with its container.
-            if (replay.Response == FailureResponse.RestartContainer && instance.Container is { } container)
-                container.MustRestart = true;
+            if (replay.Response > FailureResponse.Restart) Respond(instance, node, replay.Response);
             return;
         }
 
-        if (node is { IsOnline: false, IsUnclean: false } && !isGone)
-        {
-            if (node.Kind != NodeKind.Remote || !state.Options.FencingEnabled) return;
-            if (node.Connection is not null) node.FenceUnlessReached(instance.Id + " is active there");
-        }
+        if (node is { IsOnline: false, IsUnclean: false } && !isGone && !RemoteNodes.MayRun(state, node, instance))
+            return;
 
         // A failure on a node that is switched off says nothing of the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
@@ -123,7 +118,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         if (replay.Role == Role.Promoted) instance.PromotedOn = [.. instance.PromotedOn, node];
         if (replay.Role > instance.Role) instance.Role = replay.Role;
         // The last words of a remote node without a connection are no news.
-        if (node.IsOnline || node.Kind != NodeKind.Remote) Respond(instance, node, replay.Response);
+        if (node.IsOnline || node.Kind != NodeKind.Remote || replay.Response == FailureResponse.Stop)
+            Respond(instance, node, replay.Response);
     }
 
     /// <summary>
@@ -134,7 +130,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     {
         var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
-        known ??= tree.AddOrphan(record);
+        if (known is null) RemoteNodes.ConnectRemoved(state, known = tree.AddOrphan(record));
         var part = FindPart(known, WithoutNumber(record.Id));
         if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new Replay(state, known.Primitives[0], node, record);
@@ -157,11 +153,15 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 
     private void Respond(Instance instance, Node node, FailureResponse response)
     {
-        Invariant.That(instance.RunningOn.Contains(node));
+        Invariant.That(instance.IsPrimitive);
         if (response == FailureResponse.Ignore) return;
+        if (response == FailureResponse.ResetRemote && instance.ReconnectMs > 0) instance.NextRole = Role.Stopped;
+        // The fault may be that of the member, so the connection is tried from another one first.
+        if (node.IsUnclean && response != FailureResponse.Stop && (instance.RemoteNode ?? instance.Guest) is not null)
+            return;
         // A node that is switched off leaves nothing to recover, and nothing to protect.
         if (node.IsUnclean && response <= FailureResponse.Restart && instance.RunningOn.Length > 1) return;
-        instance.IsFailed = true;
+        instance.IsFailed |= instance.RunningOn.Contains(node);
         if (node.IsUnclean && response == FailureResponse.Block) return;
         switch (response)
         {
@@ -185,6 +185,10 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
                 break;
             case FailureResponse.RestartContainer when instance.Container is { } container:
                 container.MustRestart = true;
+                container.IsFailed |= instance.RemoteNode is not null;
+                break;
+            case FailureResponse.ResetRemote:
+                RemoteNodes.Reset(state, instance);
                 break;
             // Pacemaker fences a node under maintenance for a failure, and a cluster of Ocf does not.
             case FailureResponse.Fence when state.Input.IsOfPacemaker || !node.IsUnderMaintenance:
@@ -198,6 +202,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     {
         var plain = WithoutNumber(record.Id);
         var known = state.Find(record.Id) ?? state.Find(plain);
+        if (known is { IsOrphan: true, Parent: null }) plain = known.Id;
         if (known is not null && HasOtherAgent(known, plain, record)) state.Obsolete.Add((record.Id, node));
         if (known is not null && FindPart(known, plain) is null)
             return (null, new Replay(state, known.Primitives[0], node, record));
@@ -205,6 +210,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         if (known is null)
         {
             var orphan = tree.AddOrphan(record);
+            RemoteNodes.ConnectRemoved(state, orphan);
             return (orphan, new Replay(state, orphan, node, record));
         }
 

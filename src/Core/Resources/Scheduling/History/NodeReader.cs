@@ -45,12 +45,15 @@ internal sealed class NodeReader(ClusterState state)
                 .Evaluate(node.Definition.Utilization).All)
                 node.Capacity[name] = Written.Score(value);
         node.IsStandby = node.Attributes.Flag("standby");
-        node.IsUnderMaintenance = node.Attributes.Flag("maintenance") || node.Record is { UnderMaintenance: true };
+        node.IsUnderMaintenance = node.Attributes.Flag("maintenance")
+            || node is { IsRemote: false, Record.UnderMaintenance: true };
         if (node.IsRemote) return;
         node.IsShuttingDown = IsLeaving(node);
         if (state.Options.FencingEnabled) ReadWithFencing(node);
         else ReadWithoutFencing(node);
-        if (node.IsOnline && node.Attributes.Flag("terminate")) node.Fence("termination was requested");
+        if (state.Options.FencingEnabled && node is { IsOnline: true, IsShuttingDown: false }
+            && (node.Attributes.Flag("terminate") || node.Attributes.Score("terminate") > 0))
+            node.Fence("termination was requested");
     }
 
     private static bool IsLeaving(Node node) => node.Attributes["shutdown"] is { Length: > 0 } since && since != "0";
@@ -59,7 +62,7 @@ internal sealed class NodeReader(ClusterState state)
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
         || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
 
-    /// <summary>Rules of a node's blocks may ask for the attributes that are known before them.</summary>
+    /// <summary>Recorded values override configured ones. A rule sees the attributes before its block.</summary>
     private Values AttributesOf(Node node)
     {
         var kind = node.Kind switch
@@ -72,8 +75,8 @@ internal sealed class NodeReader(ClusterState state)
             new("#id", node.Id), new("#is_dc", node.Id == state.Input.Coordinator ? "true" : "false"),
             new("#kind", kind), new("#uname", node.Name));
         if (state.Options.ClusterName is { } cluster) known = known.And([new("#cluster-name", cluster)]);
-        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
         known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Record?.Attributes ?? [], known);
+        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
         Invariant.That(known["#uname"] == node.Name);
         return (known["site-name"] ?? state.Options.ClusterName) is { } site
             ? Values.Of(KeyValuePair.Create("#site-name", site)).And(known.All)
@@ -90,7 +93,7 @@ internal sealed class NodeReader(ClusterState state)
             return;
         }
 
-        var isExpected = record.Expected == "member";
+        if (record.Join == "banned" && !node.IsShuttingDown) node.Fence("peer was refused as a member");
         if (isIn && record.ProcessOnline)
         {
             node.IsOnline = true;
@@ -99,11 +102,9 @@ internal sealed class NodeReader(ClusterState state)
         }
 
         if (record is { ProcessOnline: false } && node.IsShuttingDown) return;
-        if (record is { ProcessOnline: false, Join: "down" } && !isExpected) return;
-        if (isIn && !isExpected) node.IsShuttingDown = true;
-        if (isIn && !isExpected) return;
         node.IsOnline = isIn;
-        node.Fence(isIn ? "peer process is no longer available" : "peer is no longer part of the cluster");
+        if (record.Expected != "member") node.IsPending = isIn;
+        else node.Fence(isIn ? "peer process is no longer available" : "peer is no longer part of the cluster");
     }
 
     private static void ReadWithoutFencing(Node node)

@@ -68,6 +68,9 @@ internal sealed class ParameterChanges(ClusterState state)
     /// <summary>Has the node kept the last failure of a resource?</summary>
     public static bool RecordsFailure(Instance instance, Node node) => FailureOf(instance, node) is not null;
 
+    public static bool IsMasked(KeyValuePair<string, string> parameter) =>
+        parameter.Value.Length > 0 && parameter.Value.All(letter => letter == '*');
+
     private static OperationRecord? FailureOf(Instance instance, Node node)
     {
         if (instance.Records[node.Index] is not { } record) return null;
@@ -88,7 +91,7 @@ internal sealed class ParameterChanges(ClusterState state)
     {
         Invariant.That(operation.Digest is not null);
         if (operation.SecureDigest is not { } digest) return false;
-        if (!parameters.Exists(pair => pair.Value.Length > 0 && pair.Value.All(letter => letter == '*'))) return false;
+        if (!parameters.Exists(IsMasked)) return false;
         var secret = (operation.SecureParameters ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return IsSame(parameters.Where(
             pair => !secret.Contains(pair.Key) && !pair.Key.StartsWith("pcmk_", StringComparison.Ordinal)), digest);

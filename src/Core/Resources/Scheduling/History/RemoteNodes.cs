@@ -21,7 +21,9 @@ internal static class RemoteNodes
             if (!node.IsRemote || Primitive(state, node.Name) is not { } connection) continue;
             node.Connection = connection;
             connection.RemoteNode = node;
-            if (connection.Container is { } container) container.Guest = node;
+            connection.ReconnectMs =
+                state.Rules.Evaluate(connection.Definition.Parameters).Milliseconds("reconnect_interval");
+            if (connection.Container is { } container) (container.Guest, node.Kind) = (node, NodeKind.Guest);
         }
 
         foreach (var bundle in state.Resources)
@@ -37,13 +39,36 @@ internal static class RemoteNodes
         state.Find(id) is { IsPrimitive: true } one ? one : Array.Find(state.Primitives, each => each.Id == id);
 
     /// <summary>The connection was taken out of the configuration, and is still there.</summary>
-    public static void ConnectRemoved(ClusterState state, Node node)
+    public static void ConnectRemoved(ClusterState state, Instance orphan)
     {
-        Invariant.That(node.IsRemote);
-        if (node.Connection is not null) return;
-        if (state.Find(node.Name) is not { IsOrphan: true, IsPrimitive: true } connection) return;
-        node.Connection = connection;
-        connection.RemoteNode = node;
+        Invariant.That(orphan.IsOrphan);
+        if (state.NodeNamed(orphan.Id) is { IsRemote: true, Connection: null } node)
+            (node.Connection, orphan.RemoteNode) = (orphan, node);
+    }
+
+    /// <summary>An established connection has failed. Its node is fenced once, whatever runs there.</summary>
+    public static void Reset(ClusterState state, Instance connection)
+    {
+        if (state.Options.FencingEnabled && connection.RemoteNode is { Record: not { Fenced: true } } node)
+            node.Fence("remote connection is unrecoverable");
+    }
+
+    /// <summary>Whether what a node without a connection has last recorded may still run. That needs fencing.</summary>
+    public static bool MayRun(ClusterState state, Node node, Instance instance)
+    {
+        if (!state.Options.FencingEnabled) return node is { Kind: NodeKind.Remote, Connection.IsActive: true };
+        var reason = instance.Id + " is active there";
+        if (node is { Connection.Container.IsActive: true, IsUnderMaintenance: false }) node.Fence(reason);
+        if (node is { Kind: NodeKind.Remote, Connection: not null, IsUnderMaintenance: false })
+            node.FenceUnlessReached(reason);
+        return node.IsUnclean || node.Kind == NodeKind.Remote;
+    }
+
+    /// <summary>A guest is fenced by a restart of its container.</summary>
+    public static void RecoverGuest(Node node)
+    {
+        if (node is { IsUnclean: true, Connection.Container: { IsActive: true } container })
+            container.MustRestart = container.IsFailed = true;
     }
 
     public static void Read(ClusterState state, Node node)
@@ -52,28 +77,25 @@ internal static class RemoteNodes
         if (node.Connection is not { } connection) return;
         node.IsShuttingDown = connection.IsActive
             && (connection.IsOrphan || connection.Meta["target-role"]?.ToLowerInvariant() == "stopped");
-        if (node.Kind == NodeKind.Remote && node.Attributes["shutdown"] is not (null or "" or "0"))
+        if (node.Attributes["shutdown"] is not (null or "" or "0"))
         {
             node.IsShuttingDown = true;
             connection.NextRole = Role.Stopped;
         }
 
         // Without its connection nobody could look after what runs there.
-        if (!connection.IsManaged) node.IsUnderMaintenance = true;
+        if (!connection.IsManaged || Array.Exists(connection.RunningOn, at => at.IsUnderMaintenance)
+            || connection.Container?.Meta.Flag("is-managed", true) == false)
+            node.IsUnderMaintenance = true;
         var host = connection.Container ?? connection;
         node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;
         if (connection.Container is { } container)
         {
             // A container that failed, or was on a lost host, takes its guest with it.
             if (connection.IsFailed) container.IsFailed = true;
-            var isLost = container.IsFailed || Array.Exists(container.RunningOn, at => at.IsUnclean);
+            var isLost = container.IsFailed || Array.Exists(container.RunningOn, at => at.IsUnclean && !at.IsOnline);
             if (isLost) node.IsOnline = false;
-            if (isLost && container.IsActive) container.MustRestart = true;
             if (container.IsActive && !node.IsOnline && (isLost || connection.IsActive)) node.Fence("guest is unclean");
-        }
-        else if (connection is { IsFailed: true, IsActive: true } && state.Options.FencingEnabled)
-        {
-            node.Fence("remote connection is unrecoverable");
         }
     }
 }

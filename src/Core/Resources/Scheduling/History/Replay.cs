@@ -8,10 +8,12 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Replay
 {
+    private const OperationStatus HardError = (OperationStatus)5;
+    private const OperationStatus FatalError = (OperationStatus)6;
+
     private readonly ClusterState _state;
     private readonly Instance _instance;
     private readonly Node _node;
-    private long? _lostAt;
 
     public Replay(ClusterState state, Instance instance, Node node, ResourceRecord record)
     {
@@ -36,23 +38,18 @@ internal sealed class Replay
 
     public bool IsFailureIgnored { get; private set; }
 
-    public bool HasExpiredFailure { get; private set; }
+    /// <summary>False if all operations are pending, or are failures that have expired.</summary>
+    public bool IsKnown { get; private set; }
+
+    public bool HasFailedToPromote { get; private set; }
 
     /// <summary>What could not be stopped on a node does not come back to it.</summary>
     public bool HasFailedToStop { get; private set; }
 
     public bool IsStarting { get; private set; }
 
-    /// <summary>The connection with a remote node was lost, and it is too early to try again.</summary>
-    public bool MustWait => _lostAt is { } lost
-        && (Role > Role.Stopped || lost + Patience > _state.Input.Now);
-
     /// <summary>The last migration away from here, if nothing has happened since.</summary>
     public OperationRecord? Departure { get; private set; }
-
-    /// <summary>For how many seconds a lost connection is left alone.</summary>
-    private long Patience => _instance.RemoteNode is null ? 0
-        : _state.Rules.Evaluate(_instance.Definition.Parameters).Milliseconds("reconnect_interval") / 1000;
 
     public static IReadOnlyList<OperationRecord> InOrder(ResourceRecord record)
     {
@@ -79,7 +76,7 @@ internal sealed class Replay
         if (operation.Status is OperationStatus.Pending or OperationStatus.Cancelled) return false;
         var code = ExitCode(operation);
         var isProbe = operation is { Task: "monitor", IntervalMs: 0 };
-        return code != operation.Expected && !(isProbe && code is 0 or 7 or 8 or 5);
+        return code != operation.Expected && !(isProbe && code is 0 or 7 or 8 or 2 or 5);
     }
 
     /// <summary>A recurring monitor that failed and has succeeded since is well again.</summary>
@@ -112,12 +109,12 @@ internal sealed class Replay
     private void ApplySuccess(OperationRecord operation)
     {
         Invariant.That(!Failed(operation));
+        IsKnown = true;
         switch (operation.Task)
         {
             case "start" when ExitCode(operation) == 7:
                 break;
             case "start" or "migrate_from":
-                _lostAt = null;
                 Role = Active;
                 Forget();
                 break;
@@ -133,7 +130,7 @@ internal sealed class Replay
                 break;
             case "demote":
                 Role = Role.Unpromoted;
-                Forget();
+                if (Response <= FailureResponse.Demote) Forget();
                 break;
             case "migrate_to":
                 Departure = operation;
@@ -148,15 +145,17 @@ internal sealed class Replay
     {
         Invariant.That(operation.Task == "monitor");
         var code = ExitCode(operation);
-        if (operation.IntervalMs == 0 && code == 5) IsUnfit = true;
-        if (code is 7 or 5) Role = Role.Stopped;
+        if (operation.IntervalMs == 0 && code is 2 or 5) IsUnfit = true;
+        if (code is 7 or 2 or 5) Role = Role.Stopped;
         else if (code == 8) Role = Role.Promoted;
         else if (Role < Active) Role = Active;
     }
 
+    /// <summary>A recovery ends a failure. Policies that outlast it hold until the failure is cleared.</summary>
     private void Forget()
     {
-        Response = FailureResponse.Ignore;
+        if (Response == FailureResponse.ResetRemote ? _instance.ReconnectMs == 0 : Response <= FailureResponse.Block)
+            (Response, HasFailedToPromote) = (FailureResponse.Ignore, false);
         IsStarting = false;
         Departure = null;
     }
@@ -171,40 +170,47 @@ internal sealed class Replay
             && !_state.LacksFencing)
         {
             // Somebody else has stopped it, and may.
-            Role = Role.Stopped;
+            (Role, IsKnown) = (Role.Stopped, true);
             return;
         }
 
-        if (IsExpired(operation))
-        {
-            HasExpiredFailure = true;
-            return;
-        }
-
-        if (operation.IntervalMs > 0 && Patience > 0) _lostAt = operation.ChangedAt;
-        if (operation.Task == "start" ? code is >= 2 and <= 6 : operation.Task == "monitor" && code is 2 or 4 or 5 or 6)
-        {
-            IsUnfit |= response != FailureResponse.Ignore;
-            IsHopeless |= code == 6;
-        }
-
-        HasFailedToStop |= operation.Task == "stop"
-            && response is not (FailureResponse.Ignore or FailureResponse.RestartContainer);
+        if (IsExpired(operation)) return;
+        IsKnown = true;
+        var counts = response != FailureResponse.Ignore;
+        IsUnfit |= counts && IsHard(operation);
+        IsHopeless |= (counts || operation.Task != "stop") && (code == 6 || operation.Status == FatalError);
+        HasFailedToPromote |= counts && operation.Task == "promote";
         if (operation.Task == "migrate_to") Departure = operation;
-        if (Role < Active) Role = Active;
         if (response > Response) Response = response;
-        if (operation.Task == "stop" && response is FailureResponse.RestartContainer or FailureResponse.Ignore)
-            Role = Role.Stopped;
+        Role = operation.Task switch
+        {
+            "stop" when response is FailureResponse.RestartContainer or FailureResponse.Ignore => Role.Stopped,
+            "promote" => Role.Promoted,
+            "demote" when response == FailureResponse.Block => Role.Promoted,
+            "demote" => Active,
+            _ when code is 8 or 9 => Role.Promoted,
+            _ => Role < Active ? Active : Role,
+        };
+        if (operation.Task != "stop") return;
+        if (Role == Role.Stopped) IsFailureIgnored = true;
+        else HasFailedToStop = true;
     }
+
+    /// <summary>The codes by which an agent says that another try on this node is useless.</summary>
+    private static bool IsHard(OperationRecord operation) =>
+        operation is { ExitCode: 2 or 4 or 5 or 6 } or { ExitCode: 3, IntervalMs: 0 }
+            or { Status: HardError or OperationStatus.NotInstalled };
 
     /// <summary>
     /// A failure expires together with all others of its resource. One that is configured to block stays until an
-    /// administrator has cleaned up.
+    /// administrator has cleaned up, and that of a connection until its node is fenced.
     /// </summary>
     private bool IsExpired(OperationRecord operation)
     {
         Invariant.That(Failed(operation));
-        var timeout = _instance.Meta.Milliseconds("failure-timeout") / 1000;
+        if (_instance is { ReconnectMs: > 0, RemoteNode.Record: not { Fenced: true } } && operation.IntervalMs > 0
+            && _state.Options.FencingEnabled) return false;
+        var timeout = _instance.FailureTimeoutMs / 1000;
         return timeout > 0 && operation.ChangedAt > 0 && operation.ChangedAt + timeout <= _state.Input.Now
             && new FailCount(_state, _instance, _node) is { Count: 0 } or { HasExpired: true }
             && OnFail(operation) != "block";
@@ -220,6 +226,7 @@ internal sealed class Replay
         return OnFail(operation) switch
         {
             "ignore" when operation.Status != OperationStatus.NotInstalled => FailureResponse.Ignore,
+            _ when operation is { Task: "stop", ExitCode: 2 or 4 or 5 } && !canFence => FailureResponse.Block,
             "demote" => FailureResponse.Demote,
             "block" => FailureResponse.Block,
             "stop" => FailureResponse.Stop,
@@ -227,8 +234,10 @@ internal sealed class Replay
             "fence" => canFence ? FailureResponse.Fence : FailureResponse.Stop,
             "restart-container" => FailureResponse.RestartContainer,
             null when _instance.Container is not null => FailureResponse.RestartContainer,
+            null when _instance is { RemoteNode: not null, IsManaged: true }
+                && operation is not ({ Task: "start" } or { Task: "monitor", IntervalMs: 0 })
+                && (canFence || operation.Task != "stop") => FailureResponse.ResetRemote,
             _ when operation.Task == "stop" => canFence ? FailureResponse.Fence : FailureResponse.Block,
-            "restart" => FailureResponse.Restart,
             _ => FailureResponse.Restart,
         };
     }

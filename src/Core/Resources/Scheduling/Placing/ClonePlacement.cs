@@ -220,6 +220,8 @@ internal sealed class ClonePlacement(
                 // A score for the promoted role keeps no instance from running.
                 if (AttributeScore(instance, node) is not { } score) continue;
                 if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
+                // In Pacemaker it does not place the members of a group.
+                if (state.Input.IsOfPacemaker && instance.Parent != clone) continue;
                 var sum = Score.Add(instance.Scores[node.Index], score);
                 if (sum >= 0 || instance.Scores[node.Index] < 0) instance.Scores[node.Index] = sum;
             }
@@ -239,8 +241,7 @@ internal sealed class ClonePlacement(
                 || Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null))) return null;
         // An agent in a container may speak for the node that hosts it.
         if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
-            node = node.Connection?.Container is { } container
-                ? container.Target ?? container.RunningOn.FirstOrDefault() ?? node : node;
+            node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
         var value = node.Attributes["master-" + instance.ActionId(node)]
             ?? (_settings.IsUnique ? null : node.Attributes["master-" + instance.Definition.Id]);
         return value is null ? null : Written.Score(value);
@@ -280,7 +281,8 @@ internal sealed class ClonePlacement(
             ? instance.Role : Role.Stopped;
 
     private static bool MayPromote(Instance instance) =>
-        instance.Meta["target-role"]?.ToLowerInvariant() is not ("unpromoted" or "slave" or "stopped");
+        instance.Meta["target-role"]?.ToLowerInvariant() is not ("unpromoted" or "slave" or "stopped")
+        && !Array.Exists(instance.Primitives, each => each.HasFailedToPromote);
 
     private int PromotionScore(Instance instance)
     {
@@ -296,6 +298,7 @@ internal sealed class ClonePlacement(
         if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))
             return Score.Infinity;
         if (score < 0) return score;
+        if (state.Input.IsOfPacemaker && colocations.BindsPromotion(first, node)) score = Score.Infinity;
         // No preference of the clone for the node outweighs a wish to be promoted elsewhere.
         return state.Input.IsOfPacemaker && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
             : colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));

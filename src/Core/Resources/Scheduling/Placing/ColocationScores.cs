@@ -77,8 +77,9 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         var hosts = HostsFor(colocation).Select(host => NodeFor(colocation.Dependent, host)).ToList();
-        // A connection without its container cannot start anyway.
-        if (hosts.Count == 0 && colocation.Dependent is { RemoteNode: not null, Parent: not null }) return;
+        // Any member can hold the connection with a replica. Without its container it cannot start anyway.
+        if (colocation.Dependent is { RemoteNode: not null, Parent.Definition.IsImplied: true }
+            && hosts.TrueForAll(host => scores[host.Index] < 0)) return;
         if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
@@ -96,7 +97,8 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => AreAlike(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
-            if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: Role.Promoted })
+            if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: var role }
+                && (role == Role.Promoted || (role == Role.Unpromoted && state.Input.IsOfPacemaker)))
                 PreferBestInstance(colocation.Primary, scores);
         }
         else

@@ -17,15 +17,17 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
         foreach (var node in state.Nodes)
         {
-            if (node.Connection is not { Parent: null } connection) continue;
+            if (node.Connection is not { EnclosingClone: null } connection) continue;
             Invariant.That(node.IsRemote);
             if (connection.Container is { } container) Place(container);
             Place(connection);
             node.ReadConnection();
+            if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.Reset(state, connection);
             // Nobody can stop what runs there any more.
             if (connection is { Target: null, IsActive: true } && state.Options.FencingEnabled
-                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && RunsAnything(node))
-                node.Fence("resources are active but connection is unrecoverable");
+                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && MayRunAnything(node))
+                node.Fence("resources may be active but connection is unrecoverable");
+            RemoteNodes.RecoverGuest(node);
         }
 
         foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Of(state) : state.Resources)
@@ -33,7 +35,9 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
     }
 
-    private bool RunsAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node));
+    private bool MayRunAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node)
+        || (node.Kind == NodeKind.Remote && each.IsProbedOn(node)
+            && Array.TrueForAll((each.EnclosingClone ?? each).Primitives, peer => peer.Records[node.Index] is null)));
 
     public void Place(Instance instance)
     {
@@ -60,6 +64,7 @@ internal sealed class Placement(ClusterState state)
             // For Pacemaker a mere wish not to be promoted somewhere also places the instance.
             if (colocation.DependentRole == Role.Promoted
                 && !(state.Input.IsOfPacemaker && colocation.Score is < 0 and > Score.MinusInfinity)) continue;
+            if (state.Input.IsOfPacemaker && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
             Reservations?.Update(instance);

@@ -79,8 +79,12 @@ internal sealed class Preferences(ClusterState state)
         }
     }
 
-    private bool Holds(Rule rule, Instance instance, Node node) =>
-        (state.Rules with { NodeAttributes = node.Attributes, Resource = instance.Definition }).Holds(rule);
+    private bool Holds(Rule rule, Instance instance, Node node)
+    {
+        var rules = state.Rules with { NodeAttributes = node.Attributes, Resource = instance.Definition };
+        return (rules with { Parameters = rules.Evaluate(instance.Definition.Parameters), Meta = instance.Meta })
+            .Holds(rule);
+    }
 
     private static int ScoreOf(Rule rule, Node node) =>
         rule.ScoreAttribute is { } attribute ? node.Attributes.Score(attribute) : rule.Score;
@@ -110,7 +114,7 @@ internal sealed class Preferences(ClusterState state)
     {
         Invariant.That(node.Index < instance.Scores.Length);
         // The connection with a container may be held elsewhere.
-        if (instance.Parent is not null && instance.RemoteNode is not null) return;
+        if (instance is { Parent.Definition.IsImplied: true, RemoteNode: not null }) return;
         if (counts) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], score);
         instance.Mentions[node.Index] = constraint.Discovery switch
         {
@@ -160,7 +164,7 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
         if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
-        if (instance is { IsFailureIgnored: true, EnclosingClone: null }) return;
+        if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
         if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;
