@@ -143,6 +143,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     {
         var instance = steps.Instance;
         Invariant.That(operation.Role == Role.Stopped);
+        // No instance of an anonymous clone can be told from the one that may run on a node.
+        if (instance.EnclosingClone is { Clone.IsUnique: false }) return;
         foreach (var node in state.Nodes)
         {
             if (!node.IsOnline || node.IsUnclean || node.IsPending) continue;

@@ -107,8 +107,12 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
         Invariant.That(firstTask.Length > 0 && thenTask.Length > 0);
-        // A bundle begins with its containers, and is there once the resource inside is.
-        if (first.Kind == ResourceKind.Bundle) first = first.Children[firstTask == "stop" ? 0 : ^1];
+        // A bundle begins with its containers, and is there once the resource inside is, unless that is disabled.
+        if (first is { Kind: ResourceKind.Bundle, Children: [.., var inner] })
+            first = firstTask == "stop"
+                || (firstTask == "start" && Array.TrueForAll(inner.Primitives, each => each.Target is null))
+                ? first.Children[0]
+                : inner;
         if (then.Kind == ResourceKind.Bundle) then = then.Children[thenTask is "start" or "stop" ? 0 : ^1];
         var isAscending = firstTask is "start" or "promote";
         if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isAscending && requiresAll)

@@ -51,7 +51,7 @@ internal sealed class ClusterState
     /// <remarks>A guest needs no device: it ends with its container.</remarks>
     public bool CanFence(Node node) => node.Connection?.Container is { } container
         ? Array.TrueForAll(container.RunningOn, at => at.IsOnline || (at.Kind != NodeKind.Guest && CanFence(at)))
-        : Options.FencingEnabled && (Options.HasWatchdogFencing || HasFenceDevice)
+        : Options.FencingEnabled && !LacksFencing
             && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
 
     public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf([.. Resources]);

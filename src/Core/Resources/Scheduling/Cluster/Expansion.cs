@@ -163,9 +163,11 @@ internal sealed class Expansion
     private static string Next(string address, int by)
     {
         Invariant.That(by >= 0);
-        var dot = address.LastIndexOf('.');
-        return int.TryParse(address.AsSpan(dot + 1), CultureInfo.InvariantCulture, out var last)
-            ? address[..(dot + 1)] + Text(last + by)
-            : address;
+        // The last part runs from 1 to 254.
+        return address.Split('.') is [var first, var second, var third, var fourth]
+            && byte.TryParse(third, CultureInfo.InvariantCulture, out var network)
+            && byte.TryParse(fourth, CultureInfo.InvariantCulture, out var host)
+                ? $"{first}.{second}.{Text(network + (host + by - 1) / 254)}.{Text((host + by - 1) % 254 + 1)}"
+                : address;
     }
 }

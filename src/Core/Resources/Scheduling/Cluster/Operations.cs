@@ -25,8 +25,14 @@ internal static class Operations
     {
         Invariant.That(instance.IsPrimitive);
         var operation = Find(instance, task, interval);
-        return operation?.OnFail ?? Settings(state, instance, operation, task, interval)["on-fail"];
+        return operation?.OnFail ?? Settings(state, instance, operation, task, interval)["on-fail"]
+            ?? (task == "demote" && state.Input.IsOfPacemaker ? OfPromotedRole(instance) : null);
     }
+
+    /// <summary>A demotion without a policy of its own has that of the role which it ends.</summary>
+    private static string? OfPromotedRole(Instance instance) => instance.Definition.Operations.LastOrDefault(
+        each => each is { Name: "monitor", Role: Role.Promoted, Enabled: true, OnFail: not (null or "demote") })
+        ?.OnFail;
 
     public static OperationDefinition? Find(Instance instance, string task, long interval)
     {

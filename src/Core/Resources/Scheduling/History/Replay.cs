@@ -23,7 +23,7 @@ internal sealed class Replay
         _node = node;
         var operations = InOrder(record);
         for (var index = 0; index < operations.Count; index++)
-            if (operations[index].IntervalMs == 0 || !IsSuperseded(operations[index], operations))
+            if (operations[index].Task != "monitor" || !IsSuperseded(operations[index], operations))
                 Apply(operations[index]);
     }
 
@@ -79,7 +79,7 @@ internal sealed class Replay
         return code != operation.Expected && !(isProbe && code is 0 or 7 or 8 or 2 or 5);
     }
 
-    /// <summary>A recurring monitor that failed and has succeeded since is well again.</summary>
+    /// <summary>A monitor or probe that failed and has succeeded since is well again.</summary>
     private static bool IsSuperseded(OperationRecord failure, IReadOnlyList<OperationRecord> all) =>
         Failed(failure) && all.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
             && later.Call >= failure.Call && later.ChangedAt > failure.ChangedAt && !Failed(later));
