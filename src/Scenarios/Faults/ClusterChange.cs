@@ -103,7 +103,7 @@ public sealed record ClusterChange
     private QuorumOptions QuorumOf(ClusterConfiguration cluster)
     {
         var given = Quorum ?? cluster.Quorum;
-        var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
+        var isPair = IsPair ?? (given.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(one => one == 1));
         var plain = QuorumOptions.Exactly(isPair, WaitsForAll ?? (isPair == given.TwoNode ? given.Waits : isPair));
         if (isPair) return plain;
         return plain with

@@ -23,7 +23,12 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     /// <summary>Whether one of two nodes may go on alone.</summary>
     public bool IsTwoNode => configuration.Quorum.TwoNode;
 
-    public void Take(ClusterConfiguration next) => (configuration, _majority) = (next, new MajorityRule(next.Nodes));
+    public void Take(ClusterConfiguration next)
+    {
+        // Else one node of a pair would commit alone, and the other could still go on without it.
+        Invariant.That(!next.Quorum.TwoNode || next.Nodes.All(node => node.Votes <= 1));
+        (configuration, _majority) = (next, new MajorityRule(next.Nodes));
+    }
 
     /// <summary>Whether what these members of a view hold is agreed on.</summary>
     public bool IsAgreed(NodeSet holders, View view)
