@@ -39,6 +39,12 @@ internal static class ExemptionRuns
         ["founded-beside-winner"] = Text(Shrinking,
             "{at: 0s, power-off: n3}, {at: 30s, partition: [n1, [n2, n3]]}, {at: 40s, power-on: all}, "
             + "{at: 50s, disk: {node: n2, how: replaced}}, " + Later),
+        ["recovered-without-winners"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
+            "{at: 5s, power-off: n2}, {at: 15s, power-off: n1}, {at: 16s, power-on: n2}, {at: 50s, recover: n2}, "
+            + Later),
+        ["zones-not-stored"] = Text(
+            $"nodes: {{n1: {{zone: a}}, n2: {{zone: a}}, n3: {{zone: a}}, n4: {{zone: b}}, n5: {{zone: c}}}}, {Switch}",
+            "{at: 0s, power-off: [n4, n5]}, {at: 30s, power-on: all}"),
         ["quorum-moved"] = Text(Shrinking,
             "{at: 5s, power-off: n3}, {at: 15s, power-off: n2}, {at: 25s, power-off: n1}, "
             + "{at: 26s, power-on: [n2, n3]}"),
@@ -94,6 +100,10 @@ internal static class ExemptionRuns
             "{at: 3s, attribute: {node: n2, name: ready, value: '1', until-boot: true}}, "
             + "{at: 6s, disk: {node: n2, how: slow, takes: 100ms}}, {at: 8s, crash: {node: all, down-for: 1s}}, "
             + "{at: 1m, upgrade: all}") + "\nprotocol-levels: {from: 2, to: 3}",
+        ["lost-before-upgrade"] = Text(Trio,
+            "{at: 5s, power-off: [n2, n3]}, {at: 10s, upgrade: n1}, {at: 11s, kill: {node: n1, down-for: 1s}}, "
+            + "{at: 40s, recover: n1}, " + Later)
+            + "\nprotocol-levels: {from: 2, to: 3}",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["node-change-unknown"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "

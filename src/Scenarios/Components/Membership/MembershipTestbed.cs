@@ -12,7 +12,10 @@ public static class MembershipTestbed
         "members that install a view install the same one",
         "Nodes that think themselves in the same view do not agree about it. Look for something said before it was "
         + "durable, or for a stale message that was believed.",
-        static truth => new ViewAgreement(truth));
+        static truth => new ViewAgreement(truth))
+    {
+        Exemptions = [Scenarios.ViewAgreement.LostBeforeUpgrade],
+    };
 
     public static Metric ViewCount { get; } = new(
         "view_count",

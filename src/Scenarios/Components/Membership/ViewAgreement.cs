@@ -21,6 +21,10 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
 
+    public static Exemption LostBeforeUpgrade { get; } = new(
+        "lost-before-upgrade",
+        "A recovery raises the protocol level to 3, which a node that was declared lost may not speak.");
+
     public Aspect Judges => Aspect.Views;
 
     public bool IsExercised => _views.Count > 0;
@@ -72,11 +76,14 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after level {last}";
         last = view.Level;
         foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
-            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level)
+            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level && !IsLost(other, view))
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
                     + $"{truth.Cluster.NameOf(other)} does not speak";
         return null;
     }
+
+    private bool IsLost(NodeId node, View view) => truth.Exemptions.Quorums.IsRevived && !view.Nodes.Contains(node)
+        && view.Level == ClusterGeneration.Level && truth.Exemptions.Grant(LostBeforeUpgrade);
 
     private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

@@ -20,6 +20,14 @@ internal sealed class QuorumSuccession(ITruth truth)
         "founded-beside-winner",
         "A quorum rule has let a minority go on, and a majority on empty disks founds an empty cluster beside it.");
 
+    public static Exemption Recovered { get; } = new(
+        "recovered-without-winners",
+        "An operator has recovered or restored the cluster. Its first view need share no node with the last winners.");
+
+    public static Exemption ZonesNotStored { get; } = new(
+        "zones-not-stored",
+        "At its first start, and after a recovery, a cluster counts a plain majority until it has stored its zones.");
+
     private QuorumHistory History => truth.Exemptions.Quorums;
 
     /// <summary>Only the simulator sees every view, so elsewhere the views are merely recorded.</summary>
@@ -31,7 +39,8 @@ internal sealed class QuorumSuccession(ITruth truth)
             if (ReferenceEquals(_last[node.Index], view)) continue;
             _last[node.Index] = view;
             if (Add(view) is not { } place || !History.HasRules || truth is not IServiceTruth exact) continue;
-            if (!exact.Configurations.Any(file => IsEntitled(place, file, exact.Witness)))
+            if (!exact.Configurations.Any(file => IsEntitled(place, file, exact.Witness))
+                && !(MayCountPlainly(view, exact) && truth.Exemptions.Grant(ZonesNotStored)))
                 return $"{Describe(view)} has quorum, which no rule gives it";
             if ((FindGap(place - 1) ?? FindGap(place)) is { } gap && !IsExempt()) return gap;
         }
@@ -77,20 +86,23 @@ internal sealed class QuorumSuccession(ITruth truth)
         if (earlier.Nodes.Overlaps(later.Nodes)) return null;
 
         // A recovery begins another history, and skips epochs from a view that need not be the last.
-        if (History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2) return null;
+        if (History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2
+            && truth.Exemptions.Grant(Recovered)) return null;
         var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.Winners is { MayBePair: true };
         return isPair && truth.Exemptions.Grant(DisjointPartitions.SplitPair)
             ? null
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
     }
 
+    private bool MayCountPlainly(View view, IServiceTruth exact) =>
+        History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
+        && exact.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0);
+
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)
     {
         var (view, rules) = (_views[place], file.Quorum);
         var lead = MostVotes.Weigh(view.Nodes, file);
         if (lead > 0 || rules.TwoNode) return true;
-        if (History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
-            && MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0) return true;
         if (rules.Witness is not null)
             return (lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms })
                 && ((place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(

@@ -13,7 +13,10 @@ public static class QuorumTestbed
             : truth.Cluster.Quorum.TwoNode ? null : new DisjointPartitions(truth))
     {
         Exemptions =
-            [DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored, QuorumSuccession.FoundedBesideWinner],
+        [
+            DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored, QuorumSuccession.FoundedBesideWinner,
+            QuorumSuccession.Recovered, QuorumSuccession.ZonesNotStored,
+        ],
         WhyUnknown = "of two nodes both may have quorum, and no report shows whether each had waited for the other",
     };
 
