@@ -88,9 +88,7 @@ public sealed class Routes
         foreach (var raised in kind.Raises)
         {
             var hearers = FindHearers(raised);
-            // A plug-in cannot name the internal events of the component that it replaces.
-            var isInternal = !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly;
-            if (hearers.Length == 0 && raised != typeof(Arrived) && !isInternal)
+            if (hearers.Length == 0 && raised != typeof(Arrived) && !IsHiddenFromPlugIn(raised))
                 throw new CompositionFault($"{kind} raises {raised.Name}, and no component hears it");
             routes.Add(new Route(raised, hearers));
         }
@@ -104,6 +102,10 @@ public sealed class Routes
 
         return [.. routes];
     }
+
+    /// <summary>A plug-in cannot name the internal events of the component that it replaces.</summary>
+    private bool IsHiddenFromPlugIn(Type raised) => !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly
+        && Kinds.Any(kind => kind.Create.Target?.GetType().Assembly != raised.Assembly);
 
     private readonly record struct Route(Type Type, int[] Hearers);
 }
