@@ -144,13 +144,11 @@ internal static class ArbiterCommand
         foreach (var cluster in status.Clusters)
         {
             var nodes = cluster.Connected.Select(node => $"node {node.Number} ({node.Address})").DefaultIfEmpty("none");
-            var vote = cluster.Vote is { } last
-                ? $"{string.Join(", ", last.Nodes.Select(node => $"node {node}"))} in epoch {last.Epoch}"
-                : "none";
             output.WriteLine($"Cluster {cluster.Name}");
             output.WriteLine($"  fingerprint: {string.Join("\n  former:      ", cluster.Fingerprints)}");
             output.WriteLine($"  connected:   {string.Join(", ", nodes)}");
-            output.WriteLine($"  last vote:   {vote}");
+            output.WriteLine($"  last vote:   {cluster.Vote?.ToString() ?? "none"}");
+            foreach (var ticket in cluster.Tickets) output.WriteLine($"  ticket:      {ticket}");
         }
     }
 }

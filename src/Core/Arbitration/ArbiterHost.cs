@@ -32,6 +32,7 @@ internal sealed class ArbiterHost
     private readonly IArbiterPorts _ports;
     private readonly IDisk _disk;
     private readonly VoteService _votes;
+    private readonly TicketService _tickets = new();
     private readonly IArbiterService[] _services;
     private readonly Effects _effects = new();
     private readonly Queue<(long After, object Call, Message Answer)> _held = new();
@@ -44,7 +45,7 @@ internal sealed class ArbiterHost
         (_ports, _disk) = (ports, disk);
         disk.Level = ProtocolLevel.Newest;
         _votes = new VoteService(ports.NewIdentity);
-        _services = [_votes, new TicketService()];
+        _services = [_votes, _tickets];
         foreach (var service in _services) service.Start(ports.Now, records);
     }
 
@@ -53,6 +54,11 @@ internal sealed class ArbiterHost
 
     /// <summary>Whether all writes are durable.</summary>
     public bool IsDurable => _durable == _written;
+
+    /// <summary>Sees each decision, for the log.</summary>
+    public Action<Record>? OnWrite { get; init; }
+
+    public IEnumerable<TicketRecord> TicketsOf(string site) => _tickets.StatusAt(_ports.Now, site);
 
     public void OnRequest(ArbiterCaller caller, Message request, object call)
     {
@@ -93,8 +99,14 @@ internal sealed class ArbiterHost
         for (var i = 0; i < _effects.Count; i++)
         {
             Invariant.That(_effects[i].Kind is EffectKind.Write or EffectKind.Delete);
-            if (_effects[i].Event is Record record) _disk.Write(++_written, record);
-            else _disk.Delete(++_written, (RecordRange)_effects[i].Event);
+            if (_effects[i].Event is not Record record)
+            {
+                _disk.Delete(++_written, (RecordRange)_effects[i].Event);
+                continue;
+            }
+
+            _disk.Write(++_written, record);
+            OnWrite?.Invoke(record);
         }
 
         _effects.Clear();

@@ -8,8 +8,6 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class Admissions
 {
-    public const int MaxClusters = 256;
-
     private readonly string _path;
     private readonly SortedDictionary<string, string[]> _clusters = new(StringComparer.Ordinal);
 

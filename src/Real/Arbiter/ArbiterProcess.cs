@@ -47,7 +47,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
     {
         using var data = new DataDirectory(directory, "arbiter");
         var identity = IdentityIn(directory);
-        using var arbiter = new RealArbiter(directory, Time);
+        using var arbiter = new RealArbiter(directory, Time, log);
         using var port = Listen();
         using var control = ArbiterControl.Listen(directory);
         using var ending = new CancellationTokenSource();

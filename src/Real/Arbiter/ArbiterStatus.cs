@@ -1,4 +1,5 @@
-using Ocf.Nodes;
+using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -8,17 +9,29 @@ internal sealed record ArbiterStatus(string Fingerprint, string Address, int Por
 /// <param name="Fingerprints">Two while the cluster replaces its key.</param>
 /// <param name="Vote">The newest grant that the arbiter keeps; null if there is none.</param>
 internal sealed record AdmittedCluster(
-    string Name, string[] Fingerprints, ConnectedNode[] Connected, GrantedVote? Vote);
+    string Name, string[] Fingerprints, ConnectedNode[] Connected, GrantedVote? Vote, ReservedTicket[] Tickets);
 
 internal sealed record ConnectedNode(int Number, string Address);
 
 /// <param name="Epoch">Of the view.</param>
 internal sealed record GrantedVote(ulong Epoch, int[] Nodes)
 {
-    public static GrantedVote? Of(ServedCluster cluster)
+    public static GrantedVote? Of(ViewId view, NodeSet members)
     {
         var nodes = new List<int>();
-        foreach (var node in cluster.GrantedTo) nodes.Add(node.Index);
-        return nodes is [] ? null : new(cluster.GrantedView.Epoch, [.. nodes]);
+        foreach (var node in members) nodes.Add(node.Index);
+        return nodes is [] ? null : new(view.Epoch, [.. nodes]);
     }
+
+    public override string ToString() => $"{string.Join(", ", Nodes.Select(node => $"node {node}"))} in epoch {Epoch}";
+}
+
+/// <param name="ReservedFor">By this arbiter; null for no site. A site needs a majority of the arbiters.</param>
+internal sealed record ReservedTicket(string Name, bool Granted, string? ReservedFor)
+{
+    public static ReservedTicket Of(TicketRecord record) =>
+        new(record.Ticket, record.Term.IsGrant, record.Holder == "" ? null : record.Holder);
+
+    public override string ToString() =>
+        $"{Name} is {(Granted ? "granted" : "not granted")}, and reserved for {ReservedFor ?? "no site"}";
 }

@@ -1,7 +1,9 @@
 using Ocf.Arbitration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Plugins;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -23,13 +25,13 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     private readonly ArbiterHost _host;
     private TaskCompletionSource? _durable;
 
-    public RealArbiter(string directory, TimeProvider time)
+    public RealArbiter(string directory, TimeProvider time, NodeLog log)
     {
         _clock = new RealClock(time);
         _admissions = new Admissions(Path.Combine(directory, "clusters"));
         _disk = new FileDisk(Path.Combine(directory, "votes"), Composition.Codec, OnDurable);
         _disk.Failed += reason => Fail(new StoreFault($"the store failed: {reason}"));
-        _host = new ArbiterHost(this, _disk, _disk.Recovered);
+        _host = new ArbiterHost(this, _disk, _disk.Recovered) { OnWrite = record => LogDecision(record, log) };
     }
 
     /// <summary>Throws the failure of the disk, or the bug, after which nothing more is answered.</summary>
@@ -86,8 +88,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             if (keys.Contains(fingerprint) && !replaces) return;
             if (keys is not [] && !replaces)
                 refusal = $"a cluster {cluster} is admitted with another key; if this is the same cluster, add --force";
-            else if (keys is [] && _admissions.Clusters.Count >= Admissions.MaxClusters)
-                refusal = $"an arbiter serves at most {Admissions.MaxClusters} clusters; remove one first";
+            else if (keys is [] && _admissions.Clusters.Count >= VoteService.MaxClusters)
+                refusal = $"an arbiter serves at most {VoteService.MaxClusters} clusters; remove one first";
             else _admissions.Set(cluster, fingerprint);
             CloseUnadmitted(cluster);
         });
@@ -126,8 +128,12 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             return
             [
                 .. from name in _admissions.Clusters
-                   let vote = served.TryGetValue(name, out var cluster) ? GrantedVote.Of(cluster) : null
-                   select new AdmittedCluster(name, _admissions.KeysOf(name), [.. nodes[name].Distinct()], vote),
+                   let vote = served.TryGetValue(name, out var cluster)
+                       ? GrantedVote.Of(cluster.GrantedView, cluster.GrantedTo)
+                       : null
+                   select new AdmittedCluster(
+                       name, _admissions.KeysOf(name), [.. nodes[name].Distinct()], vote,
+                       [.. _host.TicketsOf(name).Select(ReservedTicket.Of)]),
             ];
         }
     }
@@ -136,6 +142,14 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     {
         lock (_lock) _failed.TrySetCanceled();
         _disk.Dispose();
+    }
+
+    private static void LogDecision(Record record, NodeLog log)
+    {
+        if (record is TicketRecord ticket) log.Notice("ticket", $"{ReservedTicket.Of(ticket)}");
+        if (record is ArbiterVotesRecord { Ledger.Newest: var grant } votes
+            && GrantedVote.Of(grant.View, grant.Members) is { } vote)
+            log.Notice("quorum", $"{votes.Cluster}: the vote goes to {vote}");
     }
 
     private void Fail(Exception fault) => _failed.TrySetException(fault);

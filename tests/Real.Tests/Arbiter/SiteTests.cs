@@ -39,6 +39,9 @@ public sealed class SiteTests : ChangingCluster
         using var refused = await OcfProgram.RunAsync(90, "ticket", "grant", "geo", "--socket", SocketOf("south"));
         Assert.Contains("'north' holds it", refused.Error);
         Assert.StartsWith("geo elsewhere", await AtAsync("south", "ticket list"));
+        const string Reserved = "geo is granted, and reserved for north";
+        await Shell.ExpectAsync(0, Reserved, $"arbiter status --data {Folder.At("arbiter")}");
+        await Nodes["arbiter"].UntilLoggedAsync(Reserved);
 
         await AtAsync("south", "ticket revoke geo");
         await AtAsync("south", "ticket grant geo");

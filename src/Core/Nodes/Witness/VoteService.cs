@@ -14,7 +14,7 @@ internal sealed record ServedCluster(
 /// </summary>
 internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 {
-    public const int MaxClusters = 1024;
+    public const int MaxClusters = 256;
 
     private readonly SortedDictionary<string, (ArbiterVotesRecord Record, VoteContest Contest)> _clusters =
         new(StringComparer.Ordinal);

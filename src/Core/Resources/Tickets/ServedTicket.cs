@@ -20,6 +20,8 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
 
     public TicketRecord Record { get; private set; } = stored;
 
+    public TicketRecord RecordAt(Instant now) => now >= _reservedUntil ? Record with { Holder = "" } : Record;
+
     public bool Matches(TicketRequest request) =>
         request.Arbiters == Record.Arbiters && request.Sites.SequenceEqual(Record.Sites);
 
@@ -35,7 +37,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (Record.Term.Precedes(request.Newest)) (Record, _openedAt) = (Record with { Term = request.Newest }, now);
         if (request.Action == TicketAction.Release && Record.Holder == site && Record.HeldIn.Precedes(request.Term))
             _reservedUntil = now;
-        if (now >= _reservedUntil) Record = Record with { Holder = "" };
+        Record = RecordAt(now);
 
         var isLeased = request.Term.IsGrant && request.Action switch
         {

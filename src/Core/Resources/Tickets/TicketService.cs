@@ -50,6 +50,9 @@ internal sealed class TicketService : IArbiterService
             Remove(ticket.Record, effects);
     }
 
+    public IEnumerable<TicketRecord> StatusAt(Instant now, string site) =>
+        _tickets.Values.Where(each => each.Record.Sites.Contains(site)).Select(each => each.RecordAt(now));
+
     private void Remove(TicketRecord record, Effects effects)
     {
         _tickets.Remove(record.Ticket);
