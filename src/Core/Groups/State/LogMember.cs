@@ -30,7 +30,7 @@ internal sealed class LogMember(
     private ViewId _reportedIn;
     private bool _hasHeardLeader;
 
-    // What the leader had committed when this log reached the entries of the view.
+    // What the leader had committed when this node could first apply an entry of the view.
     private ulong? _backlogEnd;
 
     /// <summary>The view in which the log goes on; null while there is no quorum.</summary>
@@ -215,7 +215,7 @@ internal sealed class LogMember(
         Invariant.That(_agreed <= log.Last.Position);
         if (log.Last.Term == View.Id.Packed)
         {
-            _backlogEnd ??= given.Agreed;
+            if (_backlogEnd is null || machine.At.Term != View.Id.Packed) _backlogEnd = given.Agreed;
             CatchUp(effects);
         }
 

@@ -38,6 +38,20 @@ public sealed class CatchUpTests
         Assert.Single(node.Take<StateCurrent>());
     }
 
+    [Fact]
+    public void The_goal_of_a_catch_up_is_set_by_the_first_commit_that_it_learns_of()
+    {
+        var node = Coordinator();
+        LogPoint[] log = [new(5, 1), new(Both.Id.Packed, 2), new(Both.Id.Packed, 3)];
+        var write = new StateCommand([], [new StateAction(StateActionKind.Set, "a", "1")], "");
+        node.Tell(Peer, new EntriesGiven(
+            Both.Id, default, [new(log[0], null, write), new(log[1], null, StateCommand.Nothing)], Agreed: 0, 0));
+        node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [], Agreed: 3, 0));
+        Assert.Empty(node.Take<StateCurrent>());
+        node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [new(log[2], null, StateCommand.Nothing)], Agreed: 3, 0));
+        Assert.Single(node.Take<StateCurrent>());
+    }
+
     private static ComponentBench Coordinator(params Ocf.Kernel.Record[] records) =>
         new ComponentBench(new ReplicatedState(Self, TestConfiguration.Of(3, new QuorumOptions()), []), Self)
             .Tell(new Started(1, records)).Tell(new ViewInstalled(Both)).Tell(new QuorumDecided(Both, true));
