@@ -56,7 +56,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
-            typeof(ElectorateEstablished),
+            typeof(ElectorateEstablished), typeof(DefinitionsStored),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],

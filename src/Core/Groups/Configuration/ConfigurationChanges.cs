@@ -41,6 +41,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private View? _unsettled;
     private ulong _written;
     private int _level;
+    private bool _hasHeardPeer;
     private bool _isCurrent;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
@@ -80,6 +81,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     public void Step(in Input input, Effects effects)
     {
+        // On an empty disk a heartbeat must bring the protocol level first (LevelAdopted). Revisions are sent again.
+        _hasHeardPeer |= input.Event is PeerDiffers;
+        if (input.Event is ChangeGiven or RevisionPart && _level < Level && !_hasHeardPeer && !isRemote) return;
         switch (input.Event)
         {
             case Started started:

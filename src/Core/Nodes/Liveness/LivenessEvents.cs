@@ -166,6 +166,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <summary>The level in this node's heartbeats. A failed proposal can leave it above that of the view.</summary>
     internal int OwnLevel { get; init; }
+
+    /// <summary>The protocol level in force on the peer.</summary>
+    internal int Level { get; init; }
 }
 
 /// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>

@@ -30,13 +30,13 @@ public sealed class Membership : IMembership, IDescribed, IReported
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
             typeof(NodesDismissed), typeof(LogCaughtUp), typeof(TakeoverBegun), typeof(WitnessSeen),
-            typeof(VoteGranted),
+            typeof(VoteGranted), typeof(PeerDiffers),
         ],
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
-            typeof(ElectorateEstablished), typeof(WitnessReached),
+            typeof(ElectorateEstablished), typeof(WitnessReached), typeof(LevelAdopted),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -110,6 +110,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
         {
             case ConnectivityChanged changed:
                 return OnConnectivityChanged(changed);
+            case PeerDiffers peer:
+                return TryAdoptLevel(peer.Level, effects);
             case PeerStuck stuck:
                 // Its link has dropped what it had, as when contact is lost.
                 _state.IsSpent |= View?.Contains(stuck.Node) == true;
@@ -209,6 +211,21 @@ public sealed class Membership : IMembership, IDescribed, IReported
             default:
                 return false;
         }
+    }
+
+    /// <summary>
+    /// An empty store has the oldest level, which cannot record what runs here. That must be recorded before the peer's
+    /// configuration replaces this one (a-node-on-a-new-disk-remembers-what-it-found-running).
+    /// </summary>
+    private bool TryAdoptLevel(int level, Effects effects)
+    {
+        var isAlone = View is null ? Phase == MembershipPhase.Listening : View.Members.Count == 1;
+        if (!_promise.IsNew || !isAlone || level <= _promise.Level || !_state.Speaks.Contains(level)) return false;
+        // A promise that is under way names its level.
+        if (View is not null && View.Id != _promise.View) return false;
+        _promise.RaiseLevel(level, effects);
+        effects.Raise(new LevelAdopted(level));
+        return true;
     }
 
     private bool OnConnectivityChanged(ConnectivityChanged changed)

@@ -165,3 +165,6 @@ internal static class LifeList
 /// <summary>The nodes that would join by a view which this node has accepted, and others may have installed.</summary>
 /// <param name="Installed">The view of this node.</param>
 internal sealed record JoinersPromised(NodeSet Nodes, ViewId Installed) : Event;
+
+/// <summary>A node on an empty disk has stored the protocol level of its cluster before it joins a view.</summary>
+internal sealed record LevelAdopted(int Level) : Event;

@@ -79,6 +79,12 @@ internal sealed class Promise(NodeSet configured)
 
     public void HearLevel(int level) => HighestLevel = Math.Max(HighestLevel, level);
 
+    public void RaiseLevel(int level, Effects effects)
+    {
+        HearLevel(level);
+        if (level > Level) effects.Write(new LevelRecord(Level = level));
+    }
+
     public void Give(Propose propose, NodeId founder, Effects effects)
     {
         Invariant.That(propose.Epoch > Epoch);
@@ -88,13 +94,7 @@ internal sealed class Promise(NodeSet configured)
         Founder = founder;
         FounderLife = propose.LifeOf(founder);
         LifeList.Merge(_lastSeen, propose.Lives);
-        HearLevel(propose.Level);
-        if (propose.Level > Level)
-        {
-            Level = propose.Level;
-            effects.Write(new LevelRecord(Level));
-        }
-
+        RaiseLevel(propose.Level, effects);
         Invariant.That(Before.Epoch < Epoch);
         Invariant.That(Level <= HighestLevel); // Else the next proposal could be below what this node promised.
         Write(effects);

@@ -35,11 +35,12 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
+            typeof(LevelAdopted),
         ],
         Raises =
         [
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
-            typeof(ResourcesLeftRunning), typeof(TicketsIdle),
+            typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored),
         ],
         Tells = [typeof(FailureNoticed)],
         Commands =
@@ -107,6 +108,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.Date = _watch.SecondsAt(input.Now);
         _resources.Tickets.Now = input.Now;
         if (input.Event is TicketLeasesChanged leases) _resources.Tickets.Take(leases);
+        else if (input.Event is LevelAdopted { Level: >= DefinitionRecord.Level }) StoreDefinitions(effects);
         else StepEvents(input, effects);
         _expiry.AfterStep(effects);
         _detach.AfterStep(effects);
@@ -229,6 +231,12 @@ public sealed class Executor : IInstantiation, IDescribed
         _alone.HasStoodDown = started.Generation?.Role == GenerationRole.StoodDown;
         _calls.ProbeUnknown(effects);
         effects.After(_alone.Patience, new AloneTooLong());
+    }
+
+    private void StoreDefinitions(Effects effects)
+    {
+        _resources.OpenStore(effects);
+        effects.Raise(new DefinitionsStored());
     }
 
     /// <summary>No agent that is at work is disturbed. Reports resume with the manager's CareChanged.</summary>

@@ -85,3 +85,8 @@ public sealed record StateEntered(string Resource, ResourceState State) : TopicN
     internal override Announcement Announce(ComponentContext node) => Announcement.OfPart(
         node, "resource", Resource, State == ResourceState.StopFailed ? "stop-failed" : $"{State}");
 }
+
+/// <summary>
+/// Needs no handler: its receiver inherits the cause, so no cluster file is replaced before these writes are durable.
+/// </summary>
+internal sealed record DefinitionsStored : Event;

@@ -110,7 +110,7 @@ internal abstract class KnownResources
         else _store.Delete(resource.Definition.Id, effects);
     }
 
-    protected void OpenStore(Effects effects)
+    public void OpenStore(Effects effects)
     {
         if (!_store.IsOpen) _store.Replace(Records(), effects);
     }
