@@ -85,6 +85,15 @@ internal static class StandardExcuses
             Name = "definition-lost",
             When = (_, history) => history.HasLostDefinition,
         },
+        new(
+            "A resource is deleted while unmanaged, so it runs on outside the cluster, and its node leaves. If it is "
+            + "created again, no probe can find that instance.",
+            verb => verb is MaintenanceMode or Unmanage,
+            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst)
+        {
+            Name = "released-on-absent-node",
+            When = (_, history) => history.HasLeftWithDeleted,
+        },
     ];
 
     private static bool RestsOnState(Promise promise) =>

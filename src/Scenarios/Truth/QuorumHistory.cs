@@ -21,6 +21,9 @@ internal sealed class QuorumHistory
     /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
     public bool HasLostDefinition { get; set; }
 
+    /// <summary>A node has left the cluster while it ran an instance of a deleted resource.</summary>
+    public bool HasLeftWithDeleted { get; set; }
+
     /// <summary>An operator has recovered or restored the cluster.</summary>
     public bool IsRevived { get; set; }
 

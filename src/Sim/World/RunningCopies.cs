@@ -30,6 +30,10 @@ internal sealed class RunningCopies(PhysicalTruth truth)
         each.Key.Node == node && truth.IsActive(each.Key.Resource, node) && !each.Value.TrueForAll(copy =>
             file.FindResource(copy.Id) is >= 0 and var index && AreSameCopy(copy, file.Resources[index])));
 
+    /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
+    public bool HasDeleted(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
+        && truth.IsActive(each.Key.Resource, node) && each.Value.Exists(copy => file.FindResource(copy.Id) < 0));
+
     public void Start(Resource resource, NodeId node)
     {
         if (!Has(resource, node)) On(resource, node).Add(resource);

@@ -200,6 +200,8 @@ internal sealed class World : IHostObserver
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
+        if (raised is NodeDeparted or LeftCluster && ((raised as NodeDeparted)?.Node ?? node) is var gone)
+            Exemptions.Quorums.HasLeftWithDeleted |= Truth.Copies.HasDeleted(Nodes[gone.Index].Program.File, gone);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);
     }

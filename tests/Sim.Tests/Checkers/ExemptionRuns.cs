@@ -52,6 +52,10 @@ internal static class ExemptionRuns
             "{at: 3s, for: 20s, maintenance-mode: true}, "
             + "{at: 7s, edit: resource update app port=2}, {at: 14s, disk: {node: n1, how: replaced}}",
             app: "prefer: {n1: 100}"),
+        ["released-on-absent-node"] = Text(Trio,
+            "{at: 3s, for: 20s, maintenance-mode: true}, {at: 7s, for: 12s, reconfigure: {remove: app}}, "
+            + "{at: 10s, leave: n1}",
+            app: "prefer: {n1: 100}", more: $"{{id: web, {Dummy}, prefer: {{n2: 100}}}}"),
         ["removed-publisher"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 8s, reconfigure: {without: [n1]}}, {at: 20s, kill: {node: n2, down-for: 100ms}}",
             workload: "{id: w, kind: cluster-topics, clients: 12, think: 200ms, until: 40s}"),
