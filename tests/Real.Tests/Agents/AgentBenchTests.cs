@@ -5,13 +5,17 @@ namespace Ocf.Tests;
 /// <summary>RA5, RA6: the agents of a machine, and what each says of itself.</summary>
 public sealed class AgentBenchTests
 {
+    // Such an agent may call its provider's metadata service whatever the action, so no test runs it.
+    private static readonly string[] Clouds = ["aliyun", "aws", "azure", "gcp", "oci", "openstack"];
+
     [Fact]
     [Needs(Need.ResourceAgents)]
     public async Task Everything_that_resource_agents_installs_describes_itself_well()
     {
         using var bench = new AgentBench();
         // Other packages have faults: DRBD's agent gives validate-all no timeout.
-        var own = bench.Installed().Where(each => each.Provider is "heartbeat" or "pacemaker");
+        var own = bench.Installed().Where(each => each.Provider is "heartbeat" or "pacemaker"
+            && !Clouds.Any(each.Type.StartsWith));
         var agents = await Task.WhenAll(own.Select(each => bench.DescribeAsync(each)));
         Assert.InRange(agents.Length, 100, 1000);
         var faults = agents.SelectMany(each => each.Faults.Select(fault => $"{each.Agent}: {fault}"));

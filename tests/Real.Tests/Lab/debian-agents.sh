@@ -9,7 +9,6 @@ has_address() { ip -o address show dev eth0 | grep -qF " $1/"; }
 
 serves() { exec 3<> "/dev/tcp/$1/$2" && printf 'GET /page HTTP/1.0\r\n\r\n' >&3 && grep -q shared-page <&3; }
 
-listens() { ss -Hltn "sport = :$1" | grep -q .; }
 
 # What the node knows of itself.
 says() { tool "$HOSTNAME" crm_attribute -n "$1" "${3:---lifetime=reboot}" -Gq 2> /dev/null | grep -qxE "$2"; }
@@ -72,10 +71,6 @@ resource link heartbeat:symlink link=/run/link target=/etc/hosts
     effect '[ -L /run/link ]'
 resource program heartbeat:anything binfile=/bin/sleep cmdline_options=86399
     effect 'pgrep -xf "/bin/sleep 86399"'
-resource azure heartbeat:azure-lb nc=/usr/bin/socat port=6100
-    effect 'listens 6100'
-resource google heartbeat:gcp-ilb port=6000
-    effect 'listens 6000'
 
 resource attribute pacemaker:attribute name=serves
     effect 'says serves 1'
