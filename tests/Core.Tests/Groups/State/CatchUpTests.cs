@@ -44,8 +44,8 @@ public sealed class CatchUpTests
         var node = Coordinator();
         LogPoint[] log = [new(5, 1), new(Both.Id.Packed, 2), new(Both.Id.Packed, 3)];
         var write = new StateCommand([], [new StateAction(StateActionKind.Set, "a", "1")], "");
-        node.Tell(Peer, new EntriesGiven(
-            Both.Id, default, [new(log[0], null, write), new(log[1], null, StateCommand.Nothing)], Agreed: 0, 0));
+        LogEntry[] first = [new(log[0], new ProgramCall(Peer, 1, 1), write), new(log[1], null, StateCommand.Nothing)];
+        node.Tell(Peer, new EntriesGiven(Both.Id, default, first, Agreed: 0, 0));
         node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [], Agreed: 3, 0));
         Assert.Empty(node.Take<StateCurrent>());
         node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [new(log[2], null, StateCommand.Nothing)], Agreed: 3, 0));

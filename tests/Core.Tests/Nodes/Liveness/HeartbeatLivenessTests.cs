@@ -163,7 +163,7 @@ public sealed class HeartbeatLivenessTests
     {
         Step(0, new Heartbeat(1, Digest + difference, NodeSet.Of(Self), 0), Peer);
         Assert.Equal(isKeptOut, !_liveness.Hears.Contains(Peer));
-        Assert.Contains(new PeerDiffers(Peer, 1, isKeptOut) { OwnLevel = 1 }, Raised());
+        Assert.Contains(new PeerDiffers(Peer, 1, isKeptOut) { OwnLevel = 1, Level = 1 }, Raised());
     }
 
     [Fact]
