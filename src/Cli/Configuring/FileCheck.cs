@@ -51,6 +51,10 @@ internal static class FileCheck
         var secrets = SecretCheck.Of(file.Cluster, path);
         foreach (var fault in secrets.Unusable.Concat(secrets.Exposed))
             terminal.Error.WriteLine($"{path}: warning: {fault}");
+        if (file.Cluster.Quorum.Device?.Arbiter is { } arbiter && arbiter.Fingerprint.All(digit => digit == '0'))
+            terminal.Error.WriteLine(
+                $"{path}: warning: the arbiter's vote is missing while 'fingerprint' is a placeholder; write the one "
+                + $"that 'ocf arbiter status' prints on {arbiter.Host}");
         return Size(file.Cluster);
     }
 

@@ -63,10 +63,10 @@ internal sealed class SbdImport(
         var own = hasDisk ? [new("disk", Disk(id, parameters))] : parameters.TakeAll(["disk", "device"]);
         var timeout = Sufficient(
             wait, device.IsPoisonPill, what => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {what}"));
-        if (hasDisk && timeout == wait)
+        if (hasDisk)
             ledger.Add(
                 id, ImportImpact.Setup,
-                $"the wait of {id} is estimated as {TimeText.Write(wait)}: set 'timeout' to the msgwait of 'sbd dump'");
+                $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
         if (cluster.Quorum.TwoNode && device.Delays.Max() - device.Delays.Min() < timeout / 4)
             ledger.Add(
                 id, ImportImpact.Fencing,
