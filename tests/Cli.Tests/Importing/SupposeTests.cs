@@ -94,7 +94,7 @@ public sealed class SupposeTests : IDisposable
     {
         var run = await ProgramRun.Of("simulate", _file, "--node-fail", "C", "--over-time", "-o", "json");
         var later = JsonNode.Parse(run.Output)!["overTime"]!;
-        Assert.Equal("c", (string?)Assert.Single(later["fenced"]!.AsArray()));
+        Assert.Equal("C", (string?)Assert.Single(later["fenced"]!.AsArray()));
         Assert.InRange((double)later["services"]![0]!["downSeconds"]!, 15, 20);
         Assert.Equal(0, (double)later["services"]![1]!["downSeconds"]!);
     }
@@ -103,6 +103,6 @@ public sealed class SupposeTests : IDisposable
     public async Task A_rehearsal_takes_the_times_of_the_history()
     {
         var run = await ProgramRun.Of("rehearse", _file, "--seeds", "1");
-        Assert.Matches(@"web is down when.*\n  its node loses power +1[5-9]\.\d s", run.Output);
+        Assert.Matches(@"Web is down when.*\n  its node loses power +1[5-9]\.\d s", run.Output);
     }
 }
