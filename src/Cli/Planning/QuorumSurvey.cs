@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
-using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -33,8 +32,6 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     /// <summary>How long arbiters may hold a first grant back.</summary>
     public TimeSpan LongestReservation =>
         cluster.ArbitratedTickets.Select(each => each.Reservation).DefaultIfEmpty().Max();
-
-    public bool HasWitness => cluster.Quorum.Witness is not null;
 
     public IReadOnlyList<string> Disks => cluster.Quorum.Disk?.Devices ?? [];
 
@@ -68,11 +65,6 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     }
 
     public bool Survives(NodeSet lost) => default(QuorumForecast).WouldLast(cluster, cluster.MemberNodes - lost);
-
-    /// <summary>Whether its scope and its scores allow the service on no other nodes.</summary>
-    public bool IsConfined(ResourceGroup service, NodeSet nodes) =>
-        ((NodesIn(service.QuorumScope) & cluster.AllNodes) - nodes)
-        .Select(node => service.Scores.ElementAtOrDefault(node.Index)).All(score => score < 0);
 
     /// <summary>Each with the key of the file at which it is reported.</summary>
     public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> Findings()

@@ -19,6 +19,8 @@ public sealed record AgentModel(SpanDistribution Start, SpanDistribution Stop, S
 
     public Probability Fails { get; init; }
 
+    internal IReadOnlyList<AgentAttribute> Attributes { get; init; } = [];
+
     /// <summary>How long that action takes.</summary>
     public SpanDistribution Of(AgentAction action) => action switch
     {

@@ -59,6 +59,7 @@ public sealed class AgentModels(AgentModel? usual = null)
                 Promote = values.Span(agent.Take("promote"), "'promote'"),
                 Demote = values.Span(agent.Take("demote"), "'demote'"),
                 Fails = values.Percent(agent.Take("fails"), "'fails'") ?? Probability.Never,
+                Attributes = AgentAttribute.Read(values, agent.Take("attributes")),
             };
             agent.Finish();
             if (!models._models.TryAdd(name.Value, model))

@@ -19,5 +19,6 @@ public static class AgentModelsWriter
         .AddSpan("promote", model.Promote)
         .AddSpan("demote", model.Demote)
         .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails)
+        .Add("attributes", AgentAttribute.Write(model.Attributes))
         .Mapping;
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Resources;
 
@@ -8,17 +9,19 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class SimulatedCluster
 {
+    private static readonly string[] ModelledParameters =
+        ["delay", "method", "pcmk_off_action", "pcmk_reboot_action", "pcmk_status_action"];
+
     /// <summary>
-    /// The mapping <c>cluster</c> of a scenario file. Parameters of agents and commands of heuristics stay behind:
-    /// the simulator does not need them, and among them are passwords.
+    /// The mapping <c>cluster</c> of a scenario file. Parameters of agents and commands of heuristics stay behind,
+    /// because among them are passwords. Only those that change the course of a fencing are kept.
     /// </summary>
     /// <param name="devices">Null if all fence devices take the usual time.</param>
     public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null)
     {
-        var plain = cluster with
+        var plain = Map(cluster, WithoutParameters) with
         {
-            Fencing = [.. cluster.Fencing.Select(device => device with { Parameters = [] })],
-            Groups = [.. cluster.Groups.Select(WithoutParameters)],
+            Fencing = [.. cluster.Fencing.Select(WithoutSecrets)],
             Quorum = cluster.Quorum with
             {
                 Device = WithoutCommands(cluster.Quorum.Device),
@@ -27,6 +30,27 @@ public static class SimulatedCluster
         };
         return YamlWriter.Write(new MappingBuilder().Add("cluster", ClusterWriter.Tree(plain, devices)).Mapping);
     }
+
+    /// <summary>Changes each group, and the patterns from which replicas are written.</summary>
+    internal static ClusterConfiguration Map(ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
+    {
+        return cluster with { Groups = [.. cluster.Groups.Select(change).Select(WithPattern)] };
+
+        ResourceGroup WithPattern(ResourceGroup group)
+        {
+            if (group.Instance is not { Owner: var owner } instance) return group;
+            var changed = instance with { Owner = owner with { Pattern = change(owner.Pattern) } };
+            return group with { Members = [.. group.Members.Select(member => member with { Instance = changed })] };
+        }
+    }
+
+    /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
+    internal static TimeSpan AgentDelay(FencingDevice device) => TimeSpan.FromSeconds(ushort.TryParse(
+        device.Parameters.FirstOrDefault(each => each.Key == "delay").Value?.TrimEnd('s'),
+        CultureInfo.InvariantCulture, out var seconds) ? (long)seconds : 0);
+
+    private static FencingDevice WithoutSecrets(FencingDevice device) =>
+        device with { Parameters = [.. device.Parameters.Where(each => ModelledParameters.Contains(each.Key))] };
 
     private static T? WithoutCommands<T>(T? witness)
         where T : WitnessOptions => witness is null ? null : witness with

@@ -54,4 +54,7 @@ public sealed record RunOptions
 
     /// <summary>The name of an exemption that is not granted, to show that it is needed.</summary>
     internal string? DeniedExemption { get; init; }
+
+    /// <summary>Measures each change in place of the meters, and ends the run by <see cref="IsGivenUp"/>.</summary>
+    internal Action<World, Scenarios.Aspect>? Observer { get; init; }
 }

@@ -155,7 +155,8 @@ internal sealed class ScenarioRun
         _promises.Look(changed);
         _workloads.Look(changed);
         if (HasBegun()) _judge.Observe(now, _facts);
-        _meters.Look();
+        if (_options.Observer is { } observer) observer(_world, changed);
+        else _meters.Look();
         _world.Truth.Observed();
         _script.Look();
         WatchDeadline();
@@ -186,6 +187,7 @@ internal sealed class ScenarioRun
         if (now < _nextGlance) return false;
         _nextGlance = now + Glance;
         if (_options.IsGivenUp()) return true;
+        if (_options.Observer is not null) return false;
         return _steps.AllDone && _workloads.AreOver && _commands.AreOver && IsSettled(now);
     }
 

@@ -85,6 +85,8 @@ internal sealed class Beliefs(World world)
         _knownOff[node.Index] = NodeSet.Empty;
     }
 
+    public NodeSet KnownOffOn(NodeId node) => _knownOff[node.Index];
+
     public void Observed()
     {
         NewlyInstalled.Clear();

@@ -134,8 +134,9 @@ internal sealed class PowerDevice : IWorldPart
     private void Serve(PowerSession session)
     {
         session.Fault = TakeFault(session.Requester.Id, session.Call.Target, out var takes);
-        // MODEL: no node runs a crash kernel, so fence_kdump waits in vain.
-        if (session.Call.Device.IsKdump) session.Fault = DeviceFaultKind.Hang;
+        // MODEL: fence_kdump waits in vain. Only as a slow device does it hear the crash kernel of a dead node.
+        var dumps = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
+        if (session.Call.Device.IsKdump && !dumps) session.Fault = DeviceFaultKind.Hang;
         if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch
@@ -145,6 +146,7 @@ internal sealed class PowerDevice : IWorldPart
             _ => _dice.Draw(
                 (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
+        if (session.Call.Action == PowerAction.Off) duration += SimulatedCluster.AgentDelay(session.Call.Device).Ticks;
         _world.Simulation.Schedule(duration, new Occurrence(this, Completed, 0, 0, session));
     }
 

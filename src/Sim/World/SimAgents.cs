@@ -37,6 +37,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly SimNode _node;
     private readonly Dice _dice;
     private readonly List<AgentRun> _running = [];
+    private readonly Dictionary<AttributeName, string?> _sent = [];
     private SimService?[]? _services;
 
     public SimAgents(World world, SimNode node)
@@ -253,6 +254,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void Reply(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
+        if (outcome == AgentOutcome.Exited) SetAttributes(resource.Index);
         if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
         {
             agent.Finish(run.Call, () => End(run, outcome, exitCode, reason));
@@ -273,6 +275,23 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
 
         End(run, outcome, exitCode, reason);
+    }
+
+    /// <summary>Like <c>attrd_updater</c> the agent does not wait for the commit.</summary>
+    private void SetAttributes(int resource)
+    {
+        var (cables, owner) = (_world.Network.Cables, _world.Configuration.NameOf(_node.Id));
+        foreach (var attribute in ModelOf(resource).Attributes)
+        {
+            var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);
+            var value = !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
+                _world.Truth.Promotion(resource).ActiveOn.Contains(_node.Id),
+                cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
+            if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
+            _sent[name] = value;
+            var call = _node.Programs.Connect(new ScoreTold(static () => { }));
+            _node.Schedule(0, NodeInput.Command, 0, new SetAttribute(name, value, attribute.Dampen) { Call = call });
+        }
     }
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)

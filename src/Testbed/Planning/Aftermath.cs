@@ -33,7 +33,7 @@ internal sealed class Aftermath : IAftermath
     public void WriteText(TextWriter output)
     {
         output.WriteLine();
-        output.WriteLine($"Over Time ({Words.Exact(RehearsalCell.Patience)} in the simulator):");
+        output.WriteLine($"Over Time ({Words.Exact(RehearsedCluster.LeastTimeout)} in the simulator):");
         foreach (var (after, text) in _events) output.WriteLine($"  * {Rehearsal.Seconds(after),7}  {text}");
         if (_events.Count == MaxEvents) output.WriteLine("  * and more");
         output.WriteLine();

@@ -13,7 +13,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
     /// <summary>Late enough for agents that take minutes to start.</summary>
     public static readonly TimeSpan EventsAt = TimeSpan.FromMinutes(10);
 
-    public static readonly TimeSpan End = EventsAt + RehearsalCell.Patience;
+    public static readonly TimeSpan End = EventsAt + RehearsedCluster.LeastTimeout;
 
     private static readonly string Now = TimeText.Write(EventsAt);
 
@@ -26,7 +26,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
             ocf: 1
             name: over-time
             limit: 1h
-            {RehearsedCluster.Of(supposed.Cluster, AgentModels.Measured, supposed.History, DeviceModels.Measured).Text}
+            {new RehearsalModels(supposed.Cluster, new KnownTimes(new(), new(), supposed.History), guesses: false).Text}
             steps:
             {string.Concat(Nodes().Concat(Places()).Concat(Events()).Select(step => $"  - {{{step}}}\n"))}
             expect:

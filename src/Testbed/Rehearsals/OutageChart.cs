@@ -1,6 +1,4 @@
 using System.Globalization;
-using Ocf.Resources;
-using Ocf.Scenarios;
 using static Ocf.Cli.TimelinePage;
 
 namespace Ocf.Cli;
@@ -13,30 +11,25 @@ internal sealed class OutageChart
 
     private readonly TimelineRun _run;
     private readonly TextWriter _page;
-    private readonly Band _outage;
+    private readonly Outage _outage;
     private readonly long _from;
     private readonly long _until;
 
-    /// <param name="fault">The virtual time of the fault.</param>
-    public OutageChart(TimelineRun run, TimeSpan fault, TextWriter page)
+    public OutageChart(TimelineRun run, Outage outage, TextWriter page)
     {
-        (_run, _page) = (run, page);
-        var back = RehearsalCell.ReturnIn(run.Result);
-        var isBack = back.Verdict == Verdict.Held;
-        var downtime = isBack ? back.At - fault : Endless;
-        _outage = isBack
-            ? new Band(fault.Ticks, back.At.Ticks, "outage", $"down for {Rehearsal.Seconds(downtime)}")
-            : new Band(fault.Ticks, run.End, "outage", "down until repaired");
-        var margin = Math.Max(downtime.Ticks / 4, TimeSpan.TicksPerSecond);
-        (_from, _until) = (fault.Ticks - margin, Math.Min(run.End, (fault + downtime).Ticks + margin));
+        (_run, _page, _outage) = (run, page, outage);
+        var fault = outage.FaultAt.Ticks;
+        var end = outage.Spans is not [.., var last] ? fault : outage.IsLost ? last.From + Endless.Ticks : last.Until;
+        var margin = Math.Max((end - fault) / 4, TimeSpan.TicksPerSecond);
+        (_from, _until) = (Math.Max(0, fault - margin), Math.Min(run.End, end + margin));
     }
 
     public static string Percent(double share) => (100 * share).ToString("0.##", CultureInfo.InvariantCulture) + "%";
 
-    public void Write(ResourceGroup service)
+    public void Write(RehearsedService service)
     {
         _page.WriteLine("<div class=\"chart\">");
-        Row("service", [new(_from, _outage.From, "active", "up"), _outage, new(_outage.Until, _until, "active", "up")]);
+        Row("service", ServiceBands());
         var nodes = NodeBands.Of(_run);
         foreach (var node in _run.Scenario.Cluster.AllNodes)
         {
@@ -44,11 +37,27 @@ internal sealed class OutageChart
             foreach (var member in service.Members) Row(Text(member.Id), ResourceBands.Of(_run, member.Index, node));
         }
 
-        var second = TimeSpan.TicksPerSecond;
-        var step = ((long[])[1, 2, 5, 10, 30]).FirstOrDefault(one => 10 * one * second >= _until - _from, 60) * second;
+        var (second, fault) = (TimeSpan.TicksPerSecond, _outage.FaultAt.Ticks);
+        var step = second * ((long[])[1, 2, 5, 10, 30, 60, 120, 300])
+            .FirstOrDefault(one => 10 * one * second >= _until - _from, 600);
         Row("since the fault", Enumerable.Range(0, 10).Select(i => new Band(
-            _outage.From + i * step, _outage.From + (i + 1) * step, "tick", $"{i * step / second} s")));
+            fault + i * step, fault + (i + 1) * step, "tick", $"{i * step / second} s")));
         _page.WriteLine("</div>");
+    }
+
+    private IEnumerable<Band> ServiceBands()
+    {
+        var up = _from;
+        foreach (var (from, until) in _outage.Spans)
+        {
+            yield return new Band(up, from, "active", "up");
+            yield return new Band(from, until, "outage", _outage.IsLost && until == _run.End
+                ? "down until repaired"
+                : $"down for {Rehearsal.Seconds(new TimeSpan(until - from))}");
+            up = until;
+        }
+
+        yield return new Band(up, _until, "active", "up");
     }
 
     /// <param name="label">As HTML.</param>

@@ -1,87 +1,118 @@
-using Ocf.Configuration;
-using Ocf.Resources;
+using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>One fault that strikes one service.</summary>
-internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup Service, RehearsedFault Fault)
+/// <summary>One fault on one node, and the services that its runs measure.</summary>
+internal sealed class RehearsalCell(
+    RehearsedCluster cluster, RehearsedFault fault, IReadOnlyList<RehearsedService> services, NodeId node)
 {
-    /// <summary>A service that is down for longer counts as down for good, if its agents are quick.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private const int LongestName = 63;
 
-    /// <inheritdoc cref="RestartTime"/>
-    public TimeSpan Restart { get; init; }
+    /// <summary>Longer intervals and failure timeouts are not waited for.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
-    /// <summary>Is added to the time before the fault and to the patience. Both have 30 s to spare.</summary>
-    public TimeSpan Allowance => TimeSpan.FromMinutes(
-        Math.Round(Restart.TotalMinutes) + Math.Ceiling(new QuorumSurvey(Cluster).LongestReservation.TotalMinutes));
+    /// <summary>The fault comes at any phase of the monitor or of the heartbeats.</summary>
+    private TimeSpan Window => cluster.Cluster.Timing.Token is var token && Monitor < token ? token : Monitor;
 
-    public string Name => $"{Service.Id}-{Fault.Name}";
+    private TimeSpan Monitor => LongestOf(service =>
+        service.Lasts.Max(last => service.MonitorOf(last) * last.Watch.Failures));
 
-    private bool IsPromotable => Service.CloneOptions is { IsPromotable: true };
+    private TimeSpan Hold => cluster.Hold + fault.Latency + Monitor;
 
-    /// <summary>The service serves again: a database through its promoted instance.</summary>
-    public static string IsBack(ResourceGroup service) => service.CloneOptions switch
+    private TimeSpan Timeout =>
+        cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Lasts.First().FailureTimeout);
+
+    private TimeSpan Limit => 4 * cluster.AtRest + Window + 3 * Timeout;
+
+    /// <summary>The cell as a scenario file that claims the recovery of one service.</summary>
+    public string Write(RehearsedService service, SeedSet seeds)
     {
-        null => $"running({service.Id})",
-        { IsPromotable: true } => $"promoted({service.Id}) >= 1",
-        _ => $"active({service.Id}) >= 1",
-    };
-
-    /// <summary>Whether the service ran before the fault.</summary>
-    public static bool HasRun(RunResult run) => run.Claims.Single(each => each.Claim.Id == "ran").Seen;
-
-    /// <summary>Whether and when the service was back.</summary>
-    public static ClaimResult ReturnIn(RunResult run) => run.Claims.Single(each => each.Claim.Id == "back");
-
-    /// <summary>
-    /// How long a service must run to count as back. A node that hangs or is cut off has its services until it is
-    /// fenced, and serves nobody meanwhile. Nor is a service back that is still being stopped.
-    /// </summary>
-    private TimeSpan Hold =>
-        5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5 + (long)Restart.TotalSeconds)
-        + Cluster.Properties.PriorityFencingDelay + Fault.Latency
-        + Cluster.Fencing.SelectMany(each => each.Delays.Append(each.IsWatchdog ? 2 * each.Timeout : default))
-            .DefaultIfEmpty().Max();
-
-    /// <summary>The cell as a plain scenario file.</summary>
-    /// <param name="cluster">The parts <c>cluster</c> and <c>agents</c> of the file.</param>
-    public string Write(string cluster, SeedSet seeds)
-    {
-        var part = Service.Members[^1].Id;
-        var homes = IsPromotable ? $"primary({part})" : $"owner({part})";
-
-        // Of many equal instances any will do.
-        var home = Service.CloneOptions is { IsPromotable: false } or { PromotedMax: > 1 } ? $"any-{homes}" : homes;
-        var quiet = 60 + (long)Allowance.TotalSeconds;
-        var steps = Fault.Steps.Replace("WHEN", $"{quiet}s..{quiet + 10}s").Replace("HOME", home).Replace("PART", part)
-            .Replace("HANG", RehearsedFault.HangIn(Cluster));
+        var name = $"{service.Id}-{fault.Name}";
+        var (from, until) = (TimeText.Write(cluster.AtRest), TimeText.Write(cluster.AtRest + Window));
+        string[] steps =
+        [
+            .. fault.Before.SelectMany(Fill).Select(verb => $"at: {from}, {verb}"),
+            .. Fill(fault.Verb).Select((verb, i) =>
+                (i == 0 ? $"at: {from}..{until}, id: fault, " : "after: 0s, ") + verb),
+            .. fault.After.SelectMany(Fill),
+        ];
+        var homes = $"{(service.NeedsPrimary ? "primary" : "owner")}({service.Lasts.First().Id})";
         return $"""
             ocf: 1
-            name: {Name}
-            summary: "A rehearsal: what happens to {Service.Id} when {Fault.Title}?"
+            name: {name[..Math.Min(name.Length, LongestName)]}
+            summary: "A rehearsal: what happens to {service.Id} when {fault.Title}?"
             seeds: {seeds}
-            limit: {TimeText.Write(TimeSpan.FromMinutes(2) + Patience + 2 * Allowance + Hold)}
+            limit: {TimeText.Write(Limit)}
 
-            {cluster.TrimEnd()}
+            {cluster.Models.Text.TrimEnd()}
 
             steps:
-            {RehearsedFault.InitialSteps(Cluster)}  {steps}
-
+            {RehearsedFault.InitialSteps(cluster.Given)}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
             expect:
               sometimes:
                 - id: ran
-                  that: "{IsBack(Service)}"
+                  that: "{service.IsUp}"
                   until: fault
               eventually:
                 - id: back
-                  that: "{IsBack(Service)} and not hampered({homes})"
+                  that: "{service.IsUp} and not hampered({homes})"
                   after: fault
-                  within: {TimeText.Write(Patience + Allowance)}
+                  within: {TimeText.Write(Timeout + cluster.AtRest)}
                   hold: {TimeText.Write(Hold)}
 
             """;
+    }
+
+    /// <summary>Without claims, because the meter judges all services at once.</summary>
+    public Scenario Read()
+    {
+        var scenario = RehearsedCluster.Read(Write(services[0], SeedSet.One));
+        return scenario with { Expect = scenario.Expect with { Claims = [] } };
+    }
+
+    public TimelineRun Record(ulong seed) => TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)));
+
+    /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
+    public Outage[] Run(Scenario scenario, ulong seed)
+    {
+        var meter = new DowntimeMeter(services);
+        var run = ScenarioRunner.Run(scenario, seed, OptionsOf(meter));
+        if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
+        var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
+        var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
+        var cause = meter.Reachable.IsEmpty ? OutageCause.NoNode
+            : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
+            : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
+            : OutageCause.NotStarted;
+        var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
+        return
+        [
+            .. from service in services
+               let spans = meter.OutagesSince(service, at)
+               let end = spans.Length == 0 ? 0 : spans[^1].Until
+               select new Outage(this, service, seed, meter.NodesBefore(service, at), at, spans)
+               {
+                   Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
+                       : end == run.VirtualTime.Ticks ? cause
+                       : OutageCause.None,
+                   Broken = broken,
+                   WasFenced = wasFenced,
+               },
+        ];
+    }
+
+    private RunOptions OptionsOf(DowntimeMeter meter) => meter.Options(cluster.AtRest + Window, Hold, Timeout);
+
+    private TimeSpan LongestOf(Func<RehearsedService, TimeSpan> wait) =>
+        fault.IsDeath ? services.Select(wait).Where(each => each <= LongestWait).DefaultIfEmpty().Max() : default;
+
+    private IEnumerable<string> Fill(string pattern)
+    {
+        var text = pattern.Replace(RehearsedFault.Home, cluster.Cluster.NameOf(node));
+        return text.Contains(RehearsedFault.Part, StringComparison.Ordinal)
+            ? services.SelectMany(service => service.Lasts).Select(last => text.Replace(RehearsedFault.Part, last.Id))
+            : [text];
     }
 }

@@ -5,11 +5,14 @@ internal static class RehearsalFolder
 {
     public const string Page = "index.html";
 
-    public static void SaveScenario(string folder, string name, string text) =>
+    private static void SaveScenario(string folder, string name, string text) =>
         TextFile.Save(Path.Combine(folder, $"{name}.yaml"), writer => writer.Write(text));
 
     public static void Save(string folder, Rehearsal rehearsal, CancellationToken stop)
     {
+        foreach (var row in rehearsal.Rows)
+            if (row.Shown is { } shown)
+                SaveScenario(folder, row.Name, shown.Cell.Write(row.Service, rehearsal.Seeds));
         SaveScenario(folder, RehearsalSwarm.Name, rehearsal.Swarm.Text);
         foreach (var failure in rehearsal.Swarm.Failures)
         {

@@ -9,41 +9,83 @@ internal static class RehearsalJson
 
     public static void Write(Rehearsal rehearsal, Stream stream)
     {
-        var (cluster, rows, swarm) = rehearsal;
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();
         json.WriteString("format", Format);
-        json.WriteString("cluster", cluster.Name);
-        json.WriteStartArray("faults");
-        foreach (var row in rows)
+        json.WriteString("cluster", rehearsal.Name);
+        json.WriteString("caveat", Rehearsal.Caveat);
+        Objects(json, "importRemarks", rehearsal.Source.Remarks, remark =>
         {
-            json.WriteStartObject();
-            json.WriteString("service", row.Cell.Service.Id);
-            json.WriteString("fault", row.Cell.Fault.Name);
-            json.WriteNumber("runs", row.Runs);
-            json.WriteNumber("lost", row.Lost);
-            json.WriteNumber("medianSeconds", JsonText.Seconds(row.Median));
-            json.WriteNumber("worstSeconds", JsonText.Seconds(row.Worst));
-            if (row.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
-            json.WriteNumber("worstSeed", row.ShownSeed);
-            if (!row.IsGood) json.WriteString("cure", row.Advice.Cure);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteNumber("randomRuns", swarm.Runs);
-        json.WriteStartArray("randomFailures");
-        foreach (var failure in swarm.Failures)
+            json.WriteString("impact", Rehearsal.Word(remark.Impact));
+            json.WriteString("file", remark.File);
+            json.WriteNumber("line", remark.Line);
+            json.WriteString("what", remark.What);
+        });
+        var advice = rehearsal.Advice.ToDictionary(each => each.Before);
+        Objects(json, "faults", rehearsal.Rows, row =>
         {
-            json.WriteStartObject();
+            json.WriteString("service", row.Service.Id);
+            json.WriteString("fault", row.Fault.Name);
+            Figures(json, row);
+            if (row.Shown?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
+            json.WriteNumber("worstSeed", row.Shown?.Seed ?? rehearsal.Seeds.All().First());
+            if (advice.TryGetValue(row, out var given)) Write(json, given);
+        });
+        json.WriteNumber("randomRuns", rehearsal.Swarm.Runs);
+        Objects(json, "randomFailures", rehearsal.Swarm.Failures, failure =>
+        {
             json.WriteString("what", failure.What);
-            json.WriteNumber("runs", failure.Runs);
-            json.WriteNumber("firstSeed", failure.Seed);
+            json.WriteNumber("runs", failure.Seeds.Count);
+            json.WriteNumber("firstSeed", failure.Seeds[0]);
             json.WriteString("cure", failure.Cure);
+        });
+        Objects(json, "times", rehearsal.Times, source =>
+        {
+            json.WriteString("of", source.Subject);
+            json.WriteString("basis", Rehearsal.Word(source.Basis));
+            json.WriteString("takes", source.Times);
+        });
+        Strings(json, "assumptions", rehearsal.Assumed);
+        json.WriteEndObject();
+    }
+
+    private static void Write(Utf8JsonWriter json, Advice advice)
+    {
+        json.WriteString(advice.Before.IsGood ? "faster" : "cure", advice.Cure);
+        json.WriteString("why", advice.Before.Why);
+        Strings(json, "rejected", advice.Rejected);
+        if (advice.After is not { } after) return;
+        json.WriteStartObject("after");
+        Figures(json, after);
+        json.WriteEndObject();
+    }
+
+    private static void Figures(Utf8JsonWriter json, RehearsalRow row)
+    {
+        json.WriteNumber("runs", row.Runs);
+        json.WriteNumber("lost", row.Lost);
+        json.WriteNumber("medianSeconds", JsonText.Seconds(row.Median));
+        json.WriteNumber("worstSeconds", JsonText.Seconds(row.Worst));
+        json.WriteString("basis", Rehearsal.Word(row.Basis));
+    }
+
+    private static void Strings(Utf8JsonWriter json, string name, IEnumerable<string> items)
+    {
+        json.WriteStartArray(name);
+        foreach (var item in items) json.WriteStringValue(item);
+        json.WriteEndArray();
+    }
+
+    private static void Objects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
+    {
+        json.WriteStartArray(name);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            write(item);
             json.WriteEndObject();
         }
 
         json.WriteEndArray();
-        json.WriteEndObject();
     }
 }

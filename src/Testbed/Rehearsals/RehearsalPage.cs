@@ -1,4 +1,3 @@
-using Ocf.Sim;
 using static Ocf.Cli.TimelinePage;
 
 namespace Ocf.Cli;
@@ -7,14 +6,26 @@ namespace Ocf.Cli;
 /// <param name="saveTimeline">Writes the whole timeline beside the page; null if the page stands alone.</param>
 internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action<string, TimelineRun>? saveTimeline)
 {
+    /// <summary>A timeline needs a recorded run, which is slow and large. The worst rows get one.</summary>
+    private const int MostTimelines = 60;
+
+    /// <summary>The most timelines times resources.</summary>
+    private const int MostRecorded = 1500;
+
+    private readonly HashSet<RehearsalRow> _charted =
+    [
+        .. rehearsal.Rows.OrderByDescending(row => row.Shown?.Severity)
+            .Take(Math.Min(MostTimelines, MostRecorded / rehearsal.Source.Cluster.Resources.Count)),
+    ];
+
     private readonly TimeSpan _longest = rehearsal.Rows.Select(row => row.Worst).Append(TimeSpan.FromSeconds(1)).Max();
 
     public void Write()
     {
-        var name = Text(rehearsal.Cluster.Name);
+        var name = Text(rehearsal.Name);
         var (style, verdict) = rehearsal.IsGood
-            ? ("good", "Every service comes back after every fault.")
-            : ("bad", "This cluster does not get over every fault.");
+            ? ("good", "Every service comes back after every rehearsed fault.")
+            : ("bad", "This cluster does not recover from every fault.");
         page.WriteLine($"""
             <!DOCTYPE html>
             <html lang="en">
@@ -25,13 +36,14 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
             <style>{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
             <h1>Rehearsal of {name}</h1>
             <p><strong class="{style}">{verdict}</strong> <span class="quiet">{rehearsal.Size}</span></p>
+            <p>{Rehearsal.Caveat}</p>
             """);
-        foreach (var (title, items) in rehearsal.Advice)
-            page.WriteLine($"<h2>{title}</h2><ul>{string.Concat(items.Select(item => $"<li>{Text(item)}</li>"))}</ul>");
-        foreach (var service in rehearsal.Rows.GroupBy(row => row.Cell.Service))
+        foreach (var section in rehearsal.Findings.Prepend(rehearsal.Import)) Write(section);
+        foreach (var service in rehearsal.Rows.GroupBy(row => row.Service))
         {
             page.WriteLine($"""
-                <header><h2>{Text(service.Key.Id)} is down when</h2><span>median</span><span>worst</span></header>
+                <header><h2>{Text(service.Key.Id)} is down when</h2><span>median</span><span>worst</span>
+                <span></span><span>times</span></header>
                 """);
             foreach (var row in service) Write(row);
         }
@@ -39,29 +51,47 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
         page.WriteLine($"<h2>{RehearsalSwarm.Title}</h2><p>After their repair, {rehearsal.Swarm.Summary}.</p><ul>");
         foreach (var failure in rehearsal.Swarm.Failures)
             page.WriteLine($"""
-                <li><span class="bad">{Text(failure.What)}</span> ({Words.Count(failure.Runs, "run")}, first with seed
-                {failure.Seed}). {Text(failure.Cure)} {Links(failure.Name)}</li>
+                <li><span class="bad">{Text(failure.What)}</span> ({failure.Share}).
+                {Text(failure.Cure)} {Links(failure.Name)}</li>
                 """);
-        page.WriteLine("</ul></html>");
+        page.WriteLine("</ul>");
+        foreach (var section in rehearsal.Notes) Write(section);
+        page.WriteLine("</html>");
+    }
+
+    private void Write(ReportSection section)
+    {
+        var items = section.Items.Select(lines => $"<li>{string.Join("<br>", lines.Select(Text))}</li>\n");
+        if (section.Items.Length > 0) page.WriteLine($"<h2>{section.Title}</h2><ul>{string.Concat(items)}</ul>");
     }
 
     private void Write(RehearsalRow row)
     {
-        var trouble = row.Broken is { } broken ? $"{broken.Promise.Id} is broken" : row.Outage;
-        var figures = trouble != "" ? $"<strong class=\"bad\">{trouble}</strong>" : $"""
+        var figures = !row.IsGood ? $"<strong class=\"bad\">{row.Trouble}</strong>" : $"""
             <span>{Rehearsal.Seconds(row.Median)}</span><span>{Rehearsal.Seconds(row.Worst)}</span>
             <span class="bar"><i style="width:{OutageChart.Percent(row.Worst / _longest)}"></i>
             <i style="width:{OutageChart.Percent(row.Median / _longest)}"></i></span>
+            <span class="quiet">{Rehearsal.Word(row.Basis)}</span>
             """;
-        var run = TimelineRun.Make(row.Scenario, row.ShownSeed, new RunOptions { StopAtFailure = false });
-        saveTimeline?.Invoke(row.Cell.Name, run);
         page.WriteLine($"""
-            <details id="{Text(row.Cell.Name)}"{(row.IsGood ? "" : " open")}>
-            <summary><span>{Text(row.Cell.Fault.Title)}</span>{figures}</summary>
+            <details id="{Text(row.Name)}"{(row.IsGood ? "" : " open")}>
+            <summary><span>{Text(row.Title)}</span>{figures}</summary>
             """);
-        if (row.Runs > 0 && run.Result.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is { } fault)
-            new OutageChart(run, fault.At, page).Write(row.Cell.Service);
-        page.WriteLine($"<p class=\"quiet\">The worst run, seed {row.ShownSeed}. {Links(row.Cell.Name)}</p></details>");
+        if (row.Shown is { } shown)
+        {
+            var more = "Only the worst rows have a timeline.";
+            if (_charted.Contains(row))
+            {
+                var run = shown.Cell.Record(shown.Seed);
+                saveTimeline?.Invoke(row.Name, run);
+                new OutageChart(run, shown, page).Write(row.Service);
+                more = Links(row.Name);
+            }
+
+            page.WriteLine($"<p class=\"quiet\">The worst run, seed {shown.Seed}. {more}</p>");
+        }
+
+        page.WriteLine("</details>");
     }
 
     private string Links(string name) => saveTimeline is null

@@ -1,79 +1,92 @@
+using Ocf.Resources;
 using Ocf.Scenarios;
-using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>What all runs of a cell came to.</summary>
-internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
+/// <summary>What all runs of one fault did to one service.</summary>
+internal sealed class RehearsalRow(
+    RehearsedCluster cluster, RehearsedService service, RehearsedFault fault, IReadOnlyList<Outage> outages)
 {
-    private readonly List<TimeSpan> _downtimes = [];
-    private TimeSpan _longestFencing;
+    private readonly long[] _downtimes =
+        [.. outages.Where(one => !one.IsLost).Select(one => one.Downtime.Ticks).Order()];
 
-    public RehearsalCell Cell => cell;
+    public RehearsedService Service => service;
 
-    public Scenario Scenario => scenario;
+    public RehearsedFault Fault => fault;
 
-    public int Runs { get; private set; }
+    public string Name => $"{service.Id}-{fault.Name}";
+
+    public string Title => !fault.IsDeath ? fault.Title
+        : service.NeedsPrimary ? "its primary dies"
+        : service.IsReplicated ? "one instance dies"
+        : service.Members.Count() > 1 ? $"its last member, {service.Lasts.First().Id}, dies"
+        : fault.Title;
+
+    public int Runs => outages.Count;
 
     /// <summary>Runs in which the service did not come back while the fault lasted.</summary>
-    public int Lost { get; private set; }
+    public int Lost => Runs - _downtimes.Length;
 
-    /// <summary>The first promise that was broken, and the seed that shows it; null if none was.</summary>
-    public (Promise Promise, ulong Seed)? Broken { get; private set; }
+    /// <summary>The worst run; null if the service never ran.</summary>
+    public Outage? Shown { get; } = outages.MaxBy(each => each.Severity);
 
-    /// <summary>A run that shows the worst.</summary>
-    public ulong WorstSeed { get; private set; }
-
-    /// <summary>The run to look at.</summary>
-    public ulong ShownSeed => Broken?.Seed ?? WorstSeed;
-
-    /// <summary>What stands in the place of the downtimes; empty if the service always came back.</summary>
-    public string Outage => Runs == 0 ? "it never ran"
-        : Lost == 0 ? "" : Lost == Runs ? "until repaired" : $"until repaired in {Lost} of {Runs} runs";
-
-    public bool IsGood => Runs > 0 && Lost == 0 && Broken is null;
-
-    /// <summary>What is wrong, and what would cure it.</summary>
-    public (string Why, string Cure) Advice => Broken is { } broken
-        ? ($"It does not hold that {broken.Promise.Sentence}.", broken.Promise.Help)
-        : Runs == 0
-            ? ("It does not run before any fault.", "Check its nodes, its constraints and its 'start-timeout'.")
-        : cell.Fault.AdviceFor(cell.Service, cell.Cluster);
-
-    /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
-    public string Faster =>
-        cell.Fault.FasterFor(cell.Service, cell.Cluster, Median < _longestFencing ? Median : _longestFencing);
+    public bool IsGood => Shown is { IsLost: false, Broken: null };
 
     public TimeSpan Median => At(50);
 
     public TimeSpan Worst => At(100);
 
-    public void Add(RunResult run)
+    /// <summary>What stands in the place of the downtimes; empty if the service always came back safely.</summary>
+    public string Trouble => Shown switch
     {
-        if (Runs == 0) WorstSeed = run.Seed;
-        if (run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed) is { } broken)
-            Broken ??= (broken.Promise, run.Seed);
-        // Nothing can be taken from a service that never ran.
-        if (!RehearsalCell.HasRun(run)) return;
-        if (run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is not { } fault) return;
-        Runs++;
-        _longestFencing = run.Metrics[FencingTestbed.FenceSeconds.Name]
-            .Select(TimeSpan.FromMicroseconds).Append(_longestFencing).Max();
-        var back = RehearsalCell.ReturnIn(run);
-        if (back.Verdict == Verdict.Held)
-        {
-            var downtime = back.At - fault.At;
-            if (Lost == 0 && (_downtimes.Count == 0 || downtime > _downtimes.Max())) WorstSeed = run.Seed;
-            _downtimes.Add(downtime);
-            return;
-        }
+        null => "it never ran",
+        { Broken: not null } => "unsafe" + Share(outages.Count(each => each.Broken is not null)),
+        { IsLost: true } => "until repaired" + Share(Lost),
+        _ => "",
+    };
 
-        if (Lost == 0) WorstSeed = run.Seed;
-        Lost++;
-    }
+    public string Result => IsGood ? Rehearsal.Seconds(Worst) : Trouble;
+
+    /// <summary>That of the least reliable time in the downtime.</summary>
+    public TimeBasis Basis => fault.AwaitsBoot ? TimeBasis.Guessed : cluster.Models.SourcesOf(
+        [
+            .. service.Needs.Concat(cluster.Services.Where(other => other.Needs.Contains(service)))
+                .SelectMany(each => each.Members).Select(member => member.Agent),
+            .. cluster.Cluster.Fencing.Where(_ => outages.Any(each => each.WasFenced)).Select(device => device.Agent),
+        ]).Select(source => source.Basis).DefaultIfEmpty(TimeBasis.Guessed).Max();
+
+    /// <summary>What the worst run shows.</summary>
+    public string Why => Shown switch
+    {
+        null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
+        { Broken: { } broken } => Explain(broken.Promise, cluster),
+        { Cause: OutageCause.NoNode } => "No node is left that has power and a network.",
+        { Cause: OutageCause.NoQuorum } => "The remaining nodes have no quorum.",
+        { Cause: OutageCause.Unfenced } => "No device confirms that the lost node is off, so nothing is recovered.",
+        { Cause: OutageCause.Recurs } => "The cluster does not come to rest: the outage recurs.",
+        { Cause: OutageCause.NotStarted } => WhyNotStarted(service.Lasts.First()),
+        _ => fault.IsDeath ? "Only the next monitor notices the death." : "Fencing waits for a device that is silent.",
+    };
+
+    public static string Explain(Promise broken, RehearsedCluster cluster) => !cluster.Cluster.Properties.FencingEnabled
+        ? "Fencing is off, so a second copy starts while the first may still run. That can destroy data."
+        : $"It does not hold that {broken.Sentence}.";
+
+    private string WhyNotStarted(Resource last) => (fault.Name, last) switch
+    {
+        ("death", { IsWatched: false }) => $"No monitor checks whether {last.Id} still runs.",
+        ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
+            or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
+        ("death", _) when service.MonitorOf(last) > TimeSpan.FromHours(1) => "Its monitor is slower than the run.",
+        ("stop", _) when Shown is { WasFenced: false } => "What cannot be stopped may still run, and is not fenced.",
+        ("route", _) => "Its rules do not move it to a node with a route.",
+        _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>
+            "Its ticket expires without a majority of the arbiters.",
+        _ => "Its constraints or fail counts leave no node that may run it.",
+    };
+
+    private string Share(int count) => count == Runs ? "" : $" in {count} of {Runs} runs";
 
     private TimeSpan At(int percentile) =>
-        _downtimes.Count == 0
-            ? TimeSpan.Zero
-            : new TimeSpan(LimitJudge.Percentile([.. _downtimes.Select(each => each.Ticks).Order()], percentile));
+        _downtimes.Length == 0 ? TimeSpan.Zero : new TimeSpan(LimitJudge.Percentile(_downtimes, percentile));
 }

@@ -1,5 +1,3 @@
-using Ocf.Configuration;
-using Ocf.Resources;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
@@ -7,86 +5,88 @@ namespace Ocf.Cli;
 
 /// <summary>One way in which runs of the swarm fail.</summary>
 /// <param name="Name">The name of its files.</param>
-/// <param name="Seed">The first seed that shows it.</param>
-internal sealed record SwarmFailure(string Name, string What, string Cure, ulong Seed, int Runs);
+/// <param name="Service">The one that stays down; null if an invariant is violated.</param>
+internal sealed record SwarmFailure(string Name, string What, RehearsedService? Service)
+{
+    public List<ulong> Seeds { get; } = [];
+
+    public string Cure { get; init; } = "";
+
+    public string Share => $"{Words.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
+}
 
 /// <summary>
-/// Random faults that overlap, which no list of single faults covers. Every service must be back once they are mended.
+/// Random faults that overlap, which no list of single faults covers. Every service must be back after their repair.
 /// </summary>
-/// <param name="written">The parts <c>cluster</c> and <c>agents</c> of the scenario.</param>
-/// <param name="allowance">The longest <see cref="RehearsalCell.Allowance"/>.</param>
-internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string written, SeedSet seeds, TimeSpan allowance)
+/// <param name="begin">When the faults begin.</param>
+internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, TimeSpan begin)
 {
     public const string Name = "random-faults";
     public const string Title = "Random faults, several at once";
 
-    private readonly List<SwarmFailure> _failures = [];
+    /// <summary>A start may have to end before the service can move, and the service may move back.</summary>
+    private readonly TimeSpan _within = cluster.Timeout + 3 * cluster.AtRest
+        + cluster.Services.Max(service => service.Members.Max(service.MonitorOf));
+
+    /// <summary>A node whose fencing is slow may be switched off long after the faults.</summary>
+    private readonly long _repairs = 2 + (long)(cluster.Timeout - RehearsedCluster.LeastTimeout).TotalSeconds / 30;
 
     public string Text => $$$"""
         ocf: 1
         name: {{{Name}}}
         summary: "A rehearsal: does every service come back after a minute of random faults?"
         seeds: {{{seeds}}}
-        limit: {{{TimeText.Write(TimeSpan.FromMinutes(10) + 4 * allowance)}}}
+        limit: {{{TimeText.Write(begin + TimeSpan.FromSeconds(90 + 30 * _repairs) + _within)}}}
 
-        {{{written.TrimEnd()}}}
+        {{{cluster.Models.Text.TrimEnd()}}}
 
         steps:
-        {{{RehearsedFault.InitialSteps(cluster)}}}  - {at: {{{Begin}}}s, for: 60s, chaos: {mix: [{{{Mix}}}]}}
-          - {at: {{{Begin + 70}}}s, id: mended, every: 30s, times: 4, power-on: all}
+        {{{RehearsedFault.InitialSteps(cluster.Given)}}}  - {at: {{{After(0)}}}, for: 60s, chaos: {mix: [{{{Mix}}}]}}
+          - {at: {{{After(70)}}}, id: repaired, every: 30s, times: {{{_repairs}}}, power-on: all}
 
         expect:
-          eventually:
-        {{{string.Concat(cluster.Groups.Where(service => service.Started).Select(Claim))}}}
+          sometimes:
+            - that: stable
+        {{{(cluster.Running.Count == 0 ? "" : "  eventually:\n")}}}{{{string.Concat(cluster.Running.Select(Claim))}}}
         """;
 
-    public Scenario Scenario => field ??= EmbeddedScenario.Parse(Text, Name);
+    public Scenario Scenario => field ??= RehearsedCluster.Read(Text);
 
     public int Runs { get; private set; }
 
-    public IReadOnlyList<SwarmFailure> Failures => _failures;
+    public List<SwarmFailure> Failures { get; set; } = [];
 
-    public string Summary => $"every service came back in {Runs - _failures.Sum(each => each.Runs)} of {Runs} runs";
+    public string Summary => $"every service {(cluster.Running.Count < cluster.Services.Count ? "that ran " : "")}"
+        + $"came back safely in {Runs - Failures.Sum(each => each.Seeds.Count)} of {Runs} runs";
+
+    private string Mix => $"power-off, kill, {RehearsedFault.HangIn(cluster.Given)}, restart, resource-die"
+        + (cluster.Given.AllNodes.Count > 1 ? ", partition" : "");
 
     public void Add(RunResult run)
     {
         Runs++;
         if (Failure.FirstOf(run) is not { } failure) return;
-        var name = $"{Name}-{failure.Id.ToLowerInvariant()}";
-        if (_failures.FindIndex(each => each.Name == name) is >= 0 and var known)
-        {
-            _failures[known] = _failures[known] with { Runs = _failures[known].Runs + 1 };
-            return;
-        }
-
-        var service = cluster.Groups.FirstOrDefault(each => IdOf(each) == failure.Id);
-        var what = service is null ? failure.Explanation : $"{service.Id} stays down";
-        _failures.Add(new SwarmFailure(name, what, CureOf(failure), run.Seed, 1));
+        var service = cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id);
+        var what = service is not null ? $"{service.Id} stays down"
+            : failure.Promise is { } broken ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
+            : failure.Explanation;
+        if (Failures.Find(each => each.What == what) is not { } known)
+            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service));
+        known.Seeds.Add(run.Seed);
     }
 
     /// <summary>The smallest scenario that still fails so.</summary>
     public string Shrink(SwarmFailure failure, CancellationToken stop)
     {
         var budget = new ShrinkBudget { KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested };
-        return Shrinker.Shrink(Scenario, failure.Seed, RunOptions.Default, budget, null)?.Text ?? Text;
+        return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, null)?.Text ?? Text;
     }
 
-    private string CureOf(Failure failure) => failure.Promise?.Help
-        ?? (cluster.Resources.FirstOrDefault(each => each is { MigrationThreshold: > 0, FailureTimeout.Ticks: 0 })
-            is { } worn
-            ? $"Give {worn.Id} a 'failure-timeout': after its 'migration-threshold' a node never tries again."
-            : "Its smallest scenario shows which faults it takes.");
+    private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));
 
-    /// <summary>The second at which the faults begin.</summary>
-    private long Begin => 30 + (long)allowance.TotalSeconds;
+    private static string IdOf(RehearsedService service) => $"service-{service.Index + 1}";
 
-    private string Mix => $"power-off, kill, {RehearsedFault.HangIn(cluster)}, restart, resource-die"
-        + (cluster.AllNodes.Count > 1 ? ", partition" : "");
-
-    private static string IdOf(ResourceGroup service) => $"service-{service.Index + 1}";
-
-    /// <summary>A start may have to end before the service can move, and the service may move back.</summary>
-    private string Claim(ResourceGroup service) =>
-        $"    - {{id: {IdOf(service)}, that: \"{RehearsalCell.IsBack(service)}\", after: mended, "
-        + $"within: {TimeText.Write(RehearsalCell.Patience + 3 * allowance)}, hold: 10s}}\n";
+    private string Claim(RehearsedService service) =>
+        $"    - {{id: {IdOf(service)}, that: \"{service.IsUp}\", after: repaired, "
+        + $"within: {TimeText.Write(_within)}, hold: 10s}}\n";
 }

@@ -1,8 +1,6 @@
 namespace Ocf.Cli;
 
-/// <summary>
-/// A rehearsal for its reader: how long each service is down, what goes wrong, and what would cure it.
-/// </summary>
+/// <summary>A rehearsal for its reader: how long each service is down, what helps, and what that rests on.</summary>
 internal sealed class RehearsalText(Rehearsal rehearsal, Terminal terminal)
 {
     private const int TitleWidth = 58;
@@ -11,31 +9,33 @@ internal sealed class RehearsalText(Rehearsal rehearsal, Terminal terminal)
     public void Write(string? folder)
     {
         var output = terminal.Output;
-        output.WriteLine($"{rehearsal.Cluster.Name}: {rehearsal.Size}");
-        foreach (var service in rehearsal.Rows.GroupBy(row => row.Cell.Service))
+        output.WriteLine($"{rehearsal.Name}: {rehearsal.Size}\n{Rehearsal.Caveat}");
+        Write(rehearsal.Import);
+        foreach (var service in rehearsal.Rows.GroupBy(row => row.Service))
         {
-            output.WriteLine($"\n{$"{service.Key.Id} is down when",-TitleWidth}   median    worst");
-            foreach (var row in service) Write(row);
+            var heading = $"{service.Key.Id} is down when";
+            var width = service.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
+            output.WriteLine($"\n{heading.PadRight(width)}   median    worst  times");
+            foreach (var row in service) output.WriteLine($"  {row.Title.PadRight(width - 2)} {Figures(row)}");
         }
 
         output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
-        foreach (var (_, what, cure, seed, runs) in rehearsal.Swarm.Failures)
-            output.WriteLine($"- {terminal.Bad(what)} ({Words.Count(runs, "run")}, first with seed {seed})\n  {cure}");
-        foreach (var (title, items) in rehearsal.Advice)
-            output.WriteLine($"\n{title}\n- {string.Join("\n- ", items)}");
+        foreach (var failure in rehearsal.Swarm.Failures)
+            output.WriteLine($"- {terminal.Bad(failure.What)} ({failure.Share})\n  {failure.Cure}");
+        foreach (var section in rehearsal.Findings.Concat(rehearsal.Notes)) Write(section);
         if (folder is not null)
             output.WriteLine($"\nEach fault with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");
         else if (!rehearsal.IsGood)
             output.WriteLine("\nWith '--results DIR' each fault comes with its scenario and its timeline.");
     }
 
-    private void Write(RehearsalRow row)
+    private void Write(ReportSection section)
     {
-        var title = $"  {row.Cell.Fault.Title}".PadRight(TitleWidth);
-        var figures = row.Outage == ""
-            ? $"{Rehearsal.Seconds(row.Median),8} {Rehearsal.Seconds(row.Worst),8}"
-            : terminal.Bad(row.Outage);
-        var broken = row.Broken is { } each ? terminal.Bad($"  {each.Promise.Id} is broken") : "";
-        terminal.Output.WriteLine($"{title} {figures}{broken}");
+        if (section.Items.Length > 0) terminal.Output.WriteLine($"\n{section.Title}");
+        foreach (var lines in section.Items) terminal.Output.WriteLine($"- {string.Join("\n  ", lines)}");
     }
+
+    private string Figures(RehearsalRow row) => row.IsGood
+        ? $"{Rehearsal.Seconds(row.Median),8} {Rehearsal.Seconds(row.Worst),8}  {Rehearsal.Word(row.Basis)}"
+        : terminal.Bad(row.Trouble);
 }

@@ -1,8 +1,5 @@
 using System.CommandLine;
-using System.Diagnostics;
-using Ocf.Configuration;
 using Ocf.Scenarios;
-using Ocf.Sim;
 
 namespace Ocf.Cli;
 
@@ -13,6 +10,10 @@ namespace Ocf.Cli;
 internal static class RehearseCommand
 {
     private const int UsualRuns = 25;
+    private const int FewestRuns = 3;
+
+    /// <summary>A larger cluster gets fewer seeds, in proportion.</summary>
+    private const int UsualResources = 100;
 
     public static Command Create(Terminal terminal)
     {
@@ -22,7 +23,7 @@ internal static class RehearseCommand
             Arity = ArgumentArity.OneOrMore,
         };
         var seeds = SeedOptions.Many();
-        seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns})";
+        seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns}, fewer if large)";
         var folder = new Option<string?>("--results")
         {
             Description = "Leave the report here as a page, with a scenario and a timeline for each fault",
@@ -49,19 +50,17 @@ internal static class RehearseCommand
         {
             var paths = parsed.GetValue(files) ?? [];
             var source = ClusterSource.Read(paths, terminal);
-            var cluster = source.Cluster;
-            if (!cluster.Groups.Any(service => service.Started))
+            if (RehearsedService.In(source.Cluster).Count == 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
-            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, UsualRuns)]);
-            var devices = DeviceMeasureCommand.ReadModels(parsed.GetValue(deviceTimes), terminal);
-            var timed = parsed.GetValue(times) is { } path
-                ? RehearsedCluster.Of(cluster, AgentMeasureCommand.ReadModels(path, terminal), [], devices)
-                : RehearsedCluster.Of(cluster, AgentModels.Measured, source.History, devices);
-            var rows = Rehearse(cluster, timed, asked, parsed.GetValue(folder), terminal, stop);
-            var swarm = new RehearsalSwarm(cluster, timed.Text, asked, rows.Max(row => row.Cell.Allowance));
-            var rehearsal = new Rehearsal(cluster, rows, swarm);
-            Search(swarm, parsed.GetValue(minutes), terminal, stop);
+            var known = new KnownTimes(
+                parsed.GetValue(times) is { } agents ? AgentMeasureCommand.ReadModels(agents, terminal) : new(),
+                parsed.GetValue(deviceTimes) is { } path ? DeviceMeasureCommand.ReadModels(path, terminal) : new(),
+                source.History);
+            var count = Math.Clamp(UsualRuns * UsualResources / source.Cluster.Resources.Count, FewestRuns, UsualRuns);
+            var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
+            var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);
+            var rehearsal = Rehearsal.Of(source, known, runner, parsed.GetValue(minutes));
             if (parsed.GetValue(folder) is { } results) RehearsalFolder.Save(results, rehearsal, stop);
             Report(rehearsal, parsed.GetValue(format), parsed.GetValue(folder), terminal);
             return Task.FromResult(rehearsal.IsGood ? ExitCode.Success : ExitCode.ClaimFailed);
@@ -74,53 +73,5 @@ internal static class RehearseCommand
         if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(rehearsal, stream));
         else if (format == "html") new RehearsalPage(rehearsal, terminal.Output, null).Write();
         else new RehearsalText(rehearsal, terminal).Write(folder);
-    }
-
-    private static void Search(RehearsalSwarm swarm, double? minutes, Terminal terminal, CancellationToken stop)
-    {
-        var clock = Stopwatch.StartNew();
-        var seeds = minutes is null
-            ? swarm.Scenario.Seeds.All()
-            : new SeedSet([new SeedRange(1, int.MaxValue)]).All()
-                .TakeWhile(seed => seed == 1 || clock.Elapsed.TotalMinutes < minutes);
-        var total = (long?)(60 * minutes) ?? (long)swarm.Scenario.Seeds.Count;
-        using var progress = new ProgressLine(terminal, total);
-        var shown = 0L;
-        SeedSweep.Run(swarm.Scenario, seeds, null, Environment.ProcessorCount, Take, null, stop);
-
-        void Take(RunResult run)
-        {
-            swarm.Add(run);
-            var done = minutes is null ? swarm.Runs : Math.Min(total, (long)clock.Elapsed.TotalSeconds);
-            progress.Advance("random faults", done - shown);
-            shown = done;
-        }
-    }
-
-    private static List<RehearsalRow> Rehearse(
-        ClusterConfiguration cluster, RehearsedCluster timed, SeedSet seeds, string? folder, Terminal terminal,
-        CancellationToken stop)
-    {
-        RehearsalCell[] cells =
-        [
-            .. from service in cluster.Groups.Where(each => each.Started)
-               let restart = timed.RestartOf(service)
-               from fault in RehearsedFault.For(cluster)
-               select new RehearsalCell(cluster, service, fault) { Restart = restart },
-        ];
-        var rows = new List<RehearsalRow>();
-        using var progress = new ProgressLine(terminal, cells.Length * (long)seeds.Count);
-        foreach (var cell in cells)
-        {
-            var text = cell.Write(timed.Text, seeds);
-            if (folder is not null) RehearsalFolder.SaveScenario(folder, cell.Name, text);
-            var row = new RehearsalRow(cell, RehearsedCluster.Read(text, cell.Name));
-            SeedSweep.Run(
-                row.Scenario, seeds.All(), new RunOptions { StopAtFailure = false },
-                Environment.ProcessorCount, row.Add, () => progress.Advance(cell.Fault.Title), stop);
-            rows.Add(row);
-        }
-
-        return rows;
     }
 }

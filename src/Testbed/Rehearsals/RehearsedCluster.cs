@@ -1,60 +1,119 @@
 using Ocf.Configuration;
-using Ocf.Pacemaker;
-using Ocf.Resources;
+using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Scenarios;
+using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>A cluster with the times of its agents.</summary>
-/// <param name="Text">The parts <c>cluster</c> and <c>agents</c> of the scenarios that rehearse the cluster.</param>
-internal sealed record RehearsedCluster(ClusterConfiguration Timed, AgentModels Models, string Text)
+/// <summary>A cluster with the models of its agents, and how it comes to rest without a fault.</summary>
+internal sealed class RehearsedCluster
 {
-    /// <summary>
-    /// A resource with a history takes the times that it has taken there. Its agent gets a name of its own, because
-    /// another resource of the same agent may be much quicker, and have a shorter timeout.
-    /// </summary>
-    public static RehearsedCluster Of(
-        ClusterConfiguration cluster, AgentModels known, IReadOnlyList<RecordedAction> history, DeviceModels devices)
-    {
-        var models = known.Only(cluster.Resources.Select(resource => resource.Agent));
-        var timed = cluster with
-        {
-            Groups = [.. cluster.Groups.Select(group => group with { Members = [.. group.Members.Select(Time)] })],
-        };
-        var agents = AgentModelsWriter.Write(models.Only(timed.Resources.Select(resource => resource.Agent)));
-        return new RehearsedCluster(timed, models, SimulatedCluster.Write(timed, devices) + agents);
+    /// <summary>A service counts as lost after this time without progress, plus the timeouts of the cluster.</summary>
+    public static readonly TimeSpan LeastTimeout = TimeSpan.FromMinutes(3);
 
-        Resource Time(Resource resource)
-        {
-            var own = history.Where(each => each.Resource == resource.Id).ToList();
-            if (own.Count == 0) return resource;
-            var (usual, name) = (known.Of(resource.Agent), $"{resource.Agent}@{resource.Id}");
-            models.Set(name, usual with
-            {
-                Start = Range(own, "start", "promote") ?? usual.Start,
-                Stop = Range(own, "stop", "demote") ?? usual.Stop,
-                Monitor = Range(own, "monitor") ?? usual.Monitor,
-            });
-            return resource with { Agent = name };
-        }
+    private readonly KnownTimes _known;
+    private readonly NodeSet[] _homes;
+
+    /// <exception cref="CommandFailure">The cluster has a setting that Ocf refuses.</exception>
+    private RehearsedCluster(ClusterConfiguration given, KnownTimes known)
+    {
+        (Given, _known, Models) = (given, known, new RehearsalModels(given, known));
+        Baseline = Read($$"""
+            ocf: 1
+            name: baseline
+            limit: 6h
+            {{Models.Text}}
+            steps:
+            {{RehearsedFault.InitialSteps(given)}}  - {at: 5h, stop: {} }
+            expect:
+              sometimes:
+                - that: stable
+            """);
+        Services = RehearsedService.In(Cluster);
+        var meter = new DowntimeMeter(Services);
+        var wait = Timeout + new QuorumSurvey(given).LongestReservation;
+        ScenarioRunner.Run(Baseline, 1, meter.Options(TimeSpan.Zero, Hold, wait));
+        _homes = [.. Services.Select(service => meter.NodesBefore(service, TimeSpan.MaxValue))];
+        Running = [.. Services.Where(service => !HomeOf(service).IsEmpty)];
+        // Other seeds draw up to twice the times, and a watchdog is armed only by its first lease.
+        var slowest = Cluster.Resources.Max(each => Baseline.Agents.Of(each.Agent).Of(AgentAction.Start).High);
+        AtRest = TimeSpan.FromSeconds(5 + (long)(2 * meter.LastActivity + slowest + Hold).TotalSeconds);
     }
 
-    /// <inheritdoc cref="RestartTime"/>
-    public TimeSpan RestartOf(ResourceGroup service) => RestartTime.Of(Timed.Groups[service.Index], Timed, Models);
+    /// <summary>With the parameters and the real names of the agents.</summary>
+    public ClusterConfiguration Given { get; }
 
-    /// <summary>Reads a scenario with these parts.</summary>
-    /// <exception cref="CommandFailure">An imported cluster has a setting that Ocf refuses.</exception>
-    public static Scenario Read(string text, string name)
+    public ClusterConfiguration Cluster => Baseline.Cluster;
+
+    public RehearsalModels Models { get; }
+
+    public Scenario Baseline { get; }
+
+    public IReadOnlyList<RehearsedService> Services { get; }
+
+    /// <summary>Those that run without a fault.</summary>
+    public IReadOnlyList<RehearsedService> Running { get; }
+
+    /// <summary>By then everything has started.</summary>
+    public TimeSpan AtRest { get; }
+
+    /// <summary>Attributes that all nodes were given, because services do not run without them.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Assumed { get; private init; } = [];
+
+    /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
+    public TimeSpan Hold => 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2)
+        + Cluster.Properties.PriorityFencingDelay
+        + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max()
+        + OverLevels(device => device.IsWatchdog || device.IsKdump ? device.Timeout : OffTakes(device));
+
+    /// <summary>How long a service may be down without any progress.</summary>
+    public TimeSpan Timeout => LeastTimeout + Hold + OverLevels(device => device.Timeout);
+
+    /// <summary>Unmanaged resources run on real nodes, but would never start in the simulator.</summary>
+    public static RehearsedCluster Of(ClusterConfiguration given, KnownTimes known)
     {
-        var read = ScenarioReader.Read(text, name);
-        return read.Value ?? throw new CommandFailure(
+        var managed = SimulatedCluster.Map(given, group => group with { IsManaged = true, IsUnderMaintenance = false })
+            with { Properties = given.Properties with { MaintenanceMode = false } };
+        var plain = new RehearsedCluster(managed, known);
+        var values = new RuleAttributes(given).Admitting();
+        if (plain.Running.Count == plain.Services.Count || values.Length == 0) return plain;
+        var nodes = given.Nodes.Select(node =>
+            node == NodeConfiguration.Gap ? node : node with { Attributes = [.. node.Attributes, .. values] });
+        var assumed = new RehearsedCluster(managed with { Nodes = [.. nodes] }, known) { Assumed = values };
+        return assumed.Running.Count > plain.Running.Count ? assumed : plain;
+    }
+
+    /// <summary>Reads a scenario without the liveness invariants, which judge Ocf and not the file.</summary>
+    public static Scenario Read(string text)
+    {
+        var read = ScenarioReader.Read(text, "rehearsal");
+        var scenario = read.Value ?? throw new CommandFailure(
             ExitCode.Usage,
             $"{read.FirstError}. For a cluster of Pacemaker, "
             + "'ocf import' writes a file and shows the place; fix that file, and rehearse it");
+        var safety = scenario.Expect.Promises.Where(promise => promise.Kind == FailureKind.Safety);
+        return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
     }
 
-    private static SpanDistribution? Range(List<RecordedAction> all, params string[] actions) =>
-        all.Where(each => actions.Contains(each.Action)).Select(each => each.Took).ToList() is { Count: > 0 } times
-            ? SpanDistribution.Uniform(times.Min(), times.Max())
-            : null;
+    /// <summary>Null if Ocf refuses the changed cluster.</summary>
+    public RehearsedCluster? With(Remedy remedy)
+    {
+        try
+        {
+            return new RehearsedCluster(remedy.Apply(Given), _known);
+        }
+        catch (CommandFailure)
+        {
+            return null;
+        }
+    }
+
+    public NodeSet HomeOf(RehearsedService service) => _homes[service.Index];
+
+    public TimeSpan OffTakes(FencingDevice device) =>
+        Baseline.Devices[device.Index].OffTakes.High + SimulatedCluster.AgentDelay(device);
+
+    private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
+        .LevelsOf(node).Sum(level => level.Devices.Max(device => takes(device) + device.LongestDelay).Ticks)).Max());
 }

@@ -4,128 +4,83 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>Something that happens to a service, or to the node on which it runs.</summary>
-/// <param name="Name">For file names.</param>
+/// <summary>Something that happens to a service, to its node or to the whole cluster.</summary>
+/// <param name="Name">For file names and programs.</param>
 /// <param name="Title">What happens, in the table of the report.</param>
-/// <param name="Steps">
-/// Steps of a scenario. WHEN stands for the time, HOME for the node of the service, PART for its last resource, and
-/// HANG for <see cref="HangIn"/>.
+/// <param name="Verb">
+/// Of a scenario. <see cref="Home"/> stands for the node of a service, and <see cref="Part"/> for its last resource.
 /// </param>
-/// <param name="Why">Why a service may stay down then.</param>
-/// <param name="Cure">What would spare the users of the service that.</param>
-internal sealed record RehearsedFault(string Name, string Title, string Steps, string Why, string Cure)
+internal sealed record RehearsedFault(string Name, string Title, string Verb)
 {
-    /// <summary>A longer interval than that is worth a remark.</summary>
-    private static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
+    public const string Home = "$home";
+    public const string Part = "$part";
 
     /// <summary>More devices than that are alike.</summary>
-    private const int MostDevices = 4;
+    public const int MostDevices = 8;
 
-    private const string LostNode = "Nothing starts it elsewhere before the lost node is known to be off.";
+    /// <summary>With more services than that, independent ones fail in the same run.</summary>
+    public const int MostSingleServices = 12;
 
-    private const string AnotherDevice =
-        "Give each node a second fence device that works without the first one and without the node's own power.";
+    /// <summary>Verbs that have no effect until the fault.</summary>
+    public IReadOnlyList<string> Before { get; private init; } = [];
 
-    private const string WithoutDevice =
-        "One device carries both the power and the fencing. Feed each node from two, in one level of "
-        + "'fencing-topology' with another level behind it, or add 'fence_poison_pill'.";
-
-    private const string LongTimeout =
-        "The first fence device of the node does not answer then, and costs its whole 'timeout'. Shorten that, or put "
-        + "a device first that works without the node's own power.";
-
-    /// <summary>Management boards that get their power from the machine that they are to switch off.</summary>
-    private static readonly string[] Boards =
-        ["fence_ipmilan", "fence_idrac", "fence_ilo", "fence_drac", "fence_redfish", "fence_imm", "fence_rsa"];
-
-    private static readonly RehearsedFault[] Usual =
-    [
-        new("power", "its node loses power", "- {at: WHEN, id: fault, power-off: HOME}", LostNode, AnotherDevice),
-        new("process", "the cluster process of its node dies", "- {at: WHEN, id: fault, kill: HOME}", LostNode,
-            AnotherDevice),
-        new("hang", "its node hangs for a minute", "- {at: WHEN, id: fault, HANG: {node: HOME, for: 60s}}",
-            LostNode, AnotherDevice),
-        new("network", "its node loses the network",
-            "- {at: WHEN, id: fault, drop: {from: HOME, to: all, both-ways: true}}", LostNode, AnotherDevice),
-        new("death", "it dies", "- {at: WHEN, id: fault, fail-resource: {id: PART, node: HOME, how: die}}",
-            "No node may run it after the failure.",
-            "Give it a 'failure-timeout', so that a node may try again after some time."),
-        new("stop", "it cannot be stopped",
-            "- {at: 59s, fail-resource: {id: PART, action: stop}}\n  - {at: WHEN, id: fault, standby: HOME}",
-            "What cannot be stopped may still run. Only fencing proves that it does not.", AnotherDevice),
-        new("standby", "its node is put in standby", "- {at: WHEN, id: fault, standby: HOME}",
-            "No other node may run it.", "Allow it on a second node."),
-    ];
-
-    private static readonly RehearsedFault Split = new(
-        "split", "the network splits into halves", "- {at: WHEN, id: fault, partition: halves}", LostNode,
-        AnotherDevice);
-
-    private static readonly RehearsedFault Blackout = new(
-        "blackout", "all nodes lose power for 10 s",
-        "- {at: WHEN, id: fault, power-off: all}\n  - {after: 10s, power-on: all}",
-        "The nodes did not all come back.", "Look at the run: this should not happen.");
-
-    /// <summary>For a service that stays down.</summary>
-    public (string Why, string Cure) AdviceFor(ResourceGroup service, ClusterConfiguration cluster) =>
-        !Site.IsEmpty && new QuorumSurvey(cluster).IsConfined(service, Site)
-            ? ("It may run only at the lost site.", "Allow it at another site, without a 'quorum-scope'.")
-            : AdviceFor(service);
-
-    private (string Why, string Cure) AdviceFor(ResourceGroup service) => (IsDeath, service.Members[^1]) switch
-    {
-        (true, { IsWatched: false }) => ("Nothing checks whether it still runs.", "Give it a 'monitor'."),
-        (true, { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
-            ("Its 'on-fail' forbids a recovery.", "Choose 'restart', unless an operator is to look first."),
-        (false, _) when service.Scores.Count(score => score >= 0) == 1 => (Usual[^1].Why, Usual[^1].Cure),
-        _ => (Why, Cure),
-    };
-
-    /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
-    /// <param name="fencing">How long the service has waited for fencing.</param>
-    public string FasterFor(ResourceGroup service, ClusterConfiguration cluster, TimeSpan fencing)
-    {
-        if (Why == LostNode && cluster.Fencing.Any(device => device.Timeout <= fencing)) return LongTimeout;
-        var monitor = service.Members[^1].Monitor;
-        return IsDeath && monitor > UsualMonitor
-            ? $"Its death is noticed by a 'monitor' every {Words.Exact(monitor)}. Shorten the interval."
-            : "";
-    }
+    /// <summary>Steps that follow it.</summary>
+    public IReadOnlyList<string> After { get; private init; } = [];
 
     /// <summary>How long the fault may go without an effect.</summary>
     public TimeSpan Latency { get; private init; }
 
-    private bool IsDeath => Name == "death";
+    /// <summary>The nodes that it can strike.</summary>
+    public NodeSet Nodes { get; private init; } = new(ulong.MaxValue);
 
-    private bool IsNodeLoss => Name is "power" or "process" or "hang" or "network" or "stop";
+    /// <summary>The downtime includes a boot, whose time is never measured.</summary>
+    public bool AwaitsBoot { get; private init; }
 
-    /// <summary>The nodes of the site that is lost; empty for other faults.</summary>
-    private NodeSet Site { get; init; }
+    public bool IsDeath => Name == "death";
+
+    public bool StrikesNode => Verb.Contains(Home, StringComparison.Ordinal);
+
+    private Func<RehearsedService, bool> Concerns { get; init; } = _ => true;
 
     /// <summary>What can happen in this cluster.</summary>
-    public static IReadOnlyList<RehearsedFault> For(ClusterConfiguration cluster)
+    public static IEnumerable<RehearsedFault> For(ClusterConfiguration cluster)
     {
-        var quorum = new QuorumSurvey(cluster);
-        var split = quorum.HasUndecidedTie ? Split.WithoutQuorum("Neither half has quorum.", quorum) : Split;
-        var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, split] : Usual.Take(6));
-        // A node that lost only its peers could still win the vote, and would count as serving.
-        if (quorum.HasWitness)
-            faults = faults.ConvertAll(each =>
-                each.Name == "network" ? each with { Steps = "- {at: WHEN, id: fault, unplug: HOME}" } : each);
-        if (quorum.CriticalNodes is [_, ..] critical)
+        var power = PowerLoss("power", "its node loses power", Home, cluster);
+        yield return power;
+        if (Break(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s") is [_, ..] dumps)
+            yield return power with
+            {
+                Name = "panic", Title = "its kernel panics, and kdump reports that", Before = dumps, AwaitsBoot = true,
+            };
+        yield return new("process", "the cluster process of its node dies", $"kill: {Home}");
+        yield return new("hang", "its node hangs for a minute", $"{HangIn(cluster)}: {{node: {Home}, for: 60s}}");
+        yield return new("network", "its node loses the network", $"unplug: {Home}")
         {
-            var why = $"Without {string.Join(" or ", critical)} the other nodes have no quorum.";
-            faults = faults.ConvertAll(each => each.IsNodeLoss ? each.WithoutQuorum(why, quorum) : each);
+            Before = Break(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"hang, from: {Home}"),
+        };
+        if (new RuleAttributes(cluster).PlacedByConnectivity().ToList() is [_, ..] placed)
+            yield return new("route", "its node loses the route to its clients", $"lose-route: {Home}")
+            {
+                Concerns = service => service.Needs.Any(
+                    need => placed.Exists(id => need.Id == id || need.Groups[0].Has(id))),
+                Latency = cluster.Resources.Max(each => each.Monitor),
+            };
+        yield return new("death", "it dies", $"fail-resource: {{id: {Part}, node: {Home}, how: die}}");
+        if (cluster.AllNodes.Count > 1)
+        {
+            yield return new("stop", "it cannot be stopped", $"standby: {Home}")
+            {
+                Before = [$"fail-resource: {{id: {Part}, node: {Home}, action: stop}}"],
+            };
+            yield return new("standby", "its node is put in standby", $"standby: {Home}");
+            yield return new("split", "the network between the nodes splits in two", "partition: halves");
         }
 
-        faults.Add(Blackout);
-        faults.AddRange(quorum.Arbiters.Select((host, i) =>
-            LossOfWitness($"arbiter-{i + 1}", "arbiter", host) with { Latency = quorum.LongestLease }));
-        faults.AddRange(quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)));
-        faults.AddRange(quorum.Sites.Select(site => LossOfSite(site.Name, site.Nodes, cluster, quorum)));
-        var shared = cluster.Fencing.Where(device => !IsBoard(device) && !device.IsKdump && !device.IsWatchdog);
-        faults.AddRange(shared.Take(MostDevices).Select(device => FailureOf(device, cluster)));
-        return faults;
+        yield return new("blackout", "all nodes lose power for 10 s", "power-off: all")
+        {
+            After = ["after: 10s, power-on: all"], AwaitsBoot = true,
+        };
+        foreach (var fault in OfSharedParts(cluster)) yield return fault;
     }
 
     /// <summary>The verb for a node that hangs. A suspended machine would stop its watchdog too.</summary>
@@ -134,62 +89,73 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
 
     /// <summary>A management board has no power when its node has none, and the site has its tickets.</summary>
     public static string InitialSteps(ClusterConfiguration cluster) => string.Concat(
-        from device in cluster.Fencing
-        where IsBoard(device)
-        select $"  - {{at: 1s, fail-device: {{device: {device.Id}, how: board-dead}}}}\n") + string.Concat(
+        from verb in Break(cluster.Fencing.Where(DeviceKinds.IsBoard), "board-dead")
+        select $"  - {{at: 1s, {verb}}}\n") + string.Concat(
         from ticket in cluster.Tickets.Select(each => each.Ticket).Distinct()
         select $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n");
 
-    private RehearsedFault WithoutQuorum(string why, QuorumSurvey quorum) =>
-        this with { Why = why, Cure = $"To keep quorum, {quorum.Remedy}." };
+    /// <summary>
+    /// The services that one run measures together. One that needs another has more needs, so those with equally many
+    /// are independent. A special <c>on-fail</c> may hit the whole node.
+    /// </summary>
+    public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services) =>
+        from service in services.Where(Concerns)
+        let isAlone = services.Count <= MostSingleServices || service.Lasts.First().OnFail != FailurePolicy.Default
+        group service by Name is not ("death" or "stop") ? 0 : isAlone ? -service.Index : service.Needs.Count into same
+        select same.ToArray();
 
-    /// <summary>Quorum outlasts its witness, so only a ticket can take a service down.</summary>
+    private static IEnumerable<RehearsedFault> OfSharedParts(ClusterConfiguration cluster)
+    {
+        var quorum = new QuorumSurvey(cluster);
+        return
+        [
+            .. quorum.Arbiters.Select((host, i) =>
+                LossOfWitness($"arbiter-{i + 1}", "arbiter", host) with { Latency = quorum.LongestLease }),
+            .. quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)),
+            .. quorum.Sites.Select(site => LossOfSite(site.Name, site.Nodes, cluster)),
+            .. cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill =>
+                new RehearsedFault($"disk-of-{pill.Id}", $"the disk of {pill.Id} is lost", Break([pill], "error")[0])),
+            .. cluster.Fencing.Where(DeviceKinds.IsSupply).Take(MostDevices).Select(each => FailureOf(each, cluster)),
+        ];
+    }
+
+    /// <summary>A device that reboots must not revive the dead machine, so the cut recurs before a boot ends.</summary>
+    private static RehearsedFault PowerLoss(string name, string title, string nodes, ClusterConfiguration cluster) =>
+        new(name, title, $"power-off: {nodes}")
+        {
+            After = cluster.Fencing.Any(device => device.Reboots)
+                ? [$"after: 4s, every: 4s, times: {Cuts(cluster)}, power-off: {nodes}"]
+                : [],
+        };
+
+    private static long Cuts(ClusterConfiguration cluster) => 1 + (long)(3 * cluster.Timing.Token.TotalSeconds
+        + cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level => level.Timeout.TotalSeconds + 60))
+            .Max()) / 4;
+
+    private static string[] Break(IEnumerable<FencingDevice> devices, string how) =>
+        [.. devices.Select(device => $"fail-device: {{device: {device.Id}, how: {how}}}")];
+
     private static RehearsedFault LossOfWitness(string name, string kind, string witness) => new(
-        name, $"the {kind} {witness} is lost",
-        $"- {{at: WHEN, id: fault, fail-witness: {{how: down, name: '{witness.Replace("'", "''")}'}}}}",
-        "Its ticket expires without a majority of the arbiters.", "Give the ticket three arbiters at three sites.");
+        name, $"the {kind} {witness} is lost", $"fail-witness: {{how: down, name: '{witness.Replace("'", "''")}'}}");
 
     /// <summary>A device that fences only nodes of the site stands there. A watchdog needs no answer.</summary>
-    private static RehearsedFault LossOfSite(
-        string site, NodeSet nodes, ClusterConfiguration cluster, QuorumSurvey quorum)
+    private static RehearsedFault LossOfSite(string site, NodeSet nodes, ClusterConfiguration cluster) => PowerLoss(
+        $"site-{site.Replace('/', '-')}", $"the site {site} is lost with its fence devices",
+        $"[{string.Join(", ", nodes.Select(cluster.NameOf))}]", cluster) with
     {
-        var devices = from device in cluster.Fencing
-                      where nodes.Contains(device.Targets) && !device.IsWatchdog
-                      select $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  ";
-        var names = string.Join(", ", nodes.Select(cluster.NameOf));
-        var fault = new RehearsedFault(
-            $"site-{site.Replace('/', '-')}", $"the site {site} is lost with its fence devices",
-            $"{string.Concat(devices)}- {{at: WHEN, id: fault, power-off: [{names}]}}", LostNode,
-            "Add 'fence_watchdog' as the last fence device: it needs no answer from a lost site.")
-        {
-            Site = nodes,
-        };
-        return quorum.Survives(nodes) ? fault : fault.WithoutQuorum("The other sites have no quorum.", quorum);
-    }
+        Before = Break(cluster.Fencing.Where(device => nodes.Contains(device.Targets) && !device.IsWatchdog), "hang"),
+    };
 
     /// <summary>A machine with two power supplies survives the loss of one, but is harder to fence then.</summary>
     private static RehearsedFault FailureOf(FencingDevice device, ClusterConfiguration cluster)
     {
-        var fails = $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  ";
-        return IsRedundantSupply(device, cluster)
-            ? new($"hang-with-{device.Id}", $"{device.Id} fails, and then its node hangs",
-                fails + "- {at: WHEN, id: fault, HANG: {node: HOME, for: 24h}}", LostNode, AnotherDevice)
-            : new($"power-with-{device.Id}", $"{device.Id} fails, and its node loses power with it",
-                fails + Usual[0].Steps, LostNode, WithoutDevice);
+        var isRedundant = device.Targets.Select(cluster.LevelsOf).SelectMany(levels => levels).All(level =>
+            level.Devices.All(each => each.Id != device.Id) || level.Devices.Count(DeviceKinds.IsSupply) > 1);
+        var fault = isRedundant
+            ? new RehearsedFault(
+                $"hang-with-{device.Id}", $"{device.Id} fails, and then its node hangs",
+                $"{HangIn(cluster)}: {{node: {Home}, for: 24h}}")
+            : PowerLoss($"power-with-{device.Id}", $"its node loses power, and {device.Id} fails too", Home, cluster);
+        return fault with { Before = Break([device], "hang"), Nodes = device.Targets };
     }
-
-    private static bool IsRedundantSupply(FencingDevice device, ClusterConfiguration cluster)
-    {
-        foreach (var node in device.Targets)
-        foreach (var level in cluster.LevelsOf(node))
-            if (level.Devices.Contains(device) && level.Devices.Count(IsSupply) < 2)
-                return false;
-        return IsSupply(device);
-    }
-
-    private static bool IsSupply(FencingDevice device) =>
-        device is { LeavesPower: false, IsWatchdog: false } && !IsBoard(device);
-
-    private static bool IsBoard(FencingDevice device) =>
-        Boards.Any(board => device.Agent.StartsWith(board, StringComparison.Ordinal));
 }

@@ -1,0 +1,53 @@
+namespace Ocf.Scenarios;
+
+/// <summary>A transient node attribute that a simulated agent sets, by the state of its resource.</summary>
+internal sealed record AgentAttribute(string Name, string Started)
+{
+    public string? Promoted { get; init; }
+
+    /// <summary>On a node without its cable or its route.</summary>
+    public string? Unreachable { get; init; }
+
+    /// <summary>Null removes the attribute.</summary>
+    public string? Stopped { get; init; }
+
+    public TimeSpan Dampen { get; init; }
+
+    public string WhileActive(bool isPromoted, bool isReachable) =>
+        (isReachable ? null : Unreachable) ?? (isPromoted ? Promoted : null) ?? Started;
+
+    public static IReadOnlyList<AgentAttribute> Read(ValueReader values, YamlNode? node)
+    {
+        AgentAttribute[] all = [];
+        foreach (var item in values.List(node, "'attributes'"))
+        {
+            if (values.Mapping(item, "an attribute") is not { } given) continue;
+            var name = values.Scalar(given.Require("name"), "'name'")?.Value ?? "";
+            var read = new AgentAttribute(name, values.Scalar(given.Require("started"), "'started'")?.Value ?? "")
+            {
+                Promoted = values.Scalar(given.Take("promoted"), "'promoted'")?.Value,
+                Unreachable = values.Scalar(given.Take("unreachable"), "'unreachable'")?.Value,
+                Stopped = values.Scalar(given.Take("stopped"), "'stopped'")?.Value,
+                Dampen = values.Time(given.Take("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
+            };
+            given.Finish();
+            all = [.. all, read];
+        }
+
+        return all;
+    }
+
+    public static YamlSequence? Write(IReadOnlyList<AgentAttribute> all) =>
+        all.Count == 0 ? null : new YamlSequence(default, [.. all.Select(each => each.Write())]);
+
+    private static YamlScalar? Quote(string? value) => value is null ? null : MappingBuilder.Quote(value);
+
+    private YamlMapping Write() => new MappingBuilder()
+        .Add("name", Name)
+        .Add("started", Quote(Started))
+        .Add("promoted", Quote(Promoted))
+        .Add("unreachable", Quote(Unreachable))
+        .Add("stopped", Quote(Stopped))
+        .AddTime("dampen", Dampen)
+        .Mapping;
+}

@@ -1,0 +1,84 @@
+using Ocf.Configuration;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>What the figures of one cluster take for granted, in sentences.</summary>
+/// <param name="given">As the administrator has it.</param>
+internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster cluster)
+{
+    public IReadOnlyList<string> All() => [.. OfServices(), .. OfAttributes(), .. OfFencing()];
+
+    private IEnumerable<string> OfServices()
+    {
+        yield return "A service is up while its agents have it started on a node that clients can reach. "
+            + "Crash recovery and the reconnection of clients come on top.";
+        if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
+            yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
+        if (Services(each => each.NeedsPrimary) is [_, ..] primaries)
+            yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
+                + "and a former primary returns without an operator. The real agent may refuse both.";
+        if (Services(each => each.UsesDlm) is [_, ..] locking)
+            yield return $"{locking}: blocked on all nodes from the loss of one until its fencing, as DLM is. "
+                + "The real dlm_controld needs Corosync's libraries, which Ocf does not provide.";
+        var unmanaged = given.Groups.Where(each => !each.IsLookedAfter || given.Properties.MaintenanceMode);
+        if (Rehearsal.List(unmanaged.Select(RehearsedService.IdOf)) is [_, ..] ids)
+            yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
+        var stopped = given.Groups.Select(RehearsedService.IdOf).Except(cluster.Services.Select(each => each.Id));
+        if (Rehearsal.List(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
+        if (cluster.Running.Count > RehearsedFault.MostSingleServices)
+            yield return "Independent services of a node die, or fail to stop, in one run. One alone may be quicker.";
+        if (given.Tickets.Count > 0) yield return "This cluster is granted its tickets, and no other site takes over.";
+    }
+
+    private IEnumerable<string> OfAttributes()
+    {
+        var rules = new RuleAttributes(cluster.Given);
+        foreach (var resource in given.Resources)
+        foreach (var each in rules.SetBy(resource))
+            yield return $"{resource.Id} sets {each.Name} to {each.Started} where it runs"
+                + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
+                + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
+        foreach (var (name, value) in cluster.Assumed)
+            yield return $"Nothing known sets {name}, which a rule needs. It is taken as {value} on all nodes.";
+        foreach (var name in rules.Unknown)
+            yield return $"Nothing known sets {name}, which a constraint reads. It is taken as undefined.";
+        if (rules.ReadsDates) yield return "Rules with dates see the simulator's calendar, not today's date.";
+    }
+
+    private IEnumerable<string> OfFencing()
+    {
+        if (given.Quorum.Device is { } arbiter)
+            yield return $"An Ocf arbiter on {arbiter.Arbiter.Host} gives the deciding vote. Until 'ocf arbiter' runs "
+                + "there that vote is missing: corosync-qnetd cannot give it.";
+        if (given.Quorum.Witness is { Heuristics.Commands.Count: > 0 }) yield return "Quorum heuristics always pass.";
+        if (!given.Properties.FencingEnabled) yield break;
+        if (Devices(DeviceKinds.IsBoard) is [_, ..] boards)
+            yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
+        if (Devices(each => each.IsCloud() || each.IsManager()) is [_, ..] clouds)
+            yield return $"{clouds}: the API always answers, also for a machine that is lost.";
+        if (Devices(each => each.IsKdump) is [_, ..] dumps)
+            yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
+                + "Any other loss of a node costs its whole timeout.";
+        foreach (var device in given.Fencing)
+            if (device.IsWatchdog)
+                yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
+                    + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires.";
+            else if (SimulatedCluster.AgentDelay(device) is { Ticks: > 0 } delay)
+                yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
+        if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
+            yield return "A node without its network reaches no fence device on it. In a split both sides do.";
+        if (given.Fencing.Count(DeviceKinds.IsSupply) > RehearsedFault.MostDevices)
+            yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
+        if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay == TimeSpan.Zero
+            && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
+            && given.Fencing.All(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) == TimeSpan.Zero))
+            yield return "One node wins the fence race after a split. With no delay, real devices may switch off both.";
+    }
+
+    private string Services(Func<RehearsedService, bool> fits) =>
+        Rehearsal.List(cluster.Services.Where(fits).Select(each => each.Id));
+
+    private string Devices(Func<FencingDevice, bool> fits) =>
+        Rehearsal.List(given.Fencing.Where(fits).Select(each => each.Id));
+}

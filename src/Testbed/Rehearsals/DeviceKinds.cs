@@ -1,0 +1,30 @@
+using Ocf.Configuration;
+
+namespace Ocf.Cli;
+
+/// <summary>What stands behind a fence agent, as far as its name tells.</summary>
+internal static class DeviceKinds
+{
+    /// <summary>A management board gets its power from the machine that it is to switch off.</summary>
+    public static bool IsBoard(this FencingDevice device) => device.IsOneOf(
+        "ipmi", "idrac", "ilo", "drac", "redfish", "imm", "rsa", "rsb", "amt", "alom", "irmc");
+
+    public static bool IsCloud(this FencingDevice device) => device.IsOneOf(
+        "azure", "aws", "gce", "aliyun", "ibm_vpc", "ibm_powervs", "openstack", "compute", "ovh", "oci", "hetzner");
+
+    /// <summary>The manager of many hosts outlives any one of them.</summary>
+    public static bool IsManager(this FencingDevice device) => device.IsOneOf(
+        "vmware", "rhevm", "ovirt", "pve", "kubevirt", "nutanix", "lpar", "cisco_ucs", "ibmz");
+
+    /// <summary>A node reaches it by the network, and not by its path to the storage.</summary>
+    public static bool NeedsNetwork(this FencingDevice device) =>
+        !device.IsWatchdog && !device.IsOneOf("scsi", "mpath", "sbd") && device.Agent != "sim:storage";
+
+    /// <summary>A power switch or a single hypervisor, whose failure can take a node with it.</summary>
+    public static bool IsSupply(this FencingDevice device) =>
+        device is { LeavesPower: false, IsKdump: false, IsHeuristic: false } && device.NeedsNetwork()
+        && !device.IsBoard() && !device.IsCloud() && !device.IsManager();
+
+    private static bool IsOneOf(this FencingDevice device, params string[] prefixes) =>
+        prefixes.Any(prefix => device.Agent.StartsWith("fence_" + prefix, StringComparison.Ordinal));
+}

@@ -1,0 +1,37 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>Why a service is still down when its run ends.</summary>
+internal enum OutageCause
+{
+    None,
+    NoNode,
+    NoQuorum,
+    Unfenced,
+    NotStarted,
+    Recurs,
+}
+
+/// <summary>What one run did to one service.</summary>
+/// <param name="Homes">Where it served just before the fault.</param>
+/// <param name="Spans">When it was down, in ticks.</param>
+internal sealed record Outage(
+    RehearsalCell Cell, RehearsedService Service, ulong Seed, NodeSet Homes, TimeSpan FaultAt,
+    (long From, long Until)[] Spans)
+{
+    public OutageCause Cause { get; init; }
+
+    /// <summary>The first safety invariant that the run violated.</summary>
+    public PromiseResult? Broken { get; init; }
+
+    public bool WasFenced { get; init; }
+
+    public bool IsLost => Cause != OutageCause.None;
+
+    public TimeSpan Downtime => new(Spans.Sum(span => span.Until - span.From));
+
+    /// <summary>Orders outages, the worst last.</summary>
+    public (bool, TimeSpan) Severity => (Broken is not null, IsLost ? TimeSpan.MaxValue : Downtime);
+}

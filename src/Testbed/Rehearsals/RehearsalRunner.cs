@@ -1,0 +1,91 @@
+using System.Collections.Concurrent;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>Runs faults on all processors, and shows the progress on standard error.</summary>
+/// <param name="resources">How many the cluster has.</param>
+internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int resources, CancellationToken stop)
+{
+    /// <summary>With fewer resources times seeds a rehearsal is over before a log needs to show progress.</summary>
+    private const ulong LeastLogged = 25;
+
+    private int _runs;
+
+    public SeedSet Seeds => seeds;
+
+    public int Runs => _runs;
+
+    /// <summary>One row for each service that runs where the fault can strike.</summary>
+    /// <param name="phase">What the progress shows; empty for a short probe.</param>
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase = "")
+    {
+        var outages = new List<Outage>();
+        var batches = fault.Batches(cluster.Running).Select(services => new Batch(cluster, fault, services)).ToList();
+        Each(
+            phase, batches.Count * (long)some.Count,
+            batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
+            job => Measure(job.batch, job.seed), outages.AddRange);
+        var byService = outages.GroupBy(each => each.Service);
+        return [.. byService.Select(all => new RehearsalRow(cluster, all.Key, fault, [.. all]))];
+    }
+
+    public void Run(RehearsalSwarm swarm, IEnumerable<ulong> some, long total, string phase)
+    {
+        var scenario = swarm.Scenario;
+        Each(phase, total, some, seed => ScenarioRunner.Run(scenario, seed), swarm.Add);
+        _runs += swarm.Runs;
+    }
+
+    private void Each<TJob, TResult>(
+        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take)
+    {
+        if (phase != "" && !terminal.ErrorIsLive && seeds.Count * (ulong)resources >= LeastLogged)
+            terminal.Error.WriteLine(phase);
+        using var progress = new ProgressLine(terminal, total);
+        var done = 0L;
+        progress.Advance(phase, 0);
+        OrderedWork<TJob, TResult>.Run(jobs, work, Take, Environment.ProcessorCount, stop);
+
+        void Take(TResult result)
+        {
+            take(result);
+            progress.Advance(phase, ++done <= total ? 1 : 0);
+        }
+    }
+
+    /// <summary>Strikes one node after another, until each service of the batch has been on a struck one.</summary>
+    private List<Outage> Measure(Batch batch, ulong seed)
+    {
+        var (cluster, fault, services) = batch;
+        var (measured, open, untried) = (new List<Outage>(), services.ToHashSet(), fault.Nodes);
+        var homes = services.Select(cluster.HomeOf);
+        while (homes.Select(each => each & untried).Where(each => !each.IsEmpty).OrderBy(each => each.Count)
+                   .FirstOrDefault() is { IsEmpty: false } next)
+        {
+            var node = fault.StrikesNode ? next.Select(each => each)[seed % (ulong)next.Count] : next.Lowest;
+            var struck = fault.StrikesNode ? NodeSet.Of(node) : untried;
+            var outages = batch.Run(node, seed);
+            Interlocked.Increment(ref _runs);
+            untried -= struck;
+            measured.AddRange(outages.Where(each => each.Homes.Overlaps(struck) && open.Remove(each.Service)));
+            homes = outages.Where(each => open.Contains(each.Service)).Select(each => each.Homes);
+        }
+
+        return measured;
+    }
+
+    private sealed record Batch(RehearsedCluster Cluster, RehearsedFault Fault, RehearsedService[] Services)
+    {
+        private readonly ConcurrentDictionary<NodeId, RehearsalCell> _cells = [];
+        private readonly ConcurrentDictionary<NodeId, Lazy<Scenario>> _scenarios = [];
+
+        public Outage[] Run(NodeId node, ulong seed)
+        {
+            var cell = _cells.GetOrAdd(node, new RehearsalCell(Cluster, Fault, Services, node));
+            return cell.Run(_scenarios.GetOrAdd(node, new Lazy<Scenario>(cell.Read)).Value, seed);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>A change of a configuration.</summary>
+/// <param name="Text">An imperative without its full stop, in the words of a cluster file.</param>
+internal sealed record Remedy(string Text, Func<ClusterConfiguration, ClusterConfiguration> Apply)
+{
+    public Remedy And(Remedy next) => new($"{Text}; and {next.Text}", cluster => next.Apply(Apply(cluster)));
+}
+
+/// <summary>The changes that are worth a trial, the cheapest first. None of them gives up safety.</summary>
+internal sealed class Remedies(RehearsedCluster rehearsed)
+{
+    private static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
+
+    private readonly ClusterConfiguration _cluster = rehearsed.Given;
+
+    private bool IsPair => _cluster.MemberNodes.Count == 2;
+
+    private bool HasWatchdog => _cluster.Fencing.Any(device => device.IsWatchdog);
+
+    private Remedy Arbiter => new(
+        "add an arbiter outside the cluster ('device' under 'quorum')"
+        + (_cluster.Quorum.TwoNode ? " in place of 'two-node'" : "")
+        + (_cluster.Quorum.HasRules ? " in place of the other quorum rules" : ""),
+        cluster => cluster with
+        {
+            Quorum = new QuorumOptions { Device = new QuorumDeviceOptions(new ArbiterAddress("arbiter")) },
+        });
+
+    /// <param name="rows">Of one fault, all with the same cause.</param>
+    public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
+    {
+        var (fault, services) = (rows[0].Fault, rows.Select(row => row.Service).ToList());
+        if (rows[0].IsGood) return fault.IsDeath ? ShorterMonitors(services) : ShorterTimeouts(rows);
+        var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
+            || fault.Name.StartsWith("site-", StringComparison.Ordinal);
+        return rows[0].Shown switch
+        {
+            { Broken: not null } => Fencing(),
+            { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
+            { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
+            { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. Quorum()],
+            _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
+            _ when fault.Name == "stop" =>
+                [.. Fencing(), .. FenceOnStop(services), .. MoreNodes(services), .. Quorum(), .. Fallbacks(false)],
+            _ => [.. MoreNodes(services), .. TicketArbiters()],
+        };
+    }
+
+    /// <param name="service">The one that stays down after random faults; null if they were unsafe.</param>
+    public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
+        service is null ? Fencing() : [.. Recovery(service.Needs), .. Fallbacks(false), .. Quorum()];
+
+    private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
+        firsts.SelectMany(first => seconds.Where(each => !each.Text.Contains(first.Text)).Select(first.And));
+
+    private IEnumerable<Remedy> Fencing()
+    {
+        if (_cluster.Properties.FencingEnabled) return [];
+        var on = new Remedy(
+            "turn fencing on ('fencing-enabled: true')",
+            cluster => cluster with { Properties = cluster.Properties with { FencingEnabled = true } });
+        Remedy[] ways = _cluster.Fencing.Count > 0 ? [on, on.And(PowerSwitch())] : [on.And(PowerSwitch())];
+        return [.. ways, .. Both(ways, Quorum())];
+    }
+
+    private IEnumerable<Remedy> Quorum()
+    {
+        if (IsPair && _cluster.Quorum is { TwoNode: false, HasRules: false })
+            yield return new(
+                "write 'two-node: true' under 'quorum'",
+                cluster => cluster with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: true) });
+        if (_cluster.Nodes.Any(node => node.Votes > 1))
+            yield return new("give each node one vote", cluster => cluster with
+            {
+                Nodes = [.. cluster.Nodes.Select(node => node with { Votes = Math.Min(1, node.Votes) })],
+            });
+        if (_cluster.Quorum.Witness is null && _cluster.MemberNodes.Count > 1) yield return Arbiter;
+    }
+
+    private IEnumerable<Remedy> Fallbacks(bool hitsSupply)
+    {
+        if (!hitsSupply && !_cluster.Fencing.Any(each => each.IsCloud() || each.IsManager()))
+            yield return PowerSwitch();
+        if (HasWatchdog) yield break;
+        var least = _cluster.Quorum.Witness is { } witness
+            ? WatchdogTimes.LeastWith(witness, _cluster.Timing)
+            : _cluster.Timing.Token * WatchdogTimes.LeastTokens;
+        var timeout = TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(least.TotalSeconds)));
+        var watchdog = LastLevel(
+            "add the nodes' watchdogs as the last fencing level "
+            + $"('fence_watchdog', 'timeout: {TimeText.Write(timeout)}')",
+            FencingDevice.WatchdogAgent, timeout);
+        yield return _cluster.Quorum.TwoNode ? Arbiter.And(watchdog) : watchdog;
+    }
+
+    private Remedy PowerSwitch() => LastLevel(
+        "add a switched PDU, such as 'fence_apc_snmp', as the last fencing level", "fence_apc_snmp",
+        _cluster.Properties.FencingTimeout);
+
+    private static Remedy LastLevel(string text, string agent, TimeSpan timeout) => new(text, cluster =>
+    {
+        var device = new FencingDevice(
+            cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, [], timeout,
+            new TimeSpan[cluster.Nodes.Count]);
+        var levels = cluster.Topology.Select(level => level.Target).Distinct()
+            .Select(node => new FencingLevel(node, [device]));
+        return cluster with { Fencing = [.. cluster.Fencing, device], Topology = [.. cluster.Topology, .. levels] };
+    });
+
+    /// <summary>Both nodes of a pair reset unless one reads its poison pill before it writes the other's.</summary>
+    private IEnumerable<Remedy> Delay()
+    {
+        if (!_cluster.Quorum.TwoNode || _cluster.Fencing.FirstOrDefault(each => each.IsPoisonPill) is not { } pill)
+            yield break;
+        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
+        delays[node.Index] = TimeSpan.FromSeconds(Math.Ceiling(pill.Timeout.TotalSeconds / 3));
+        yield return OfDevices(
+            $"give {pill.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(delays[node.Index])}}}' "
+            + "as its only delay",
+            [pill], device => device with { Delays = delays, DelayMax = default });
+    }
+
+    /// <summary>Only of devices with a level behind them, and far above the time that they need.</summary>
+    private IEnumerable<Remedy> ShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
+    {
+        var longest = rows.Max(row => row.Worst);
+        var early = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
+            .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
+            .DistinctBy(each => each.Id).ToList();
+        if (early.Count == 0 || !rows.Any(row => row.Shown is { WasFenced: true })) yield break;
+        var timeout = TimeSpan.FromSeconds(
+            early.Max(each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.OffTakes(each).TotalSeconds / 4)));
+        early.RemoveAll(each => each.Timeout <= timeout);
+        if (early.Count > 0)
+            yield return OfDevices(
+                $"give {Rehearsal.List(early.Select(each => each.Id))} 'timeout: {TimeText.Write(timeout)}', "
+                + "if a test shows that this is enough", early, device => device with { Timeout = timeout });
+    }
+
+    private static Remedy OfDevices(string text, List<FencingDevice> some, Func<FencingDevice, FencingDevice> change) =>
+        new(text, cluster => cluster with
+        {
+            Fencing = [.. cluster.Fencing.Select(each => some.Exists(one => one.Id == each.Id) ? change(each) : each)],
+        });
+
+    private static IEnumerable<Remedy> Recovery(IReadOnlyList<RehearsedService> services)
+    {
+        Remedy[] all =
+        [
+            .. OfMembers(
+                services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsHelper(each),
+                WithUsualMonitor),
+            .. OfMembers(
+                services, "'on-fail: {monitor: restart}'",
+                (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
+                each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } }),
+            .. OfMembers(
+                services, "'failure-timeout: 1m'",
+                (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
+                each => each with { FailureTimeout = TimeSpan.FromMinutes(1) }),
+        ];
+        return all.Length < 2 ? all : [.. all, all.Aggregate((first, next) => first.And(next))];
+    }
+
+    private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
+        services, "'monitor: 10s'",
+        (service, each) => service.Lasts.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor);
+
+    private static Resource WithUsualMonitor(Resource resource) => resource with { Monitor = UsualMonitor };
+
+    private static IEnumerable<Remedy> FenceOnStop(IReadOnlyList<RehearsedService> services) => OfMembers(
+        services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
+        each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } });
+
+    private static IEnumerable<Remedy> OfMembers(
+        IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
+        Func<Resource, Resource> change)
+    {
+        var ids = services.SelectMany(service => service.Members.Where(each => lacks(service, each)))
+            .Select(WrittenId).Distinct().ToList();
+        if (ids.Count > 0)
+            yield return new($"give {Rehearsal.List(ids)} {setting}", cluster => SimulatedCluster.Map(
+                cluster, group => group with
+                {
+                    Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
+                }));
+
+        static string WrittenId(Resource each) => each.Instance is null ? each.Id : each.Id[..each.Id.LastIndexOf('-')];
+    }
+
+    private static IEnumerable<Remedy> MoreNodes(IReadOnlyList<RehearsedService> services)
+    {
+        var ids = services.SelectMany(service => service.Needs)
+            .Where(each => each.Groups[0].Scores.Any(score => score < 0)).Select(each => each.Id).Distinct().ToList();
+        if (ids.Count > 0)
+            yield return new(
+                $"remove 'avoid' from {Rehearsal.List(ids)}, if the other nodes can run it",
+                cluster => SimulatedCluster.Map(cluster, group => ids.Contains(RehearsedService.IdOf(group))
+                    ? group with { Scores = [.. group.Scores.Select(score => Math.Max(0, score))] }
+                    : group));
+    }
+
+    private IEnumerable<Remedy> TicketArbiters()
+    {
+        if (_cluster.ArbitratedTickets.Any(ticket => ticket.Arbiters.Count < 3))
+            yield return new(
+                "give each ticket three arbiters at three sites",
+                cluster => cluster with { ArbitratedTickets = [.. cluster.ArbitratedTickets.Select(WithThree)] });
+
+        static ArbitratedTicket WithThree(ArbitratedTicket ticket) => ticket with
+        {
+            Arbiters =
+            [
+                .. ticket.Arbiters,
+                .. Enumerable.Range(1, 3).Skip(ticket.Arbiters.Count).Select(i => new ArbiterAddress($"added-{i}")),
+            ],
+        };
+    }
+}

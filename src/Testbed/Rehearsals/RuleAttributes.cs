@@ -1,0 +1,109 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The node attributes that the constraints of a cluster read, and the agents that set them.</summary>
+internal sealed class RuleAttributes(ClusterConfiguration cluster)
+{
+    private readonly string[] _read =
+    [
+        .. cluster.Locations.SelectMany(NamesIn).Concat(cluster.Colocations.Select(each => each.NodeAttribute))
+            .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").Distinct(),
+    ];
+
+    /// <summary>Those that neither a node nor a known agent defines.</summary>
+    public IEnumerable<string> Unknown => _read
+        .Except(cluster.Resources.SelectMany(SetBy).Select(each => each.Name))
+        .Except(cluster.Nodes.SelectMany(node => node.Attributes).Select(each => each.Key));
+
+    public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(WithNested)
+        .Any(rule => rule.Conditions.OfType<DateCondition>().Any());
+
+    /// <summary>The ids of what a rule places by the connectivity of the nodes.</summary>
+    public IEnumerable<string> PlacedByConnectivity()
+    {
+        var names = cluster.Resources.SelectMany(SetBy).Where(each => each.Unreachable is not null)
+            .Select(each => each.Name).Append("routers").ToList();
+        return cluster.Locations.Where(each => NamesIn(each).Any(names.Contains)).SelectMany(each => each.Resources);
+    }
+
+    public AgentAttribute[] SetBy(Resource resource) => [.. ModelsOf(resource).Where(one => _read.Contains(one.Name))];
+
+    /// <summary>For unknown attributes: values with which their rules admit a node.</summary>
+    public KeyValuePair<string, string>[] Admitting() =>
+    [
+        .. from name in Unknown
+           let values = from rule in cluster.Locations.SelectMany(each => each.Rules)
+                        from test in TestsIn(rule)
+                        where test.Attribute == name
+                        orderby test.Value is null
+                        select Admitting(test, bans: rule.Score < 0)
+           from value in values.OfType<string>().Take(1)
+           select KeyValuePair.Create(name, value),
+    ];
+
+    private static string? Admitting(AttributeCondition test, bool bans) => (bans, test.Operation) switch
+    {
+        (true, "ne" or "lt") or (false, "eq" or "gte") => test.Value,
+        (true, "lte") or (false, "gt") => $"{Number(test.Value, 0) + 1}",
+        (true, "not_defined") or (false, "defined") => "1",
+        _ => null,
+    };
+
+    private static AgentAttribute[] ModelsOf(Resource resource)
+    {
+        var multiplier = Number(Parameter("multiplier"), 1);
+        var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
+        var dampen = TimeSpan.FromSeconds(Math.Clamp(Number(Parameter("dampen")?.TrimEnd('s'), 5), 0, 3600));
+        var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
+        return RehearsalModels.TypeOf(resource) switch
+        {
+            "ping" or "pingd" =>
+                [new(Parameter("name") ?? "pingd", $"{hosts * multiplier}") { Unreachable = "0", Dampen = dampen }],
+            "ethmonitor" =>
+            [
+                new(Parameter("name") ?? $"ethmonitor-{Parameter("interface")}", $"{multiplier}") { Unreachable = "0" },
+            ],
+            "attribute" =>
+            [
+                new(Parameter("name") ?? $"opa-{resource.Id}", Parameter("active_value") ?? "1")
+                {
+                    Stopped = Parameter("inactive_value") ?? "0",
+                },
+            ],
+            "SAPInstance" when Parameter("IS_ERS")?.ToLowerInvariant() is "true" or "yes" or "on" or "1" =>
+                [new($"runs_ers_{Parameter("InstanceName")?.Split('_')[0]}", "1") { Stopped = "0" }],
+            "SAPHana" or "SAPHanaController" =>
+            [
+                new($"{hana}_clone_state", "DEMOTED") { Promoted = "PROMOTED", Stopped = "UNDEFINED" },
+                new($"{hana}_sync_state", "SOK") { Promoted = "PRIM", Stopped = "SFAIL" },
+                new($"{hana}_roles", "4:S:master1:master:worker:master")
+                {
+                    Promoted = "4:P:master1:master:worker:master",
+                },
+            ],
+            "pgsql" => [new($"{resource.Id}-status", "HS:sync") { Promoted = "PRI", Stopped = "STOP" }],
+            "mysql" => [new(Parameter("reader_attribute") ?? "readable", "1") { Stopped = "0" }],
+            "rabbitmq-cluster" => [new($"rmq-node-attr-{resource.Id}", "rabbit")],
+            _ => [],
+        };
+
+        string? Parameter(string name) => resource.Parameters.FirstOrDefault(each => each.Key == name).Value;
+    }
+
+    private static long Number(string? text, int usual) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : usual;
+
+    private static IEnumerable<string> NamesIn(LocationConstraint location) => location.Rules
+        .SelectMany(rule => TestsIn(rule).Select(test => test.Attribute).Append(rule.ScoreAttribute)).OfType<string>();
+
+    private static IEnumerable<AttributeCondition> TestsIn(Rule rule) =>
+        WithNested(rule).SelectMany(each => each.Conditions.OfType<AttributeCondition>());
+
+    private static IEnumerable<Rule> WithNested(Rule rule) =>
+        rule.Conditions.OfType<NestedCondition>().SelectMany(each => WithNested(each.Rule)).Prepend(rule);
+}
