@@ -53,13 +53,13 @@ public sealed class OddClusterTests : IDisposable
         Assert.Matches(@"  its node loses power +30\d\.\d s", run.Output);
         Assert.Matches(@"its node is put in standby +31\d\.\d s", run.Output);
         Assert.Contains("every service came back in 1 of 1 runs", run.Output);
-        Assert.DoesNotMatch("never ran|is broken|What to make faster", run.Output);
+        Assert.DoesNotMatch("never ran|unsafe|What to make faster", run.Output);
     }
 
     [Fact]
     public async Task A_fence_device_that_costs_its_timeout_is_named() => Assert.Contains(
-        "costs its whole 'timeout'",
-        (await ProgramRun.Of("rehearse", "samples/clusters/postgresql.yaml", "--seeds", "1")).Output);
+        "Give kdump 'timeout: 30s'",
+        (await ProgramRun.Of("rehearse", "tests/Shared/Vendors/redhat-apache-kdump/cib.xml", "--seeds", "1")).Output);
 
     [Fact]
     public async Task No_fault_is_blamed_for_a_service_that_never_ran()
@@ -68,19 +68,19 @@ public sealed class OddClusterTests : IDisposable
         Assert.Matches("all nodes lose power for 10 s +it never ran", output);
         Assert.DoesNotContain("until repaired", output);
         var json = await ProgramRun.Of("rehearse", _file, "--seeds", "7", "-o", "json");
-        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"Check its nodes", json.Output);
+        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"The rehearsal knows no change", json.Output);
     }
 
     [Theory]
-    [InlineData("monitor: 0s", "Give it a 'monitor'")]
+    [InlineData("monitor: 0s", "Give web 'monitor: 10s'")]
     [InlineData(
-        "monitor: 0s, clone: {promotable: true}, watch: {monitors: [{interval: 9s, role: Unpromoted}]}", "a 'monitor'")]
+        "monitor: 0s, clone: {promotable: true}, watch: {monitors: [{interval: 9s, role: Unpromoted}]}", "No monitor")]
     [InlineData("on-fail: {monitor: ignore}", "Its 'on-fail' forbids a recovery")]
     public async Task The_setting_that_leaves_a_service_dead_is_named(string setting, string advice)
     {
         var output = await RehearsePair(setting);
         Assert.Contains(advice, output);
-        Assert.DoesNotContain("L1 is broken", output);
+        Assert.DoesNotContain("unsafe", output);
     }
 
     [Theory]

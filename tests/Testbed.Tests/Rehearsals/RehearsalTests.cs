@@ -17,11 +17,11 @@ public sealed class RehearsalTests
     [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void Every_cell_is_a_scenario_without_a_warning_in_the_usual_layout(string example)
     {
-        var cluster = SampleClusters.Read(example);
-        foreach (var service in cluster.Groups)
-        foreach (var fault in RehearsedFault.For(cluster))
+        var cluster = RehearsedCluster.Of(SampleClusters.Read(example), new KnownTimes(new(), new(), []));
+        foreach (var service in cluster.Services)
+        foreach (var fault in RehearsedFault.For(cluster.Given))
         {
-            var text = new RehearsalCell(cluster, service, fault).Write(SimulatedCluster.Write(cluster), SeedSet.One);
+            var text = new RehearsalCell(cluster, fault, [service], default).Write(service, SeedSet.One);
             Assert.Empty(ScenarioReader.Read(text, example).Diagnostics);
             Assert.Equal(ScenarioLayout.Format(text), text);
         }
@@ -29,8 +29,8 @@ public sealed class RehearsalTests
 
     [Theory]
     [InlineData("^#", ExitCode.Success, "the arbiter 10.0.3.1 is lost +0.0 s")]
-    [InlineData("^quorum|^  device|host:|fingerprint:", ExitCode.ClaimFailed, "other sites have no quorum")]
-    [InlineData("watchdog", ExitCode.ClaimFailed, "no answer from a lost site")]
+    [InlineData("^quorum|^  device|host:|fingerprint:", ExitCode.ClaimFailed, @"no quorum.\s+Add an arbiter")]
+    [InlineData("watchdog", ExitCode.ClaimFailed, "Add the nodes' watchdogs")]
     public async Task A_lost_site_needs_an_arbiter_and_watchdogs(string removed, int exitCode, string expected)
     {
         var lines = File.ReadLines(Path.Combine(ProgramRun.Root, "samples/clusters/two-sites.yaml"))
@@ -75,6 +75,19 @@ public sealed class RehearsalTests
     }
 
     [Fact]
+    public void The_pattern_of_a_bundle_loses_its_passwords_too()
+    {
+        var file = ClusterFileReader.Read("""
+            name: a
+            key-file: k
+            nodes: {n1: {address: 10.0.0.1}}
+            resources: [{id: web, agent: "ocf:heartbeat:podman", params: {run_opts: secret}, bundle: {replicas: 1}}]
+            """u8.ToArray(), "").Value;
+        Assert.NotNull(file);
+        Assert.DoesNotContain("secret", SimulatedCluster.Write(file.Cluster));
+    }
+
+    [Fact]
     public async Task Fence_devices_take_the_times_that_were_measured()
     {
         var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;
@@ -106,7 +119,7 @@ public sealed class RehearsalTests
               - {id: web, agent: "ocf:heartbeat:Dummy", monitor: 1s, avoid: {n2: 1}, meta: {migration-threshold: 1}}
             """);
         var run = await ProgramRun.Of("rehearse", file, "--seeds", "1..12", "--results", folder);
-        Assert.Contains("Give web a 'failure-timeout'", run.Output);
+        Assert.Contains("Give web 'failure-timeout: 1m'. With that it happens in 0 of 12 runs", run.Output);
         var smallest = await ProgramRun.Of("sim", "run", Path.Combine(folder, "random-faults-service-1.yaml"));
         Assert.Equal(ExitCode.ClaimFailed, smallest.ExitCode);
         var page = await File.ReadAllTextAsync(Path.Combine(folder, "index.html"));
