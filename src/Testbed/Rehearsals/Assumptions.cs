@@ -13,6 +13,8 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
     {
         yield return "A service is up while its agents have it started on a node that clients can reach. "
             + "Crash recovery and the reconnection of clients come on top.";
+        yield return "A service outlives the cluster process of its node, until that is fenced. "
+            + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
         if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
             yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
         if (Services(each => each.NeedsPrimary) is [_, ..] primaries)
@@ -67,7 +69,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             else if (SimulatedCluster.AgentDelay(device) is { Ticks: > 0 } delay)
                 yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
         if (given.Fencing.Any(DeviceKinds.NeedsNetwork))
-            yield return "A node without its network reaches no fence device on it. In a split both sides do.";
+            yield return "An unplugged node cannot use a networked fence device. In a split both sides can.";
         if (given.Fencing.Count(DeviceKinds.IsSupply) > RehearsedFault.MostDevices)
             yield return $"Only the first {RehearsedFault.MostDevices} fence devices are made to fail.";
         if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay == TimeSpan.Zero

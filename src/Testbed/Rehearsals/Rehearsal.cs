@@ -42,7 +42,7 @@ internal sealed record Rehearsal(
 
     public ReportSection[] Notes =>
     [
-        new("Where the times come from",
+        new("Where the times come from (a row is marked by the least reliable one)",
         [
             .. from same in Times.GroupBy(each => each.Basis)
                orderby same.Key descending
@@ -103,6 +103,7 @@ internal sealed record Rehearsal(
     [
         .. from advice in Advice
            where advice.Before.IsGood == areGood
+           orderby advice.Before.Service.Index
            group advice by (advice.Before.Why, advice.Cure) into same
            select (string[])
            [

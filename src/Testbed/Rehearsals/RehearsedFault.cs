@@ -56,7 +56,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
         yield return new("hang", "its node hangs for a minute", $"{HangIn(cluster)}: {{node: {Home}, for: 60s}}");
         yield return new("network", "its node loses the network", $"unplug: {Home}")
         {
-            Before = Break(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"hang, from: {Home}"),
+            Before = Break(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {Home}"),
         };
         if (new RuleAttributes(cluster).PlacedByConnectivity().ToList() is [_, ..] placed)
             yield return new("route", "its node loses the route to its clients", $"lose-route: {Home}")
