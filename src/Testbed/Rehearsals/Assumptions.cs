@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -20,6 +21,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (Services(each => each.NeedsPrimary) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
+        foreach (var each in given.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))
+            if (each.PrimaryRole == Resources.Scheduling.Role.Promoted)
+                yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
         if (Services(each => each.UsesDlm) is [_, ..] locking)
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing, as DLM is. "
                 + "The real dlm_controld needs Corosync's libraries, which Ocf does not provide.";
@@ -59,6 +63,8 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
         if (Devices(each => each.IsCloud() || each.IsManager()) is [_, ..] clouds)
             yield return $"{clouds}: the API always answers, also for a machine that is lost.";
+        if (Devices(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
+            yield return $"{paths}: a node without its storage does no harm. In fact it may still hold an IP address.";
         if (Devices(each => each.IsKdump) is [_, ..] dumps)
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";

@@ -36,6 +36,8 @@ internal sealed class DowntimeMeter
             : NodeSet.Empty)
         .Aggregate(NodeSet.Empty, (all, each) => all | each);
 
+    public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Those(World.Truth.Beliefs.IsQuorate).IsEmpty;
+
     public NodeSet Reachable { get; private set; }
 
     private World World => _world ?? throw new InvariantViolation("the run has not begun");

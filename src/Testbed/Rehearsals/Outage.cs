@@ -9,6 +9,7 @@ internal enum OutageCause
     None,
     NoNode,
     NoQuorum,
+    LostRace,
     Unfenced,
     NotStarted,
     Recurs,

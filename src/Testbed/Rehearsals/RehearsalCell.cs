@@ -82,7 +82,8 @@ internal sealed class RehearsalCell(
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
-        var cause = meter.Reachable.IsEmpty ? OutageCause.NoNode
+        var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
+            : meter.Reachable.IsEmpty ? OutageCause.NoNode
             : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
             : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
             : OutageCause.NotStarted;

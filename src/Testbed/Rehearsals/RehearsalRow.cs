@@ -62,6 +62,7 @@ internal sealed class RehearsalRow(
         { Broken: { } broken } => Explain(broken.Promise, cluster),
         { Cause: OutageCause.NoNode } => "No node is left that has power and a network.",
         { Cause: OutageCause.NoQuorum } => "The remaining nodes have no quorum.",
+        { Cause: OutageCause.LostRace } => "The unplugged node keeps quorum and its services, and shuts out any other.",
         { Cause: OutageCause.Unfenced } => "No device confirms that the lost node is off, so nothing is recovered.",
         { Cause: OutageCause.Recurs } => "The cluster does not come to rest: the outage recurs.",
         { Cause: OutageCause.NotStarted } => WhyNotStarted(service.Lasts.First()),

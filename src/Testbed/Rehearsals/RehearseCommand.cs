@@ -13,7 +13,7 @@ internal static class RehearseCommand
     private const int FewestRuns = 3;
 
     /// <summary>A larger cluster gets fewer seeds, in proportion.</summary>
-    private const int UsualResources = 100;
+    private const int UsualResources = 200;
 
     public static Command Create(Terminal terminal)
     {

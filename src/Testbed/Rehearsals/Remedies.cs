@@ -42,6 +42,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         {
             { Broken: not null } => Fencing(),
             { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
+            { Cause: OutageCause.LostRace } => Quorum(),
             { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. Quorum()],
             _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
