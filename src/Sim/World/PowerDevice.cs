@@ -137,6 +137,7 @@ internal sealed class PowerDevice : IWorldPart
         // MODEL: fence_kdump waits in vain. Only as a slow device does it hear the crash kernel of a dead node.
         var dumps = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
         if (session.Call.Device.IsKdump && !dumps) session.Fault = DeviceFaultKind.Hang;
+        else if (session.Call is { Device.IsKdump: true, Action: not PowerAction.Off }) session.Fault = null;
         if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch

@@ -18,6 +18,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
         if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
             yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
+        if (Services(each => each.Members.Select(RehearsalModels.TypeOf).Any(type => type is "podman" or "docker"))
+            is [_, ..] containers)
+            yield return $"{containers}: only the containers are rehearsed, not a start or a promotion inside them.";
         if (Services(each => each.NeedsPrimary) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
@@ -64,14 +67,15 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (Devices(each => each.IsCloud() || each.IsManager()) is [_, ..] clouds)
             yield return $"{clouds}: the API always answers, also for a machine that is lost.";
         if (Devices(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
-            yield return $"{paths}: a node without its storage does no harm. In fact it may still hold an IP address.";
+            yield return $"{paths}: a node without its storage counts as harmless, but may still hold an IP address.";
         if (Devices(each => each.IsKdump) is [_, ..] dumps)
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
         foreach (var device in given.Fencing)
             if (device.IsWatchdog)
                 yield return $"{device.Id}: the survivors {(device.IsPoisonPill ? "write a poison pill and " : "")}"
-                    + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires.";
+                    + $"wait {Words.Exact(device.Timeout)} for the watchdog of a lost node, which always fires. "
+                    + "A node that boots and rejoins ends that wait, so a slower boot means more downtime.";
             else if (SimulatedCluster.AgentDelay(device) is { Ticks: > 0 } delay)
                 yield return $"{device.Id}: the agent sleeps for its 'delay' of {Words.Exact(delay)} before it fences.";
         if (given.Fencing.Any(DeviceKinds.NeedsNetwork))

@@ -29,6 +29,9 @@ internal sealed record Outage(
 
     public bool WasFenced { get; init; }
 
+    /// <summary>A reset node that rejoins ends the wait for its watchdog.</summary>
+    public bool AwaitedBoot { get; init; }
+
     public bool IsLost => Cause != OutageCause.None;
 
     public TimeSpan Downtime => new(Spans.Sum(span => span.Until - span.From));

@@ -36,7 +36,13 @@ internal sealed record Rehearsal(
 
     public ReportSection Import => new(
         "What the import left out or changed",
-        [.. Source.Remarks.Select(each => new[] { $"{Word(each.Impact)}: {each.What} ({PlaceOf(each)})" })]);
+        [
+            .. from same in Source.Remarks.GroupBy(each => each.Impact)
+               from line in same.Key == ImportImpact.Cosmetic
+                   ? [$"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"]
+                   : same.Select(each => $"{each.What} ({PlaceOf(each)})").ToArray()
+               select new[] { $"{Word(same.Key)}: {line}" },
+        ]);
 
     public ReportSection[] Findings => [SectionOf("What to fix", false), SectionOf("What to make faster", true)];
 

@@ -10,6 +10,8 @@ internal sealed class RehearsalCell(
 {
     private const int LongestName = 63;
 
+    private static readonly TimeSpan ShortestBoot = new WorldOptions().BootTime.First;
+
     /// <summary>Longer intervals and failure timeouts are not waited for.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
@@ -88,6 +90,8 @@ internal sealed class RehearsalCell(
             : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
             : OutageCause.NotStarted;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
+        var boots = run.Fencing.Where(each => each.Kind == FencingKind.Restored && meter.Quorate.Contains(each.Target))
+            .Select(each => each.Time + ShortestBoot.Ticks).ToList();
         return
         [
             .. from service in services
@@ -100,6 +104,7 @@ internal sealed class RehearsalCell(
                        : OutageCause.None,
                    Broken = broken,
                    WasFenced = wasFenced,
+                   AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
                },
         ];
     }

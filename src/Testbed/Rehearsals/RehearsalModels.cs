@@ -15,7 +15,11 @@ internal enum TimeBasis
 }
 
 /// <summary>What the administrator has measured.</summary>
-internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IReadOnlyList<RecordedAction> History);
+internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IReadOnlyList<RecordedAction> History)
+{
+    /// <summary>The wait of SBD stands on its disk, so an import may have had to estimate it.</summary>
+    public bool IsPillEstimated { get; init; }
+}
 
 /// <summary>The times of one resource agent or fence agent.</summary>
 internal sealed record TimeSource(string Subject, TimeBasis Basis, string Times);
@@ -50,6 +54,8 @@ internal sealed class RehearsalModels
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 Time(device);
+            else if (device.IsPoisonPill && known.IsPillEstimated)
+                _sources[device.Agent] = new(device.Agent, TimeBasis.Guessed, $"wait {Words.Exact(device.Timeout)}");
         Text = SimulatedCluster.Write(timed, _devices) + AgentModelsWriter.Write(_agents);
     }
 

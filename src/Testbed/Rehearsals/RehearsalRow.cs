@@ -48,7 +48,9 @@ internal sealed class RehearsalRow(
     public string Result => IsGood ? Rehearsal.Seconds(Worst) : Trouble;
 
     /// <summary>That of the least reliable time in the downtime.</summary>
-    public TimeBasis Basis => fault.AwaitsBoot ? TimeBasis.Guessed : cluster.Models.SourcesOf(
+    public TimeBasis Basis => fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)
+        ? TimeBasis.Guessed
+        : cluster.Models.SourcesOf(
         [
             .. service.Needs.Concat(cluster.Services.Where(other => other.Needs.Contains(service)))
                 .SelectMany(each => each.Members).Select(member => member.Agent),
@@ -61,6 +63,8 @@ internal sealed class RehearsalRow(
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
         { Broken: { } broken } => Explain(broken.Promise, cluster),
         { Cause: OutageCause.NoNode } => "No node is left that has power and a network.",
+        { Cause: OutageCause.NoQuorum } when cluster.Given.Quorum is { TwoNode: true, Waits: true } =>
+            "Both nodes go down, and after its boot neither has quorum without the other ('wait-for-all').",
         { Cause: OutageCause.NoQuorum } => "The remaining nodes have no quorum.",
         { Cause: OutageCause.LostRace } => "The unplugged node keeps quorum and its services, and shuts out any other.",
         { Cause: OutageCause.Unfenced } => "No device confirms that the lost node is off, so nothing is recovered.",

@@ -56,7 +56,10 @@ internal static class RehearseCommand
             var known = new KnownTimes(
                 parsed.GetValue(times) is { } agents ? AgentMeasureCommand.ReadModels(agents, terminal) : new(),
                 parsed.GetValue(deviceTimes) is { } path ? DeviceMeasureCommand.ReadModels(path, terminal) : new(),
-                source.History);
+                source.History)
+            {
+                IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
+            };
             var count = Math.Clamp(UsualRuns * UsualResources / source.Cluster.Resources.Count, FewestRuns, UsualRuns);
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
             var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);

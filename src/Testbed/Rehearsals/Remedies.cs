@@ -41,8 +41,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         return rows[0].Shown switch
         {
             { Broken: not null } => Fencing(),
+            // A delay favours one node, which may be the unplugged one.
+            { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
+                when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(false))],
             { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
-            { Cause: OutageCause.LostRace } => Quorum(),
             { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. Quorum()],
             _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],

@@ -18,7 +18,7 @@ public sealed class ImportedClusterTests
     [InlineData("cloud.xml trio.conf", @"its node loses power +\d{2,3}\.\d s .* guessed", "fails too|until repaired")]
     [InlineData("agent-delay.xml pair.conf", @"hangs for a minute +(19|20)\.\d s", "fence race")]
     [InlineData("base-delay.xml pair.conf", @"hangs for a minute +(19|20)\.\d s", "fence race")]
-    [InlineData("sbd-disk.xml trio.conf", @"(?s)loses power +\d{2,3}\.\d s.*write a poison pill", "until repaired")]
+    [InlineData("sbd-disk.xml trio.conf", @"(?s)loses power( +\d{2,3}\.\d s){2}  guessed.*poison pill", "repaired")]
     [InlineData("sbd-diskless.xml trio.conf", @"its node loses power +\d\d\.\d s", "until repaired")]
     [InlineData("pair.xml qdevice.conf", @"(?s)its node loses power +\d\.\d s.*that vote is missing", "no quorum")]
     [InlineData("pair.xml", @"(?s)- quorum: [^\n]*two.node.*its node loses power +\d\.\d s", "have no quorum")]
@@ -42,7 +42,7 @@ public sealed class ImportedClusterTests
         Assert.Contains("not those of Pacemaker", output);
         Assert.Matches("(?s)guessed.*off 45 to 90 s", output);
         Assert.Contains("the API always answers", output);
-        Assert.Contains("IP address of ash", output);
+        Assert.Contains("address of ash", output);
     }
 
     [Fact]

@@ -52,7 +52,7 @@ public sealed class OddClusterTests : IDisposable
         var run = await ProgramRun.Of("rehearse", _file, "--seeds", "1", "--agent-times", _times);
         Assert.Matches(@"  its node loses power +30\d\.\d s", run.Output);
         Assert.Matches(@"its node is put in standby +31\d\.\d s", run.Output);
-        Assert.Contains("every service came back in 1 of 1 runs", run.Output);
+        Assert.Contains("every service came back safely in 1 of 1 runs", run.Output);
         Assert.DoesNotMatch("never ran|unsafe|What to make faster", run.Output);
     }
 
@@ -100,9 +100,9 @@ public sealed class OddClusterTests : IDisposable
     [Fact]
     public async Task A_setting_that_Ocf_refuses_is_named()
     {
-        var run = await RehearseCorosync("token: 3000", "token: 3000\nconsensus: 1");
+        var run = await RehearseCorosync("token: 3000", "token: 10");
         Assert.Equal(ExitCode.Usage, run.ExitCode);
-        Assert.Matches("ocf: .*consensus.*ocf import", run.Error);
+        Assert.Matches("ocf: .*token.*ocf import", run.Error);
     }
 
     /// <summary>Without <c>two-node</c> neither node can fence the other.</summary>

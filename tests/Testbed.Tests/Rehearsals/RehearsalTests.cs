@@ -81,7 +81,10 @@ public sealed class RehearsalTests
             name: a
             key-file: k
             nodes: {n1: {address: 10.0.0.1}}
-            resources: [{id: web, agent: "ocf:heartbeat:podman", params: {run_opts: secret}, bundle: {replicas: 1}}]
+            resources:
+              - id: web
+                group: [{id: box, agent: "ocf:heartbeat:podman", params: {run_opts: secret}}]
+                bundle: {replicas: 1}
             """u8.ToArray(), "").Value;
         Assert.NotNull(file);
         Assert.DoesNotContain("secret", SimulatedCluster.Write(file.Cluster));
