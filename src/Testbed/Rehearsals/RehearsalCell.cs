@@ -9,6 +9,7 @@ internal sealed class RehearsalCell(
     RehearsedCluster cluster, RehearsedFault fault, IReadOnlyList<RehearsedService> services, NodeId node)
 {
     private const int LongestName = 63;
+    private const int LongestTitle = 100;
 
     private static readonly TimeSpan ShortestBoot = new WorldOptions().BootTime.First;
 
@@ -32,6 +33,7 @@ internal sealed class RehearsalCell(
     public string Write(RehearsedService service, SeedSet seeds)
     {
         var name = $"{service.Id}-{fault.Name}";
+        var title = fault.Title[..Math.Min(fault.Title.Length, LongestTitle)];
         var (from, until) = (TimeText.Write(cluster.AtRest), TimeText.Write(cluster.AtRest + Window));
         string[] steps =
         [
@@ -44,7 +46,7 @@ internal sealed class RehearsalCell(
         return $"""
             ocf: 1
             name: {name[..Math.Min(name.Length, LongestName)]}
-            summary: "A rehearsal: what happens to {service.Id} when {fault.Title}?"
+            summary: "A rehearsal: what happens to {service.Id} when {title}?"
             seeds: {seeds}
             limit: {TimeText.Write(Limit)}
 
