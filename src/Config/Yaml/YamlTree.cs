@@ -49,6 +49,8 @@ internal sealed class YamlTree
         {
             if (FindTab(e.Start.Line + 1, source) is { } tab)
                 diagnostics.Error(tab, Codes.Syntax, "a tab stands before the text; YAML is indented with spaces only");
+            else if (FindPasted(e.Start.Line + 1, source) is var (place, message))
+                diagnostics.Error(place, Codes.Syntax, message);
             else
                 diagnostics.Error(PlaceOf(e.Start, e.Start), Codes.Syntax, $"this is not YAML: {PlainText(e.Message)}");
         }
@@ -195,6 +197,21 @@ internal sealed class YamlTree
             var tab = text.IndexOf('\t', 0, indentation);
             if (tab >= 0) return new Place(line, tab + 1, 1);
             if (line > complaint) return null;
+        }
+
+        return null;
+    }
+
+    /// <summary>What a copy from a web page leaves in the line of the complaint, or in the one before it.</summary>
+    private static (Place, string)? FindPasted(int complaint, SourceText source)
+    {
+        for (var line = complaint - 1; line <= complaint; line++)
+        {
+            var text = source.Line(line);
+            if (text.StartsWith("```", StringComparison.Ordinal))
+                return (new Place(line, 1, 3), "this is a code fence of Markdown; remove the line");
+            if (text.IndexOf('\u00a0') is >= 0 and var at)
+                return (new Place(line, at + 1, 1), "this is a no-break space; write a plain one");
         }
 
         return null;

@@ -7,8 +7,9 @@ namespace Ocf.Pacemaker;
 /// <param name="Unquoted">The number of characters before its first quote.</param>
 internal sealed record CrmWord(string Text, int Line, int Column, int Unquoted)
 {
-    /// <summary>Whether it is NAME=VALUE.</summary>
-    public bool IsPair => Text.IndexOf('=') is > 0 and var sign && sign < Unquoted;
+    /// <summary>Whether it is NAME=VALUE. A plain name may be in quotes too.</summary>
+    public bool IsPair => Text.IndexOf('=') is > 0 and var sign
+        && (sign < Unquoted || Text[..sign].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each)));
 
     /// <summary>Whether it ends in a colon, as scores and some ids do.</summary>
     public bool IsLabel => !IsPair && Text is [_, .., ':'];

@@ -30,6 +30,7 @@ public sealed class CrmTextTests
     [InlineData("primitive", "# it's a comment\ncrm(live/alice)configure# primitive")]
     [InlineData("node 1:", "alice:~ # crm configure show\nnode $id=\"1\"")]
     [InlineData("=200\n", "=1\n$ sudo crm configure rsc_defaults resource-stickiness=200\n[root@alice ~]#")]
+    [InlineData("notify=true", "'notify'='true'")]
     [InlineData("rsc-options:", "rsc-options")]
     [InlineData("primitive mysqld lsb:mysqld", "xml <primitive id='mysqld' \\\n class='lsb' type='mysqld'/>")]
     public void A_paste_means_the_same(string printed, string pasted) =>

@@ -93,6 +93,8 @@ public sealed class SpellingTests
     [InlineData("a: {<<: [b]}", "'<<' takes a mapping or a list of mappings")]
     [InlineData("nodes: [ash, ASH]", "node 'ASH' is listed twice")]
     [InlineData("nodes: [All]", "'All' has a meaning of its own")]
+    [InlineData("name:\u00a0a\nkey-file: k", "this is a no-break space")]
+    [InlineData("```yaml\nname: a\n```", "this is a code fence")]
     public void A_mistake_is_named(string text, string message) => Assert.Contains(message, Errors(text));
 
     [Theory]

@@ -27,6 +27,20 @@ public sealed class ScenarioReferenceTests
             marks a required key, and `[]` each item of a list. An unknown key is an error. `ocf config check FILE`
             validates a file, and [Concepts](../start/concepts.md#a-cluster-file) has an example.
 
+            ## Spelling
+
+            | what | forms |
+            |---|---|
+            | `true`, `false` | Also `yes`, `on`, `y`, `1` and `no`, `off`, `n`, `0`, in any case. |
+            | [durations](#duration) | `90s`, `1m30s`, `2min`, `PT30S`. The unit is required. |
+            | names | All keep their case. Nodes are found in any case, everything else only as written. |
+            | `params` | Reach the agent as written: `True` and `03` stay as they are. |
+            | `&anchor`, `*alias`, `<<` | As in YAML 1.1, within [limits](limits.md#cluster). Tags are refused. |
+            | top-level keys `x-...` | Ignored, so they can hold anchors. |
+
+            A command such as `ocf resource update` changes only what it names. If that value has an anchor, its other
+            users keep the old value: an alias is written out, and a merge gets an override.
+
             """);
         new ReferenceTables(schema.RootElement, page).Write();
         GeneratedFile.AssertCurrent($"{page}", Path.Combine(Repository.Root, "docs/reference/cluster-yaml.md"));
