@@ -31,18 +31,23 @@ internal sealed class AliasFolding
             .Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) })],
     };
 
-    /// <summary>In the order of the text, new ones last. Null if the merge would bring an unwanted key.</summary>
-    private IEnumerable<YamlEntry>? WithMerge(YamlMapping mapping)
+    /// <summary>In the order of the text, new ones last. Null if the merge gives other keys, or reorders.</summary>
+    private List<YamlEntry>? WithMerge(YamlMapping mapping)
     {
         if (mapping.Merge is not { } merge) return null;
         var sources = Current(merge.Value);
-        var offered = MergeKey.EntriesOf(sources)?.ToDictionary(each => each.Key.Value, each => each.Value);
-        if (offered is null || offered.Keys.Except(mapping.Entries.Select(each => each.Key.Value)).Any()) return null;
-        return from entry in mapping.Entries.Append(merge with { Value = sources })
+        if (MergeKey.EntriesOf(sources) is not { } merged) return null;
+        var offered = merged.ToDictionary(each => each.Key.Value, each => each.Value);
+        List<YamlEntry> written =
+        [
+            .. from entry in mapping.Entries.Append(merge with { Value = sources })
                where !entry.IsMerged || offered.GetValueOrDefault(entry.Key.Value)?.Means(entry.Value) != true
                let place = entry.IsMerged ? default : entry.Key.Place
                orderby place == default, place.Line, place.Column
-               select entry;
+               select entry,
+        ];
+        var keys = written.SelectMany(each => each.Key.IsMergeKey ? merged : [each]).Select(each => each.Key.Value);
+        return keys.Distinct().SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? written : null;
     }
 
     /// <summary>The sources of a merge after the edit. One that was deleted is an empty scalar.</summary>
