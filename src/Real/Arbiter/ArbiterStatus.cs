@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Real;
