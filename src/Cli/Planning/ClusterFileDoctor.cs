@@ -76,6 +76,10 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         foreach (var resource in cluster.Resources.DistinctBy(each => each.Agent))
         foreach (var found in StandInSurvey.Of(resource.Agent))
             yield return Warning(KeyIn(Find(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
+        foreach (var resource in cluster.Resources.Where(each => each.IsPromotable && AgentNeeds.LacksDemote(each)))
+            yield return Warning(
+                KeyIn(Find(resource.Id), "agent"), "stop-without-demote", AgentNeeds.WhyDemote,
+                "write 'on-fail: {monitor: demote}'");
         using var devices = new FenceBench(cluster, null);
         foreach (var device in cluster.Fencing)
             if (devices.WhyNotUsable(device) is { } why)

@@ -35,7 +35,7 @@ internal sealed class OperationImport(
             plain.Clear();
         }
 
-        return resource with
+        resource = resource with
         {
             StartTimeout = Shared(definition, Once("start", "promote", "reload", "reload-agent")),
             StopTimeout = Shared(definition, Once("stop", "demote")),
@@ -49,6 +49,11 @@ internal sealed class OperationImport(
             OnFail = new FailurePolicy(
                 After("start"), After("monitor"), After("promote"), After("demote"), After("stop")),
         };
+        if (!isPromotable || !AgentNeeds.LacksDemote(resource)) return resource;
+        ledger.Add(
+            definition.Id, ImportImpact.Operation,
+            $"the monitor of {definition.Id} got on-fail=demote: {AgentNeeds.WhyDemote}");
+        return resource with { OnFail = resource.OnFail with { Monitor = OnFail.Demote } };
 
         static string[] If(bool applies, params string[] actions) => applies ? actions : [];
 

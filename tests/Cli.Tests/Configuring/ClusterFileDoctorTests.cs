@@ -51,6 +51,17 @@ public sealed class ClusterFileDoctorTests
         Assert.Contains(remedy, string.Concat(findings.Select(each => each.Cure)));
     }
 
+    [Theory]
+    [InlineData("", "10")]
+    [InlineData(", on-fail: {monitor: demote}", "")]
+    public void A_primary_of_paf_must_be_demoted_when_it_fails(string setting, string lines)
+    {
+        var text = File.Replace("systemd:nginx", "ocf:absent:pgsqlms")
+            .Replace("monitor: 0s", "clone: {promotable: true}" + setting);
+        var findings = ClusterFileDoctor.Examine("cluster.yaml", text).Where(it => it.Kind == "stop-without-demote");
+        Assert.Equal(lines, string.Join(' ', findings.Select(each => each.Line)));
+    }
+
     [Fact]
     public async Task An_error_of_the_reader_fails_the_command()
     {

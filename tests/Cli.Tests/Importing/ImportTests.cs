@@ -9,6 +9,20 @@ public sealed class ImportTests
     public async Task A_pair_as_pcs_makes_it_is_imported() => await Verify(
         $"{await ProgramRun.Of("import", "samples/pacemaker/drbd-pair.xml", "samples/pacemaker/drbd-pair.conf")}");
 
+    [Theory]
+    [InlineData("", "Demote", 1)]
+    [InlineData("on-fail='restart'", "Demote", 1)]
+    [InlineData("on-fail='demote'", "Demote", 0)]
+    [InlineData("on-fail='block'", "Block", 0)]
+    public void A_failed_primary_of_paf_is_demoted_instead_of_restarted(string given, string expected, int remarks)
+    {
+        var cib = File.ReadAllText(Path.Combine(ProgramRun.Root, "tests/Shared/Vendors/paf-postgresql/cib.xml"))
+            .Replace("interval=\"15s\"", $"interval='15s' {given}");
+        var imported = Pacemaker.ImportedCluster.Read(("cib.xml", cib), null);
+        Assert.Equal(expected, $"{imported.Cluster.Resources.Single(each => each.IsPromotable).OnFail.Monitor}");
+        Assert.Equal(remarks, imported.Remarks.Count(each => $"{each}".Contains("got on-fail=demote")));
+    }
+
     /// <summary>Each element is imported, or named with its line.</summary>
     [Fact]
     public async Task What_has_no_counterpart_is_named()
