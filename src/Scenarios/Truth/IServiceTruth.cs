@@ -46,6 +46,9 @@ internal interface IServiceTruth : IExactTruth
 
     /// <summary>The nodes whose agents will ask for the promoted role; all, for a group without data.</summary>
     NodeSet Candidates(ResourceGroup group);
+
+    /// <summary>The nodes that a committed promotion ban of the resource's clone covers now.</summary>
+    NodeSet BannedFromPromotion(int resource);
 }
 
 /// <summary>An action that an agent has begun.</summary>

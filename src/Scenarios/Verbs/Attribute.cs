@@ -1,5 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
@@ -10,6 +12,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
 {
     private const string UsualValue = "yes";
     private const string Health = "#health-disk";
+    private const string BanPrefix = PromotionBan.Scope + "/";
 
     internal static VerbKind Word { get; } = new(
         "attribute", VerbFamily.Operator,
@@ -22,7 +25,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
           node:
             $ref: "#/definitions/nodes"
             description: The nodes that get it, each from a program of its own.
-          name: {type: string, description: The name of the attribute.}
+          name:
+            type: string
+            description: >-
+              The name of the attribute. With promotion-ban/CLONE the node bans all others from that clone's promoted
+              role, as DRBD's fence-peer handler does.
           value: {type: string, default: "yes", description: Its value.}
           until-boot:
             type: boolean
@@ -64,8 +71,34 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
 
     internal override Action Do(IStage stage)
     {
+        if (BannedGroup(Name) is { } group)
+            return stage.Targets(Nodes, $"attribute {Name}").Select(node => BanPeers(stage, group, node))
+                .Aggregate(Nothing, (all, each) => all + each);
         Set(stage, Value, $"gets the attribute {Name}");
         return () => Set(stage, null, $"loses the attribute {Name}");
+    }
+
+    private static string? BannedGroup(string name) =>
+        name.StartsWith(BanPrefix, StringComparison.Ordinal) ? name[BanPrefix.Length..] : null;
+
+    /// <summary>Acts as DRBD's fence-peer handler on that node, and returns what lifts the ban.</summary>
+    private Action BanPeers(IStage stage, string group, NodeId node)
+    {
+        var owner = stage.Cluster.NameOf(node);
+        var (ban, command) = (new PromotionBan(group, $"ban-by-{owner}", [owner], ""), $"attribute {Name}");
+        if (stage.Facts.ViewOf(node) is not { Level: >= PromotionBan.Level })
+        {
+            stage.Tell(null, CommandStory.NoEffect(command, $"{owner} has no view of level {PromotionBan.Level}"));
+            return Nothing;
+        }
+
+        stage.Tell(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
+        new AttributeRequest(stage, command, new(ban.Name, ban.Value, TimeSpan.Zero)).GiveOnce(node);
+        return () =>
+        {
+            stage.Tell(Kind.Name, node, $"lifts its ban on the promotion of {group}");
+            new AttributeRequest(stage, $"{command} --remove", new(ban.Name, null, TimeSpan.Zero)).Insist();
+        };
     }
 
     private void Set(IStage stage, string? value, string text)
@@ -116,6 +149,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (delay is not null && dampen > SetAttribute.MaxDelay)
             reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
+        if (BannedGroup(name ?? "") is { } id && (content != UsualValue || isTransient || delay is not null
+            || !reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null })))
+            reading.Error(
+                value.Place, Codes.OutOfBounds,
+                $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
         given.Finish();
         return nodes is not null && name is not null ? new Attribute(nodes, name, content, isTransient, dampen) : null;
     }

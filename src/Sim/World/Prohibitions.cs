@@ -23,6 +23,7 @@ internal sealed class Prohibitions(World world)
     private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
     private readonly Dictionary<(NodeId Node, string Resource), IssuedOrder> _orders = [];
     private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
+    private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
     private readonly ulong[] _applied = new ulong[world.Configuration.Nodes.Count];
     private IReadOnlyList<ClusterEntry> _changed = [];
     private ulong _committed;
@@ -31,6 +32,15 @@ internal sealed class Prohibitions(World world)
     public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
     public CommittedAttributes Attributes { get; } = new(world);
+
+    public NodeSet BannedFromPromotion(int resource)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var ban in _promotionBans)
+            if (ban.Group.Has(world.Configuration.Resources[resource].Id))
+                nodes |= ban.Nodes;
+        return nodes;
+    }
 
     /// <summary>A node raises the changes of an entry, and then its position.</summary>
     public void OnRaised(NodeId node, Event raised)
@@ -69,8 +79,7 @@ internal sealed class Prohibitions(World world)
     {
         var order = _orders.GetValueOrDefault((node, call.Definition.Id));
         var place = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
-        var mayBeForbidden = Activates(call.Action)
-            && _decisions.Count + world.Configuration.Tickets.Count + world.Configuration.Locations.Count > 0;
+        var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
         return new BegunAction(
             place, call.Resource, call.Action, order, mayBeForbidden ? [.. Against(call, place, order)] : []);
     }
@@ -97,6 +106,11 @@ internal sealed class Prohibitions(World world)
             && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
             && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
             yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit);
+        // Without MissedBy: even the survivor of a pair promotes nothing before its copy is current.
+        foreach (var (_, banned, nodes, commit) in _promotionBans)
+            if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(place))
+                yield return new Prohibition(
+                    "its promotion is banned there", IsTicket: false, ViewId.FromPacked(commit.At.Term), commit.Time);
         foreach (var location in order.Configuration?.Locations ?? [])
         foreach (var rule in location.Rules)
             if (location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id)
@@ -121,6 +135,18 @@ internal sealed class Prohibitions(World world)
             TakeDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
         else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
             _tickets[name.Owner] = entry.Value == AttributeName.Granted ? null : commit;
+        else if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban)
+            TakePromotionBan(ban, entry.Value, commit);
+    }
+
+    private void TakePromotionBan(AttributeName name, string? value, Commit commit)
+    {
+        var cluster = world.Configuration;
+        _promotionBans.RemoveAll(each => each.Name == name);
+        if (PromotionBan.Read(name, value) is not { } ban) return;
+        var nodes = cluster.AllNodes.Those(node => ban.Covers(cluster.NameOf(node)));
+        _promotionBans.Add((name, cluster.Groups[cluster.FindGroup(ban.Group)], nodes, commit));
+        AreInUse = true;
     }
 
     private void TakeDecisions(string group, string? value, Commit commit)

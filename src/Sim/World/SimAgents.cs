@@ -264,6 +264,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (outcome == AgentOutcome.Exited && resource.IsPromotable)
         {
             var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), resource.Id);
+            // PAF's scores outlast a boot.
+            if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
+                name = name with { Scope = AttributeName.Permanent };
             var score = ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {

@@ -243,6 +243,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
 
+    public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.BannedFromPromotion(resource);
+
     public long LastFaultAt => world.Truth.LastFaultAt;
 
     public IWitnessTruth Witness => world.Witnesses;

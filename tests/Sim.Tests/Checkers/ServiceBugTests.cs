@@ -64,6 +64,28 @@ public sealed class ServiceBugTests
             Pair(Application, "{at: 5s, " + command + "}, {at: 10s, kill: {node: all, down-for: 1s}}"),
             AfterRestart<DecisionsLogged>(logged => logged with { Entries = [] }), "S15");
 
+    [Theory]
+    [InlineData("power-off: n1")]
+    [InlineData("crash: {node: all, down-for: 1s}}, {at: 30s, standby: n1")]
+    [InlineData("reconfigure: {prefer: {resource: db, node: n2}}")]
+    public void A_coordinator_that_overlooks_a_promotion_ban_is_caught(string step) => PlantedBugTests.AssertCaught(
+        Pair(Database("none"), "{at: 5s, attribute: {node: n1, name: promotion-ban/db}}, {at: 15s, " + step + "}"),
+        Overlooks(each => each.Name.Scope == "promotion-ban"), "S15");
+
+    [Fact]
+    public void A_promotion_ban_is_no_cause_on_the_node_that_it_spares() => PlantedBugTests.AssertCaught(
+        Pair(Database("none"), "{at: 10s, attribute: {node: primary(db), name: promotion-ban/db}}"),
+        Planting.Hears<AttributesChanged>("manager", changed =>
+            changed.Changes is [{ Name.Scope: "promotion-ban" } ban]
+                ? changed with { Changes = [ban with { Value = "\n" }] }
+                : changed),
+        "L5");
+
+    [Fact]
+    public void Recovery_is_demanded_once_a_promotion_ban_is_lifted() => PlantedBugTests.AssertCaught(
+        Pair(Database("none"), "{at: 10s, for: 5s, attribute: {node: all, name: promotion-ban/db}}"),
+        Overlooks(each => each is { Name.Scope: "promotion-ban", Value: null }), "L1");
+
     [Fact]
     public void A_survivor_that_has_just_returned_is_exempt_from_a_disable_that_it_missed()
     {

@@ -8,8 +8,8 @@ using RuleCondition = Ocf.Resources.Scheduling.Condition;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What tickets, node health and locations forbid. Evaluated here and not by the scheduler, which must not judge
-/// itself. Each answer is null where the checker cannot tell.
+/// What tickets, node health, promotion bans and locations forbid. Evaluated here and not by the scheduler, which must
+/// not judge itself. Each answer is null where the checker cannot tell.
 /// </summary>
 /// <param name="attributes">Those in the replicated state; null if the world does not see them.</param>
 /// <param name="now">The coordinator's date, in seconds since 1970.</param>
@@ -26,7 +26,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
     /// <summary>Any negative score counts, although another score may outweigh it.</summary>
     public bool? Forbid(ResourceGroup group, NodeId node, Role role)
     {
-        var isForbidden = IsUnhealthy(node);
+        var isForbidden = IsUnhealthy(node) | (role == Role.Promoted && HasPromotionBan(group, node));
         foreach (var ticket in cluster.Tickets.Where(each => group.Has(each.Resource) && Covers(each.Role)))
             isForbidden |= Lacks(ticket);
         foreach (var location in cluster.Locations.Where(each => each.Resources.Any(group.Has) && Covers(each.Role)))
@@ -46,6 +46,9 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
     /// <summary>The tests of a rule and of the rules inside it.</summary>
     public static IEnumerable<RuleCondition> ConditionsOf(Rule rule) =>
         rule.Conditions.SelectMany(each => each is NestedCondition nested ? ConditionsOf(nested.Rule) : [each]);
+
+    private bool HasPromotionBan(ResourceGroup group, NodeId node) => (attributes ?? []).Any(each =>
+        each.Name.Owner == group.Id && PromotionBan.Read(each.Name, each.Value)?.Covers(cluster.NameOf(node)) == true);
 
     private bool? IsUnhealthy(NodeId node) => cluster.Properties.NodeHealthStrategy == NodeHealthStrategy.None
         ? false

@@ -74,9 +74,10 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         return others.Append(group).Any(IsWeighed) && truth.Exemptions.Grant(ThriftExemptions.WeighedPlacement);
     }
 
-    /// <summary>It has had a reason to stop, or has run on a node that was in trouble.</summary>
+    /// <summary>It has had a reason to stop or a banned primary, or has run on a node that was in trouble.</summary>
     private bool HasHadToMove(ResourceGroup group) => causes.PlacesOf(group) is var places
-        && (places.Overlaps(_troubled | _disturbed) || !places.Those(node => causes.HasReason(group, node)).IsEmpty);
+        && (places.Overlaps(_troubled | _disturbed) || causes.HadBannedPrimary(group)
+            || !places.Those(node => causes.HasReason(group, node)).IsEmpty);
 
     /// <summary>Its node follows from a sum of scores, which only a second scheduler could check.</summary>
     private bool IsWeighed(ResourceGroup group) =>

@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>The resources, constraints and policies of the one swarm, beyond those of its drawn cluster.</summary>
@@ -46,7 +48,29 @@ internal static class ResourceFeatures
         }),
         new("a cluster at rest", 50, draft =>
             draft.SetProperty(draft.OneOf("maintenance-mode", "stop-all-resources"), "true")),
+        new("permanent promotion scores", 16, draft => draft.Add(
+            "resources", "id: paf, agent: 'ocf:heartbeat:pgsqlms', monitor: 3s, clone: {promotable: true}"))
+        {
+            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+        },
+        new("promotion bans", 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
     ];
+
+    private static string[] PromotableClones(Draft draft) =>
+    [
+        .. from resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+           where resource.Find("clone") is YamlMapping clone
+               && clone.FlagOf("promotable") == true && clone.FlagOf("globally-unique") != true
+           select resource.TextOf("id"),
+    ];
+
+    /// <summary>The bans of two nodes may overlap, and then leave no node for the role.</summary>
+    private static void AddPromotionBans(Draft draft)
+    {
+        var ban = $"attribute: {{node: any, name: {PromotionBan.Scope}/{draft.OneOf(PromotableClones(draft))}}}";
+        draft.AddStep($"at: 3s..10s, {draft.OneOf("", "for: 5s..30s, ")}{ban}");
+        draft.AddStep($"at: 10s..30s, for: 100ms..10s, {ban}");
+    }
 
     private static void AddDatabase(Draft draft)
     {

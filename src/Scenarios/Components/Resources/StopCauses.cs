@@ -16,6 +16,7 @@ internal sealed class StopCauses(IExactTruth truth)
     private readonly HashSet<AttributeName> _revoked = [];
     private readonly HashSet<string> _leased = [];
     private readonly LostScopes _scopes = new(truth);
+    private readonly bool[] _hadBannedPrimary = new bool[truth.ResourceCount];
 
     /// <summary>Whether the failure of another action than a stop has the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
@@ -24,6 +25,10 @@ internal sealed class StopCauses(IExactTruth truth)
     public void Look()
     {
         _scopes.Look();
+        if (truth is IServiceTruth services)
+            for (var i = 0; i < _hadBannedPrimary.Length; i++)
+                _hadBannedPrimary[i] |= services.BannedFromPromotion(i) is { IsEmpty: false } banned
+                    && banned.Overlaps(services.Promotion(i).MayRunOn);
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Take(changed);
@@ -45,6 +50,9 @@ internal sealed class StopCauses(IExactTruth truth)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node))
         || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRevoked(each))
         || HasChangedRule(group) || _scopes.WasLost(group, node);
+
+    /// <summary>A promotion ban has hit a primary. That is a reason to stop its dependents, but no instance.</summary>
+    public bool HadBannedPrimary(ResourceGroup group) => group.Members.Any(each => _hadBannedPrimary[each.Index]);
 
     /// <summary>The nodes on which a start of the group has begun, or on which it has failed.</summary>
     public NodeSet PlacesOf(ResourceGroup group) => group.Members.Select(each => truth.Resource(each.Index))

@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// L5: a primary is demoted or stopped only for a failure, a loss of quorum or storage, a command or a preference. The
-/// return of another node is no cause, nor is a quick restart of the daemon. L2 judges whether quorum had to be lost.
+/// L5: a primary is demoted or stopped only for a failure, a loss of quorum or storage, a command, a preference or a
+/// promotion ban of its node. The return of another node is no cause, nor is a quick restart of the daemon.
+/// L2 judges whether quorum had to be lost.
 /// </summary>
 internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
@@ -37,7 +38,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             var role = truth.Promotion(i);
             IsExercised |= !role.ActiveOn.IsEmpty;
             for (var k = 0; k < role.Starting.Count; k++) _hadCause[i] -= role.Starting[k].Node;
-            _hadCause[i] |= isolated;
+            _hadCause[i] |= isolated | truth.BannedFromPromotion(i);
             if (role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted) _hadCause[i] |= role.MayRunOn;
         }
 
