@@ -152,6 +152,8 @@ internal sealed class OperationImport(
         var usual = action == "stop" ? OnFail.Fence : OnFail.Restart;
         var given = operations.ConvertAll(each => each.Take("on-fail", CibValue.Choice<OnFail>));
         var response = given.Where(each => each is { } value && IsPossible(value)).Max() ?? usual;
+        // Who ignores a failed stop does not want the node fenced for it.
+        if (action == "stop" && given.Contains(OnFail.Ignore)) response = OnFail.Block;
         // Without fencing Pacemaker blocks a failed stop, and stops after any other failure.
         if (response == OnFail.Fence && action != "stop" && !properties.FencingEnabled) return OnFail.Stop;
         // An unpromoted instance is restarted, as it has nothing to demote.
@@ -160,7 +162,9 @@ internal sealed class OperationImport(
                 ledger.Add(
                     operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
                     $"on-fail={own} of {action} became {response}: ".ToLowerInvariant()
-                    + (IsPossible(own) ? "all monitors of a resource share one" : "Ocf has none like it there"));
+                    + (IsPossible(own) ? "all monitors of a resource share one"
+                        : action == "stop" ? "a resource that failed to stop could otherwise run twice"
+                        : "Ocf has none like it there"));
         return response;
 
         bool IsPossible(OnFail value) => action switch

@@ -19,7 +19,7 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
 internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalRow> rows, RehearsalRunner runner)
 {
     /// <summary>A smaller gain, or one of less than a third, is not worth a change.</summary>
-    private static readonly TimeSpan LeastGain = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan LeastGain = TimeSpan.FromSeconds(15);
 
     private readonly Remedies _remedies = new(cluster);
     private readonly Dictionary<string, RehearsedCluster?> _changed = [];

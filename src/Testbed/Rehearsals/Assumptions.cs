@@ -14,6 +14,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
     {
         yield return "A service is up while its agents have it started on a node that clients can reach. "
             + "Crash recovery and the reconnection of clients come on top.";
+        yield return "A downtime sums all outages of a run, including a move back to a node that has rebooted.";
         yield return "A service outlives the cluster process of its node, until that is fenced. "
             + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
         if (Services(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
@@ -61,6 +62,9 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"An Ocf arbiter on {arbiter.Arbiter.Host} gives the deciding vote. Until 'ocf arbiter' runs "
                 + "there that vote is missing: corosync-qnetd cannot give it.";
         if (given.Quorum.Witness is { Heuristics.Commands.Count: > 0 }) yield return "Quorum heuristics always pass.";
+        if (!given.Properties.FencingEnabled && given.Quorum.TwoNode && cluster.Services.Any(each => each.NeedsPrimary))
+            yield return "Without fencing, one node of a pair cannot commit node attributes alone. "
+                + "An agent waits two tokens for each write, and a real one may write often, or fail.";
         if (!given.Properties.FencingEnabled) yield break;
         if (Devices(DeviceKinds.IsBoard) is [_, ..] boards)
             yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
@@ -86,7 +90,15 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
             && given.Fencing.All(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) == TimeSpan.Zero))
             yield return "One node wins the fence race after a split. With no delay, real devices may switch off both.";
+        else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
+            yield return "One node wins the fence race after a split. "
+                + "Fencing takes longer than its delay, so real devices may switch off both.";
     }
+
+    private bool OutlastsDelays(FencingDevice device) =>
+        device is { LeavesPower: false, IsWatchdog: false, IsKdump: false }
+        && cluster.OffTakes(device) - SimulatedCluster.AgentDelay(device) > given.Properties.PriorityFencingDelay
+        + given.Fencing.Max(each => each.LongestDelay + SimulatedCluster.AgentDelay(each));
 
     private string Services(Func<RehearsedService, bool> fits) =>
         Rehearsal.List(cluster.Services.Where(fits).Select(each => each.Id));

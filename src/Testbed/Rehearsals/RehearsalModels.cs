@@ -34,7 +34,7 @@ internal sealed class RehearsalModels
         (["SAPDatabase", "oracle", "db2", "sybaseASE"], 120, 60, 30),
         (["SAPInstance", "VirtualDomain", "Xen"], 60, 30, 30),
         (["galera", "rabbitmq-cluster", "rabbitmq-server-ha", "tomcat", "jboss"], 30, 10, 20),
-        (["aws-vpc-move-ip", "awsvip", "awseip", "gcp-vpc-move-vip", "gcp-vpc-move-route", "ZFS"], 20, 6, 0),
+        (["aws-vpc-move-ip", "awsvip", "awseip", "gcp-vpc-move-vip", "gcp-vpc-move-route", "ZFS", "Lustre"], 20, 6, 0),
         (["podman", "docker", "nfsserver", "pgsqlms", "mysqld", "mariadb", "postgresql", "SAPHanaTopology"], 6, 4, 2),
         (["drbd", "LVM", "LVM-activate", "controld", "lvmlockd"], 2, 2, 1),
     ];

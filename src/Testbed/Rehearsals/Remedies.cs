@@ -35,7 +35,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
     {
         var (fault, services) = (rows[0].Fault, rows.Select(row => row.Service).ToList());
-        if (rows[0].IsGood) return fault.IsDeath ? ShorterMonitors(services) : ShorterTimeouts(rows);
+        if (rows[0].IsGood) return fault.IsDeath ? ShorterMonitors(services.FindAll(IsSlow)) : ShorterTimeouts(rows);
         var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].Shown switch
@@ -49,7 +49,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
             { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. Quorum()],
             _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
             _ when fault.Name == "stop" =>
-                [.. Fencing(), .. FenceOnStop(services), .. MoreNodes(services), .. Quorum(), .. Fallbacks(false)],
+            [
+                .. Fencing(), .. FenceOnStop(services), .. Both(Fencing(), FenceOnStop(services)),
+                .. MoreNodes(services), .. Quorum(), .. Fallbacks(false),
+            ],
             _ => [.. MoreNodes(services), .. TicketArbiters()],
         };
     }
@@ -57,6 +60,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     /// <param name="service">The one that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
         service is null ? Fencing() : [.. Recovery(service.Needs), .. Fallbacks(false), .. Quorum()];
+
+    /// <summary>A trial that gains more than the interval shrinks has only drawn quicker agents.</summary>
+    private static bool IsSlow(RehearsedService service) =>
+        service.Lasts.Any(each => service.MonitorOf(each) - UsualMonitor >= Adviser.LeastGain);
 
     private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Text.Contains(first.Text)).Select(first.And));

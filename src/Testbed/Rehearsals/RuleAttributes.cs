@@ -62,8 +62,9 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
         return RehearsalModels.TypeOf(resource) switch
         {
-            "ping" or "pingd" =>
+            "ping" or "pingd" or "healthLNET" =>
                 [new(Parameter("name") ?? "pingd", $"{hosts * multiplier}") { Unreachable = "0", Dampen = dampen }],
+            "healthLUSTRE" => [new(Parameter("name") ?? "lustred", "1") { Dampen = dampen }],
             "ethmonitor" =>
             [
                 new(Parameter("name") ?? $"ethmonitor-{Parameter("interface")}", $"{multiplier}") { Unreachable = "0" },

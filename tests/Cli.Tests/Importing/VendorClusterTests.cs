@@ -11,6 +11,7 @@ public sealed class VendorClusterTests
 {
     private const string Folder = "tests/Shared/Vendors";
     private const string Bundles = "openstack-bundles";
+    private const string ColdStart = "cold start";
 
     public static TheoryData<string> Clusters => [.. Names.Except([Bundles])];
 
@@ -51,7 +52,7 @@ public sealed class VendorClusterTests
     {
         var cib = Read(name, "cib.xml");
         var (start, running) = Start(cib);
-        var differences = Compare("cold start", Actions(start), Actions(await SimulateAsync(cib)));
+        var differences = Compare(ColdStart, Actions(start), Actions(await SimulateAsync(cib)));
         foreach (var node in NodesOf(cib))
             differences.AddRange(Compare(
                 $"{node} lost", Actions(CrmSimulate(running, "-f", node).Output),
@@ -62,13 +63,13 @@ public sealed class VendorClusterTests
     private static async Task<List<string>> CompareImportAsync(string name)
     {
         var cib = Read(name, "cib.xml");
-        var file = (await ImportAsync(name, WithPermanentPing(cib))).Output;
+        var file = (await ImportAsync(name, WithPermanentHealth(cib))).Output;
         var (start, running) = Start(WithStoppedDevices(cib));
         var places =
             from place in Regex.Matches(await SimulateAsync(file), @"(\S+): (Started|Promoted|Unpromoted) (\S+)")
             from action in (place.Groups[2].Value == "Promoted" ? "start promote" : "start").Split(' ')
             select $"{Service(place.Groups[1].Value)} {action} on {place.Groups[3]}";
-        var differences = Compare("cold start", Changes(start), [.. places]);
+        var differences = Compare(ColdStart, Changes(start), [.. places]);
         foreach (var node in NodesOf(cib))
             differences.AddRange(Compare(
                 $"{node} lost", Changes(CrmSimulate(running, "-f", node).Output),
@@ -78,7 +79,8 @@ public sealed class VendorClusterTests
 
     private static List<string> Compare(string what, string[] expected, string[] actual)
     {
-        Assert.NotEmpty(expected);
+        // Without fencing, the loss of a standby needs no action.
+        if (what == ColdStart) Assert.NotEmpty(expected);
         return
         [
             .. expected.Except(actual).Order().Select(each => $"  {what}, only Pacemaker: {each}"),
@@ -128,17 +130,18 @@ public sealed class VendorClusterTests
     }
 
     /// <summary>A cluster file has no status, and no agent runs in a plan.</summary>
-    private static string WithPermanentPing(string text)
+    private static string WithPermanentHealth(string text)
     {
         var cib = XElement.Parse(text);
-        foreach (var node in cib.Descendants("node").Where(_ => text.Contains("\"pingd\"")))
-            node.Add(Set("instance_attributes", node, "pingd", "2000"));
+        foreach (var name in (string[])["pingd", "lustred"])
+        foreach (var node in cib.Descendants("node").Where(_ => text.Contains($"\"{name}\"")))
+            node.Add(Set("instance_attributes", node, name, "2000"));
         return $"{cib}";
     }
 
     private static XElement Set(string kind, XElement owner, string name, string value)
     {
-        var id = $"added-{owner.Attribute("id")?.Value}";
+        var id = $"added-{name.TrimStart('#')}-{owner.Attribute("id")?.Value}";
         return XElement.Parse($"<{kind} id='{id}'><nvpair id='{id}-pair' name='{name}' value='{value}'/></{kind}>");
     }
 

@@ -61,6 +61,18 @@ public sealed class OddClusterTests : IDisposable
         "Give kdump 'timeout: 30s'",
         (await ProgramRun.Of("rehearse", "tests/Shared/Vendors/redhat-apache-kdump/cib.xml", "--seeds", "1")).Output);
 
+    [Theory]
+    [InlineData("azure-netweaver", "Fencing takes longer than its delay", "'monitor: 10s'")]
+    [InlineData("clusterlabs-pgsql", "; and give vip-master, vip-rep, pgsql 'on-fail: {stop: fence}'", "No tried")]
+    [InlineData("lustre-zfs", "healthLNET sets pingd to 2002", "Nothing known sets")]
+    public async Task The_report_fits_a_cluster_from_a_guide(string name, string present, string absent)
+    {
+        var folder = $"tests/Shared/Vendors/{name}";
+        var run = await ProgramRun.Of("rehearse", $"{folder}/cib.xml", $"{folder}/corosync.conf", "--seeds", "1");
+        Assert.Contains(present, run.Output);
+        Assert.DoesNotContain(absent, run.Output);
+    }
+
     [Fact]
     public async Task No_fault_is_blamed_for_a_service_that_never_ran()
     {
