@@ -62,7 +62,7 @@ public sealed class ScenarioVerbTests
             "fence history", "fence device list", "config check", "config show", "config diff", "config history",
             "state get", "state list", "state watch", "group list", "group report", "event topics", "election leader",
             "lock list", "lock explain", "lock deadlocks", "lock spaces", "transaction list", "transaction crash-test",
-            "vote show", "history check", "agent list", "agent info", "agent validate",
+            "vote show", "history check", "agent list", "agent info", "agent validate", "agent link",
         ]),
         ("It drives an agent or device itself. To the cluster that is a fault, such as 'power-off', and no command.",
         [

@@ -22,6 +22,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Nodes.NodeQuorum.With("] = "plug-ins call it",
         ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
+        ["Ocf.Scenarios.AgentModels.Only("] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
         ["Ocf.Real.ControlClient.Ask("] = "it is released",
         ["Ocf.Real.ControlClient.Find("] = "it is released",

@@ -78,6 +78,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed
                 _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
                 _attempt.OnCommandDone(done, effects);
                 break;
+            case DefinitionsStored: // Received only for its cause.
+                return;
             case QuorumDecided decided:
                 _context.Take(decided);
                 break;
