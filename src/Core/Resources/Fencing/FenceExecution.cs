@@ -99,6 +99,16 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
                 now, call, FenceOutcome.Failed,
                 "the node has not registered on this disk, so it may read another one; "
                 + "if you know that it is off, run 'ocf fence confirm'");
+
+        // Elsewhere a later incarnation has no quorum without this node (a-pill-reaches-a-peer-that-has-started-alone).
+        if (configuration.Quorum is { TwoNode: true, Waits: false } && reply.Reader > Math.Max(order.Life, call.Pill))
+        {
+            _calls.Add(++_nextCall, call with { Pill = reply.Reader });
+            var pill = call.Running.CallOf(_nextCall, call.Device, PowerAction.Condemn) with { Life = reply.Reader };
+            effects.Ask(pill, configuration.Timing.Heartbeat);
+            return null;
+        }
+
         absences.OnPillWritten(order.Target, order.Life, effects);
         _calls.Add(reply.Id, call with { IsToWait = false });
         effects.After(TimeSpan.Zero, new ResetDue(reply.Id, WholeWait));
@@ -200,7 +210,8 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
     }
 
     /// <param name="IsToWait">The target has yet to be told, and gets time to reset itself then.</param>
-    private readonly record struct Call(Running Running, FencingDevice Device, bool IsToWait);
+    /// <param name="Pill">The incarnation that it names, if that is later than the one in the order.</param>
+    private readonly record struct Call(Running Running, FencingDevice Device, bool IsToWait, ulong Pill = 0);
 
     private sealed class Running(FenceExecute order, NodeId coordinator, FencingLevel? level, Instant since)
     {
