@@ -83,7 +83,10 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         using var devices = new FenceBench(cluster, null);
         foreach (var device in cluster.Fencing)
             if (devices.WhyNotUsable(device) is { } why)
-                yield return Warning(KeyIn(DeviceTree.Find(file, device.Id), "agent"), "missing-agent", why, remedy);
+                yield return Warning(
+                    KeyIn(DeviceTree.Find(file, device.Id), "agent"),
+                    device.IsWatchdog ? "missing-device" : "missing-agent", why,
+                    device.IsWatchdog ? "make it available on each node, or correct its path under 'params'" : remedy);
     }
 
     private IEnumerable<Finding> OfCib()
@@ -96,15 +99,22 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
                where Remedies.ContainsKey(finding.Kind)
                let element = elements[finding.Line].First()
                where element.AncestorsAndSelf().All(each => each.Attribute("class")?.Value != "stonith")
+               where finding.Kind != "no-monitor" || !IsWatched(element.Attribute("id")?.Value)
                let place = PlaceOf(element) ?? file.Place
                select finding with
                {
                    Line = place.Line,
                    Column = place.Column,
                    Problem = GeneratedId().Replace(finding.Problem, ""),
-                   Cure = Remedies[finding.Kind] ?? finding.Cure,
+                   Cure = finding.Kind == "quorum-ignored" && cluster.Quorum.TwoNode
+                       ? "remove 'no-quorum-policy'"
+                       : Remedies[finding.Kind] ?? finding.Cure,
                };
     }
+
+    /// <summary>The exported CIB lacks the settings under <c>watch</c>.</summary>
+    private bool IsWatched(string? id) => cluster.Groups.Any(group =>
+        group.Members.Any(each => each.IsWatched && (each.Id == id || group.Instance?.Owner.Id == id)));
 
     private Place? PlaceOf(XElement element)
     {

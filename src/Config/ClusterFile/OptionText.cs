@@ -43,9 +43,14 @@ internal static class OptionText
             LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
             LimitType => values.Number(node, where, (int)otherwise, 0, Score.Infinity),
             DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
+            IChoiceType choice when node is YamlScalar word && Find(choice, word.Value) is { } value => value,
             IChoiceType choice => values.IsLater(node, where, choice.Unsupported)
                 ? otherwise
                 : values.Word(node, where, otherwise, choice.Choices.Select(each => (each.Word, each.Value)).ToArray()),
             _ => throw new InvariantViolation($"no reader for {type}"),
         };
+
+    /// <summary>Pacemaker reads these words in any case.</summary>
+    private static object? Find(IChoiceType choice, string word) =>
+        choice.Choices.FirstOrDefault(each => each.Word.Equals(word, StringComparison.OrdinalIgnoreCase)).Value;
 }

@@ -26,6 +26,8 @@ internal sealed class CorosyncFile
             else if (line.Split(':', 2) is [var key, var value]) open.Peek().Set(key.Trim(), value.Trim(), index + 1);
             else open.Peek().Skipped.Add(index + 1);
         }
+
+        foreach (var section in open.SkipLast(1)) section.IsUnclosed = true;
     }
 
     public string Name { get; }
@@ -52,6 +54,8 @@ internal sealed record CorosyncSection(string File, string Name, int Line)
 
     /// <summary>The lines that have no setting, or one that a later line replaces.</summary>
     public List<int> Skipped { get; } = [];
+
+    public bool IsUnclosed { get; set; }
 
     public string? this[string key] => Values.GetValueOrDefault(key);
 

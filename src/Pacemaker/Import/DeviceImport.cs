@@ -50,7 +50,8 @@ internal sealed class DeviceImport(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
         var device = new FencingDevice(0, PlainName.Of(_id), agent, nodes.Ids, [], default, []);
-        if (device.Id != _id) ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here");
+        if (device.Id != _id)
+            ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {PlainName.WhyChanged(_id)}");
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Take("provides");
         var map = HostMap.Read(_parameters.Take(HostMap.Parameter) ?? "");
         if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];

@@ -70,6 +70,10 @@ internal sealed class ImportLedger(string file, CibTree tree)
     private void Audit(CorosyncSection section)
     {
         var usual = section.Name == SbdImport.Section ? ImportImpact.Fencing : ImportImpact.Quorum;
+        if (section.IsUnclosed)
+            Add(
+                section.File, section.Line, usual,
+                $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
         foreach (var line in section.Skipped)
             Add(section.File, line, usual, "this line is left out: it is no setting, or a later line replaces it");
         foreach (var (key, value) in section.Values.Where(each => !section.Taken.Contains(each.Key)))

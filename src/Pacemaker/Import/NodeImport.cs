@@ -151,7 +151,9 @@ internal sealed class NodeImport
     {
         CheckCount(_nodes.Count + 1);
         var (name, attributes) = (PlainName.Of(node.Name), new Attributes(_ledger, source?.Attributes ?? []));
-        if (name != node.Name) _ledger.Add(source, ImportImpact.Setup, $"{node.Name} is called {name} here");
+        if (name != node.Name)
+            _ledger.Add(
+                source, ImportImpact.Setup, $"{node.Name} is called {name} here: {PlainName.WhyChanged(node.Name)}");
         // Only a plan uses the score of a node.
         _ledger.ElementOf(source)?.Without("score");
         _formerNames.Add(node.Name);

@@ -142,8 +142,12 @@ internal sealed class OperationImport(
                 each.Name is "reload" or "reload-agent" ? ImportImpact.Cosmetic : ImportImpact.Operation,
                 $"the {each.Name} timeout of {definition.Id} became {TimeText.Write(longest)} instead of "
                 + $"{TimeText.Write(each.Limit)}: it is shared with "
-                + operations.First(other => other.Limit == longest).Name);
+                + Describe(operations.First(other => other.Limit == longest)));
         return longest;
+
+        static string Describe(Operation other) => other.Name != "monitor" ? other.Name
+            : other.Source.IntervalMs == 0 ? "the probe"
+            : $"the monitor that runs every {TimeText.Write(other.Interval)}";
     }
 
     /// <summary>Of several monitors the gravest counts.</summary>

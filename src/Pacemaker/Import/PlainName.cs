@@ -17,4 +17,9 @@ internal static class PlainName
             ? plain
             : $"{plain[..Math.Min(plain.Length, KeptLength)]}-{StableHash.Of(plain) & 0xffff:x4}";
     }
+
+    /// <summary>Why an import has changed this name.</summary>
+    public static string WhyChanged(string name) => Of(name) == name
+        ? "a node or another resource has that name"
+        : Names.CheckReferable(name, "name") ?? $"'{name}' is a keyword of constraints";
 }

@@ -182,7 +182,9 @@ internal sealed class ResourceImport(
         var name = PlainName.Of(id);
         for (var attempt = 1; nodes.Find(name) is not null || !_claimed.Add(name); attempt++)
             name = PlainName.Of($"{id}-rsc{attempt}");
-        if (name != id) ledger.Add(id, ImportImpact.Setup, $"{id} is called {name} here, also for its agent");
+        if (name != id)
+            ledger.Add(
+                id, ImportImpact.Setup, $"{id} is called {name} here, also for its agent: {PlainName.WhyChanged(id)}");
         return name;
     }
 }

@@ -86,9 +86,9 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
                     if (wanted(key.Name))
                         Key(at, owner, inner, key.Name, key.Value);
             if (inner.TryGetProperty("patternProperties", out var patterns))
-                Row(
-                    $"`{at}max`, `min`, `mean`, `p1` to `p99`", "text",
-                    _words.Meaning(patterns.EnumerateObject().First().Value));
+                foreach (var pattern in patterns.EnumerateObject())
+                    if (pattern.Name == "^x-") Row($"`{at}x-...`", "anything", _words.Meaning(pattern.Value));
+                    else Row($"`{at}max`, `min`, `mean`, `p1` to `p99`", "text", _words.Meaning(pattern.Value));
         }
     }
 

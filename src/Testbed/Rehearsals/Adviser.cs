@@ -101,8 +101,15 @@ internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalR
                 .All(row => row.IsGood || !good.Contains(row.Name));
     }
 
-    private RehearsedCluster? Apply(Remedy remedy) =>
-        _changed.TryGetValue(remedy.Text, out var known) ? known : _changed[remedy.Text] = cluster.With(remedy);
+    private RehearsedCluster? Apply(Remedy remedy)
+    {
+        if (_changed.TryGetValue(remedy.Text, out var known)) return known;
+        var changed = cluster.With(remedy);
+        // A trial repeats the same fault, even if the remedy gives its victim a monitor.
+        foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
+            after.VictimIndex = before.VictimIndex;
+        return _changed[remedy.Text] = changed;
+    }
 
     private static SeedSet Only(ulong seed) => new([new SeedRange(seed, 1)]);
 }

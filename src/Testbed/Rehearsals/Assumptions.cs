@@ -36,6 +36,10 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
         var stopped = given.Groups.Select(RehearsedService.IdOf).Except(cluster.Services.Select(each => each.Id));
         if (Rehearsal.List(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
+        foreach (var group in given.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
+            if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
+                yield return $"{Rehearsal.List(idle)}: never started, because {first} is disabled. "
+                    + $"{group.Id} counts as up while the members before {first} run.";
         if (cluster.Running.Count > RehearsedFault.MostSingleServices)
             yield return "Independent services of a node die, or fail to stop, in one run. One alone may be quicker.";
         if (given.Tickets.Count > 0) yield return "This cluster is granted its tickets, and no other site takes over.";

@@ -20,12 +20,12 @@ internal sealed class RehearsalCell(
     private TimeSpan Window => cluster.Cluster.Timing.Token is var token && Monitor < token ? token : Monitor;
 
     private TimeSpan Monitor => LongestOf(service =>
-        service.Lasts.Max(last => service.MonitorOf(last) * last.Watch.Failures));
+        service.Victims.Max(each => service.MonitorOf(each) * each.Watch.Failures));
 
     private TimeSpan Hold => cluster.Hold + fault.Latency + Monitor;
 
     private TimeSpan Timeout =>
-        cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Lasts.First().FailureTimeout);
+        cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Victims.First().FailureTimeout);
 
     private TimeSpan Limit => 4 * cluster.AtRest + Window + 3 * Timeout;
 
@@ -137,7 +137,7 @@ internal sealed class RehearsalCell(
     {
         var text = pattern.Replace(RehearsedFault.Home, cluster.Cluster.NameOf(node));
         return text.Contains(RehearsedFault.Part, StringComparison.Ordinal)
-            ? services.SelectMany(service => service.Lasts).Select(last => text.Replace(RehearsedFault.Part, last.Id))
+            ? services.SelectMany(fault.TargetsIn).Select(each => text.Replace(RehearsedFault.Part, each.Id))
             : [text];
     }
 }

@@ -17,6 +17,7 @@ internal sealed class RehearsalRow(
     public string Name => $"{service.Id}-{fault.Name}";
 
     public string Title => !fault.IsDeath ? fault.Title
+        : service.Victims.First().Id != service.Lasts.First().Id ? $"its member {service.Victims.First().Id} dies"
         : service.NeedsPrimary ? "its primary dies"
         : service.IsReplicated ? "one instance dies"
         : service.Members.Count() > 1 ? $"its last member, {service.Lasts.First().Id}, dies"
@@ -69,20 +70,31 @@ internal sealed class RehearsalRow(
         { Cause: OutageCause.LostRace } => "The unplugged node keeps quorum and its services, and shuts out any other.",
         { Cause: OutageCause.Unfenced } => "No device confirms that the lost node is off, so nothing is recovered.",
         { Cause: OutageCause.Recurs } => "The cluster does not come to rest: the outage recurs.",
-        { Cause: OutageCause.NotStarted } => WhyNotStarted(service.Lasts.First()),
+        { Cause: OutageCause.NotStarted } => WhyNotStarted(fault.TargetsIn(service).First()),
         _ => fault.IsDeath ? "Only the next monitor notices the death." : "Fencing waits for a device that is silent.",
     };
 
     public static string Explain(Promise broken, RehearsedCluster cluster) => !cluster.Cluster.Properties.FencingEnabled
         ? "Fencing is off, so a second copy starts while the first may still run. That can destroy data."
-        : $"It does not hold that {broken.Sentence}.";
+        : broken.Id switch
+        {
+            "S1" => "A resource runs on two nodes at once. That can destroy data.",
+            "S2" => "A second copy starts while the first may still run. That can destroy data.",
+            "S3" => "Two partitions have quorum at once, so each may run the services.",
+            "S6" => "The nodes keep conflicting cluster states, so a confirmed change, such as a ban, a standby "
+                + "or a configuration edit, can be lost.",
+            "S14" => "A stale replica is promoted, so acknowledged writes are lost.",
+            "S15" => "A resource starts although it is banned, disabled or without its ticket.",
+            "S16" => "Two sites hold a ticket at once, so both may run its resources.",
+            _ => $"The guarantee '{broken.Word}' is violated ({broken.Sentence}).",
+        };
 
-    private string WhyNotStarted(Resource last) => (fault.Name, last) switch
+    private string WhyNotStarted(Resource member) => (fault.Name, member) switch
     {
-        ("death", { IsWatched: false }) => $"No monitor checks whether {last.Id} still runs.",
+        ("death", { IsWatched: false }) => $"No monitor checks whether {member.Id} still runs.",
         ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
-        ("death", _) when service.MonitorOf(last) > TimeSpan.FromHours(1) => "Its monitor is slower than the run.",
+        ("death", _) when service.MonitorOf(member) > TimeSpan.FromHours(1) => "Its monitor is slower than the run.",
         ("stop", _) when Shown is { WasFenced: false } => "What cannot be stopped may still run, and is not fenced.",
         ("route", _) => "Its rules do not move it to a node with a route.",
         _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>

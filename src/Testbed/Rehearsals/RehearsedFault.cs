@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// <param name="Name">For file names and programs.</param>
 /// <param name="Title">What happens, in the table of the report.</param>
 /// <param name="Verb">
-/// Of a scenario. <see cref="Home"/> stands for the node of a service, and <see cref="Part"/> for its last resource.
+/// Of a scenario. <see cref="Home"/> stands for the node of a service, and <see cref="Part"/> for the member struck.
 /// </param>
 internal sealed record RehearsedFault(string Name, string Title, string Verb)
 {
@@ -37,6 +37,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     public bool AwaitsBoot { get; private init; }
 
     public bool IsDeath => Name == "death";
+
+    public IEnumerable<Resource> TargetsIn(RehearsedService service) => IsDeath ? service.Victims : service.Lasts;
 
     public bool StrikesNode => Verb.Contains(Home, StringComparison.Ordinal);
 
@@ -100,7 +102,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// </summary>
     public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services) =>
         from service in services.Where(Concerns)
-        let isAlone = services.Count <= MostSingleServices || service.Lasts.First().OnFail != FailurePolicy.Default
+        let isAlone = services.Count <= MostSingleServices
+            || TargetsIn(service).First().OnFail != FailurePolicy.Default
         group service by Name is not ("death" or "stop") ? 0 : isAlone ? -service.Index : service.Needs.Count into same
         select same.ToArray();
 

@@ -16,8 +16,14 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
 
     public IEnumerable<Resource> Members => groups.SelectMany(group => group.Members.Take(group.StartedMembers));
 
-    /// <summary>The resource that faults strike, of each replica.</summary>
+    /// <summary>The last enabled member of each replica.</summary>
     public IEnumerable<Resource> Lasts => groups.Select(group => group.Members[group.StartedMembers - 1]);
+
+    /// <summary>The member of each replica that dies: one without a monitor, or else the last.</summary>
+    public IEnumerable<Resource> Victims => groups.Select(group => group.Members[VictimIndex]);
+
+    public int VictimIndex { get; set; } = Enumerable.Range(0, groups[0].StartedMembers).LastOrDefault(
+        i => !groups[0].Members[i].IsWatched && !IsHelper(groups[0].Members[i]), groups[0].StartedMembers - 1);
 
     public bool NeedsPrimary { get; } = groups[0] is { IsPromotable: true, StaysUnpromoted: false };
 

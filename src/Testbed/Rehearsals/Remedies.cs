@@ -40,7 +40,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].Shown switch
         {
-            { Broken: not null } => Fencing(),
+            { Broken: not null } => Safety(),
             // A delay favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(false))],
@@ -59,14 +59,25 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
 
     /// <param name="service">The one that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
-        service is null ? Fencing() : [.. Recovery(service.Needs), .. Fallbacks(false), .. Quorum()];
+        service is null ? Safety() : [.. Recovery(service.Needs), .. Fallbacks(false), .. Quorum()];
 
     /// <summary>A trial that gains more than the interval shrinks has only drawn quicker agents.</summary>
     private static bool IsSlow(RehearsedService service) =>
-        service.Lasts.Any(each => service.MonitorOf(each) - UsualMonitor >= Adviser.LeastGain);
+        service.Victims.Any(each => service.MonitorOf(each) - UsualMonitor >= Adviser.LeastGain);
 
     private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Text.Contains(first.Text)).Select(first.And));
+
+    private IEnumerable<Remedy> Safety()
+    {
+        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return Fencing();
+        var wait = new Remedy(
+            "write 'wait-for-all: true' under 'quorum'",
+            cluster => cluster with { Quorum = cluster.Quorum with { WaitForAll = true } });
+        return _cluster.Properties.FencingEnabled
+            ? [wait, .. Both([wait], Delay()), .. Quorum()]
+            : [.. Fencing(), .. Both(Fencing(), [wait])];
+    }
 
     private IEnumerable<Remedy> Fencing()
     {
@@ -179,7 +190,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
 
     private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'monitor: 10s'",
-        (service, each) => service.Lasts.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor);
+        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor);
 
     private static Resource WithUsualMonitor(Resource resource) => resource with { Monitor = UsualMonitor };
 

@@ -62,6 +62,17 @@ public sealed class ClusterFileDoctorTests
         Assert.Equal(lines, string.Join(' ', findings.Select(each => each.Line)));
     }
 
+    [Theory]
+    [InlineData("0s", "0s, watch: {monitors: [{interval: 29s}]}", "no-monitor", 0)]
+    [InlineData("fence_absent", "fence_poison_pill, params: {disk: /absent}", "missing-device", 1)]
+    [InlineData("0s", "0s, meta: {target-role: started}", "no-monitor", 1)]
+    public void A_valid_setting_gets_the_finding_that_fits(string usual, string odd, string kind, int count)
+    {
+        var findings = ClusterFileDoctor.Examine("cluster.yaml", File.Replace(usual, odd));
+        Assert.Contains(findings, each => each.Kind == "used-twice");
+        Assert.Equal(count, findings.Count(each => each.Kind == kind));
+    }
+
     [Fact]
     public async Task An_error_of_the_reader_fails_the_command()
     {

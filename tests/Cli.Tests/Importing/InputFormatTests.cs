@@ -36,6 +36,27 @@ public sealed class InputFormatTests
         (await ProgramRun.Of(new StringReader("node ash"), "import", "-", "samples/pacemaker/drbd-pair.xml")).Error);
 
     [Fact]
+    public async Task A_truncated_corosync_conf_is_reported()
+    {
+        var text = await File.ReadAllTextAsync(Path.Combine(ProgramRun.Root, "samples/pacemaker/drbd-pair.conf"));
+        var cut = new StringReader(text[..text.LastIndexOf('}')]);
+        var run = await ProgramRun.Of(cut, "import", "samples/pacemaker/drbd-pair.xml", "-");
+        Assert.Contains("has no closing brace", run.Error);
+    }
+
+    [Theory]
+    [InlineData("doctor", "property no-quorum-policy=ignore", "  set no-quorum-policy=stop")]
+    [InlineData("import", "primitive off Dummy", "'off' has a meaning of its own")]
+    [InlineData(
+        "import", "primitive a Dummy op monitor interval=29 timeout=30 op monitor interval=31 timeout=45",
+        "shared with the monitor that runs every 31s")]
+    public async Task A_remark_fits_the_configuration(string command, string line, string remark)
+    {
+        var text = new StringReader($"node 1: pcmk-1\nnode 2: pcmk-2\n{line}\n");
+        Assert.Contains(remark, $"{await ProgramRun.Of(text, command, "-", "samples/pacemaker/drbd-pair.conf")}");
+    }
+
+    [Fact]
     public async Task A_huge_file_is_refused_by_its_size()
     {
         var path = Path.GetTempFileName();

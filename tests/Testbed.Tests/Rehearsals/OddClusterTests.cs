@@ -1,4 +1,6 @@
 using Ocf.Cli;
+using Ocf.Configuration;
+using Ocf.Pacemaker;
 
 namespace Ocf.Tests;
 
@@ -71,6 +73,34 @@ public sealed class OddClusterTests : IDisposable
         var run = await ProgramRun.Of("rehearse", $"{folder}/cib.xml", $"{folder}/corosync.conf", "--seeds", "1");
         Assert.Contains(present, run.Output);
         Assert.DoesNotContain(absent, run.Output);
+    }
+
+    [Fact]
+    public async Task Unmonitored_and_disabled_members_are_named()
+    {
+        await File.WriteAllTextAsync(_file, """
+            node n1
+            primitive app Dummy
+            primitive vip Dummy op monitor interval=100
+            primitive old Dummy meta target-role=Stopped
+            primitive mail Dummy
+            group g app vip old mail
+            property stonith-enabled=false
+            """);
+        var output = $"{await ProgramRun.Of("rehearse", _file, "--seeds", "1")}";
+        Assert.Contains("No monitor checks whether app still runs", output);
+        Assert.Matches(@"its member app dies: until repaired before, (10|\d)\.\d s after", output);
+        Assert.Contains("old, mail: never started, because old is disabled", output);
+    }
+
+    [Fact]
+    public void An_unsafe_pair_is_told_its_loss_and_tries_wait_for_all()
+    {
+        var pair = ImportedCluster.Read((Cib, File.ReadAllText(Path.Combine(ProgramRun.Root, Cib))), null).Cluster;
+        var cluster = RehearsedCluster.Of(
+            pair with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: false) }, new(new(), new(), []));
+        Assert.True(cluster.With(new Remedies(cluster).ForRandomFaults(null).First())?.Cluster.Quorum.Waits);
+        Assert.Contains("can be lost", RehearsalRow.Explain(new("S6", "", default, "", "", _ => null), cluster));
     }
 
     [Fact]
