@@ -40,7 +40,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].Shown switch
         {
-            { Broken: not null } => Safety(),
+            { Broken: not null } => [.. Safety(), .. Both(Safety(), MoreNodes(services))],
             // A delay favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(false))],
