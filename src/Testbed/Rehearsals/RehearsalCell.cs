@@ -86,12 +86,16 @@ internal sealed class RehearsalCell(
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
+        var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
+        // After a failed stop the target is still a member.
+        var isInVain = wasFenced && fault.Name == "stop"
+            && !run.Fencing.Any(entry => entry.Kind is FencingKind.Cut or FencingKind.Restored);
         var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
             : meter.Reachable.IsEmpty ? OutageCause.NoNode
             : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
             : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
+            : isInVain ? OutageCause.Unfenced
             : OutageCause.NotStarted;
-        var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         var boots = run.Fencing.Where(each => each.Kind == FencingKind.Restored && meter.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
         return
