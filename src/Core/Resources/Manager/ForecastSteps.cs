@@ -50,7 +50,15 @@ internal sealed class ForecastSteps(Situation initial)
     {
         var actions = plan.Actions.FindAll(each => each.Action is not (AgentAction.Expect or AgentAction.Monitor));
         var rounds = actions.ToLookup(each => each.Resource);
-        foreach (var round in rounds) Notify(round.Key, now.Table.RunningOn(round.Key), "peers change");
+        foreach (var round in rounds)
+        {
+            // A failed instance is notified of its own stop.
+            var stopping = round.Aggregate(
+                NodeSet.Empty, (nodes, each) => each.Action == AgentAction.Stop ? nodes + each.Node : nodes);
+            var failed = stopping & now.Table.In(round.Key, ResourceState.Failed);
+            Notify(round.Key, now.Table.RunningOn(round.Key) | failed, "peers change");
+        }
+
         AddTogether(actions, action => OrderReasons.Of(action, now, plan));
         foreach (var round in rounds)
         {
