@@ -236,7 +236,10 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await StartNodeAsync("d", Text("a b c d", "web"));
         Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
         await UntilMembersAsync("a b c d");
-        Assert.Equal("a\nb\nc\nd\n", await File.ReadAllTextAsync(Folder.At("a/data/agents/members"), stop));
+        using var seenByAgents = new StringWriter();
+        await new Cli.StandInProgram(new(seenByAgents, seenByAgents), name => name == "OCF_SOCKET" ? Socket : null)
+            .RunAsync("crm_node", ["-p"]);
+        Assert.Equal("a b c d", $"{seenByAgents}".Trim());
 
         // A node that is away during a change comes back with the old file, and the others keep that one out.
         await LeaveAsync("c");
