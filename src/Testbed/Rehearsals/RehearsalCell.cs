@@ -89,7 +89,7 @@ internal sealed class RehearsalCell(
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the target is still a member.
         var isInVain = wasFenced && fault.Name == "stop"
-            && !run.Fencing.Any(entry => entry.Kind is FencingKind.Cut or FencingKind.Restored);
+            && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
         var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
             : meter.Reachable.IsEmpty ? OutageCause.NoNode
             : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
