@@ -171,6 +171,16 @@ public sealed class Cluster(string? socket = null)
         TimeSpan timeout, string? explain, CancellationToken cancellation = default) =>
         ClusterStatus.GetAsync(this, new(IsDetailed: true, timeout, explain ?? ""), cancellation);
 
+    /// <summary>For each node of the view: which services would stay down if it failed now, and why.</summary>
+    /// <param name="timeout">See <see cref="Resources.GetSurvival"/>. The computation goes on after it.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <exception cref="RequestRefusedException">The node runs an earlier release.</exception>
+    /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+    public async Task<IReadOnlyList<Resources.NodeSurvival>> GetSurvivalAsync(
+        TimeSpan timeout, CancellationToken cancellation = default) =>
+        (await this.CallAsync<Resources.NodeSurvival>(new Resources.GetSurvival(timeout), cancellation)
+            .ConfigureAwait(false)).Parts;
+
     /// <summary>The membership now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<Membership> GetMembershipAsync(CancellationToken cancellation = default)

@@ -1,0 +1,93 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Would the cluster survive the next failure? There is one answer for each node of the view, remote nodes included.
+/// The coordinator computes them, and keeps them until the cluster changes.
+/// </summary>
+/// <param name="Timeout">
+/// After this time, what has not been computed is reported as unknown: at most a minute, and a token if zero.
+/// </param>
+[Wire(7, 62), Since(3)]
+public sealed partial record GetSurvival(TimeSpan Timeout) : ClientRequest;
+
+/// <summary>What would stay down if one node failed now, and did not come back.</summary>
+/// <param name="WhyUnknown">A clause for people; empty unless the verdict is unknown.</param>
+/// <param name="Outages">Empty unless the verdict is an outage. No service is in two of them.</param>
+[Wire(7, 63), Since(3)]
+public sealed partial record NodeSurvival(
+    [Max(MemberTold.MaxName)] string Node,
+    SurvivalVerdict Verdict,
+    [Max(Outage.MaxText)] string WhyUnknown,
+    [Max(NodeSurvival.MaxOutages)] IReadOnlyList<Outage> Outages) : ClientAnswer
+{
+    internal const int MaxOutages = 24;
+
+    /// <summary>How many services would stay down or without a primary.</summary>
+    public int Services => Outages.Sum(each => each.Services);
+
+    internal override bool IsObservation => true;
+
+    public static NodeSurvival Unknown(string node, string why) => new(node, SurvivalVerdict.Unknown, why, []);
+}
+
+/// <summary>Whether all services that run now would run after the failure of a node.</summary>
+public enum SurvivalVerdict
+{
+    Unknown,
+    Survives,
+    Outage,
+}
+
+/// <summary>Services that would be lost for one reason. Each is a resource group, clone or single resource.</summary>
+/// <param name="Reason">A clause for people. It quotes no parameter and no output of an agent.</param>
+/// <param name="Remedy">What prevents the outage, as a clause in the imperative.</param>
+/// <param name="Services">How many there are. The lists of one node name at most 200 in all.</param>
+/// <param name="Down">The ids of those that would run in full on no node.</param>
+/// <param name="WithoutPrimary">The ids of promotable ones that would run, with no instance promoted.</param>
+[Wire]
+public sealed partial record Outage(
+    OutageCause Cause,
+    [Max(Outage.MaxText)] string Reason,
+    [Max(Outage.MaxText)] string Remedy,
+    [Max(int.MaxValue)] int Services,
+    [Max(Outage.MaxNamed, WireBounds.Id)] IReadOnlyList<string> Down,
+    [Max(Outage.MaxNamed, WireBounds.Id)] IReadOnlyList<string> WithoutPrimary)
+{
+    internal const int MaxText = 400;
+    internal const int MaxNamed = 200;
+
+    /// <summary>The cause as JSON and metrics spell it, such as <c>zone-quorum</c>.</summary>
+    public string CauseName => Cause switch
+    {
+        OutageCause.ZoneQuorum => "zone-quorum",
+        OutageCause.MissingAgent => "missing-agent",
+        OutageCause.NoReplica => "no-replica",
+        _ => Cause.ToString().ToLowerInvariant(),
+    };
+}
+
+/// <summary>Why a service would not be recovered.</summary>
+public enum OutageCause
+{
+    /// <summary>Locations, rules, node health or colocations leave it no node.</summary>
+    Constraint,
+    Quorum,
+    ZoneQuorum,
+    Fencing,
+    Ban,
+    Standby,
+
+    /// <summary>Fail counts, or what <c>on-fail</c> has made of a failure.</summary>
+    Failures,
+    MissingAgent,
+    Capacity,
+    Dependency,
+    NoReplica,
+
+    /// <summary>The service is unmanaged, or the cluster or a node is in maintenance.</summary>
+    Maintenance,
+    Ticket,
+}
