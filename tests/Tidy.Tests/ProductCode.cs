@@ -19,6 +19,7 @@ internal static class ProductCode
         global using System.Net.Http;
         global using System.Threading;
         global using System.Threading.Tasks;
+        global using Microsoft.AspNetCore.Http;
         """;
 
     private static readonly Dictionary<SyntaxTree, SemanticModel> Models = [];
@@ -70,8 +71,9 @@ internal static class ProductCode
             .Append(CSharpSyntaxTree.ParseText(Usings, language));
         var platform = ((string?)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") ?? "").Split(Path.PathSeparator);
         var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd('/'))) ?? "Release";
-        var program = Path.Combine(SourceTree.Root, "src/Testbed/bin", configuration, "net10.0");
-        var packages = Directory.GetFiles(program, "*.dll")
+        var packages = new[] { "Testbed", "Monitor" }
+            .Select(program => Path.Combine(SourceTree.Root, "src", program, "bin", configuration, "net10.0"))
+            .SelectMany(folder => Directory.GetFiles(folder, "*.dll"))
             .Where(path => !Path.GetFileName(path).StartsWith("ocf", StringComparison.OrdinalIgnoreCase));
         var references = platform.Concat(packages)
             .GroupBy(Path.GetFileName).Select(same => same.First())

@@ -22,11 +22,6 @@ internal sealed class StatusText(TextWriter writer)
         return $"{device.Id} ({device.Agent}): {answered}{(device.Problem == "" ? "" : $"; {device.Problem}")}";
     }
 
-    public static string ViewOf(ClusterStatus status) =>
-        status.Details.View?.Id is not { } id ? ""
-        : status.IsOfEarlierRelease ? $"{id.Epoch}"
-        : $"{id.Epoch} by {status.NameOf(id.Founder)}";
-
     /// <summary>Seconds since 1970, as <c>crm_mon</c> writes a time; in UTC.</summary>
     public static string TimeOf(long seconds) =>
         DateTimeOffset.FromUnixTimeSeconds(seconds).ToString("ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture);
@@ -61,7 +56,7 @@ internal sealed class StatusText(TextWriter writer)
         Item($"Cluster: {status.Details.Cluster}");
         Item($"Stack: ocf (version {status.Details.Version})");
         var quorum = status.Details.IsQuorate ? "partition with quorum" : "partition WITHOUT quorum";
-        var coordinator = $"{status.Coordinator} (view {ViewOf(status)}) - {quorum}";
+        var coordinator = $"{status.Coordinator} (view {status.ViewName}) - {quorum}";
         Item($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
         Item($"Last updated: {TimeOf(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
         if (status.Details is { ChangedAt: > 0 and var changed, ChangedBy: var by })

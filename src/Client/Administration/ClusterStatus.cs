@@ -52,6 +52,11 @@ public sealed record ClusterStatus(
     /// <summary>Whether every member has said what it runs. If not, instances may be missing.</summary>
     public bool IsComplete => Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
 
+    internal string ViewName =>
+        Details.View?.Id is not { } id ? ""
+        : IsOfEarlierRelease ? $"{id.Epoch}"
+        : $"{id.Epoch} by {NameOf(id.Founder)}";
+
     /// <summary>The resource with that id.</summary>
     /// <exception cref="KeyNotFoundException">The cluster has no such resource.</exception>
     public ResourceSummary this[string id] =>

@@ -1,18 +1,21 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
-using Ocf.Client;
 using Ocf.Kernel;
 using Ocf.Resources;
 
-namespace Ocf.Cli;
+namespace Ocf.Client;
 
 /// <summary>The status for programs; the format has a version.</summary>
 internal static class StatusJson
 {
     private const string Format = "ocf-status-1";
 
+    private static readonly JsonWriterOptions Options =
+        new() { Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, JsonText.Options);
+        using var json = new Utf8JsonWriter(stream, Options);
         json.WriteStartObject();
         json.WriteString("format", Format);
         json.WriteString("version", status.Details.Version);
@@ -20,7 +23,7 @@ internal static class StatusJson
         json.WriteString("local", status.Details.Node);
         json.WriteString("coordinator", status.Coordinator);
         json.WriteBoolean("quorate", status.Details.IsQuorate);
-        json.WriteString("view", StatusText.ViewOf(status));
+        json.WriteString("view", status.ViewName);
         json.WriteString("updatedAt", now.UtcDateTime);
         WriteTime(json, "changedAt", status.Details.ChangedAt);
         Array(json, "nodes", status.Nodes, node =>

@@ -1,7 +1,6 @@
-using Ocf.Client;
 using Ocf.Resources;
 
-namespace Ocf.Cli;
+namespace Ocf.Client;
 
 /// <summary>
 /// A row of the resource list in every format: an active instance, or a resource that is active nowhere. As in

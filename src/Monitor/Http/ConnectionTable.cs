@@ -1,0 +1,54 @@
+using Microsoft.AspNetCore.Connections;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// Limits the connections by closing the one that has been idle longest. Kestrel's own limit refuses the newest, so
+/// silent connections would lock out the health checks, and a load balancer would drop a healthy service.
+/// </summary>
+internal sealed class ConnectionTable
+{
+    private readonly Lock _gate = new();
+    private readonly List<ConnectionContext> _open = [];
+    private readonly HashSet<string> _busy = [];
+
+    public async Task AdmitAsync(ConnectionContext connection, ConnectionDelegate serve)
+    {
+        ConnectionContext? evicted = null;
+        lock (_gate)
+        {
+            _open.Add(connection);
+            if (_open.Count > HttpLimits.Connections)
+                _open.Remove(evicted = _open.First(each => !_busy.Contains(each.ConnectionId)));
+        }
+
+        try
+        {
+            evicted?.Abort();
+            await serve(connection);
+        }
+        finally
+        {
+            lock (_gate) _open.Remove(connection);
+        }
+    }
+
+    /// <summary>Protects the connection of a request while it is handled.</summary>
+    public async Task HoldAsync(HttpContext context, RequestDelegate handle)
+    {
+        var id = context.Connection.Id;
+        lock (_gate) _busy.Add(id);
+        try
+        {
+            await handle(context);
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _busy.Remove(id);
+                if (_open.Find(each => each.ConnectionId == id) is { } used && _open.Remove(used)) _open.Add(used);
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+namespace Ocf.Monitor;
+
+/// <summary>Each kind has its own limit, so that one kind cannot starve another.</summary>
+internal enum RouteKind
+{
+    Document,
+    Stream,
+    HealthCheck,
+}
+
+internal sealed record Route(RequestDelegate Handle, RouteKind Kind);
+
+/// <summary>The paths that are served. It is filled before the server starts.</summary>
+internal sealed class Routes
+{
+    private readonly Dictionary<string, Route> _routes = [];
+
+    /// <param name="path">An exact path, or <c>/name/*</c> for all paths below <c>/name/</c>.</param>
+    public void Map(string path, RequestDelegate handle, RouteKind kind = RouteKind.Document) =>
+        _routes.Add(path, new Route(handle, kind));
+
+    public Route? Find(string path) => _routes.GetValueOrDefault(path)
+        ?? (path.Split('/', 3) is ["", var name, _] ? _routes.GetValueOrDefault($"/{name}/*") : null);
+}

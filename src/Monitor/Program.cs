@@ -1,0 +1,56 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+
+namespace Ocf.Monitor;
+
+/// <summary>The program <c>ocf-monitor</c>, to which <c>ocf monitor</c> hands over.</summary>
+internal static class Program
+{
+    private static async Task<int> Main(string[] args)
+    {
+        var command = MonitorOptions.CreateCommand();
+        command.Add(new HelpOption());
+        command.SetAction(RunAsync);
+        try
+        {
+            var parsed = command.Parse(args);
+            if (parsed.Errors is [var error, ..])
+                throw new MonitorFailure($"{error.Message}\nTry 'ocf monitor --help'.");
+            return await parsed.InvokeAsync(new InvocationConfiguration
+            {
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = TimeSpan.FromSeconds(30),
+            });
+        }
+        catch (MonitorFailure failure)
+        {
+            await Console.Error.WriteLineAsync($"ocf: {failure.Message}");
+            return failure.ExitCode;
+        }
+        catch (Exception bug)
+        {
+            await Console.Error.WriteLineAsync($"ocf: internal error: {bug}");
+            return MonitorFailure.InternalError;
+        }
+    }
+
+    private static async Task RunAsync(ParseResult parsed, CancellationToken signalled)
+    {
+        var settings = HttpSettings.From(parsed);
+        var routes = new Routes();
+        List<Func<CancellationToken, Task>> work = [stop => Task.Delay(Timeout.Infinite, stop)];
+        Faces.Add(parsed, routes, work, Console.Error);
+        await using var server = await HttpServer.StartAsync(settings, routes, Console.Error);
+        Console.WriteLine($"listening on {server.Address}");
+        try
+        {
+            // The first exception cancels the others: a monitor that has lost a face must not look healthy.
+            var together = new ParallelOptions { MaxDegreeOfParallelism = work.Count, CancellationToken = signalled };
+            await Parallel.ForEachAsync(work, together, async (run, stop) => await run(stop));
+        }
+        catch (OperationCanceledException) when (signalled.IsCancellationRequested)
+        {
+            // SIGTERM and SIGINT are the normal end.
+        }
+    }
+}
