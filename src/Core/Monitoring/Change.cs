@@ -1,0 +1,118 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Something that one node has seen happen (paper 4.6). Its kind says which fields are set.</summary>
+/// <param name="Node">The node that it is about; the observing node if it is about no other.</param>
+/// <param name="Subject">The resource, network, zone, device, group, transaction or attribute.</param>
+/// <param name="State">The new state, in one lower-case word.</param>
+/// <param name="Text">One line for people, which is complete by itself.</param>
+/// <param name="At">In milliseconds since 1970, on the clock of the observing node.</param>
+/// <param name="Incarnation">Of the observing node.</param>
+/// <param name="NodeSequence">Grows within the incarnation; zero for a change that a monitor has added.</param>
+/// <param name="View">Of the observing node after the change; zero without one.</param>
+/// <param name="NodeNumber">That of <paramref name="Node"/>, unless it has been removed.</param>
+/// <param name="Value">Of an attribute; absent if that was removed. It may be secret.</param>
+[Wire, Since(3)]
+internal sealed partial record Change(
+    ChangeKind Kind,
+    [Max(MemberTold.MaxName)] string Node,
+    [Max(MemberTold.MaxName)] string Subject,
+    [Max(WireBounds.Id)] string State,
+    [Max(WireBounds.Text)] string Text,
+    long At = 0,
+    ulong Incarnation = 0,
+    long NodeSequence = 0,
+    ulong View = 0,
+    bool IsQuorate = false,
+    int? NodeNumber = null,
+    long Count = 0,
+    OperationResult? Operation = null,
+    FenceLine? Fencing = null,
+    [Max(WireBounds.Text)] string? Value = null);
+
+/// <summary>The end of one action of a resource agent.</summary>
+/// <param name="Interval">Zero unless it is a recurring monitor.</param>
+/// <param name="ExitCode">Meaningful only if the agent has exited.</param>
+/// <param name="Duration">From the request to the result.</param>
+/// <param name="Reason">The agent's exit reason.</param>
+[Wire, Since(3)]
+internal sealed partial record OperationResult(
+    AgentAction Action, TimeSpan Interval, AgentOutcome Outcome, int ExitCode, int ExpectedExitCode,
+    TimeSpan Duration, [Max(WireBounds.Text)] string Reason);
+
+/// <summary>What a <see cref="Change"/> reports.</summary>
+internal enum ChangeKind
+{
+    /// <summary>Added by a monitor: changes are missing here. Count: how many, or zero if that is unknown.</summary>
+    Gap,
+
+    /// <summary>Added by a monitor: its node has ended or is frozen.</summary>
+    NodeUnresponsive,
+
+    /// <summary>Added by a monitor: its node answers again.</summary>
+    NodeResponsive,
+
+    /// <summary>The first change of each incarnation.</summary>
+    DaemonStarted,
+
+    /// <summary>The observing node ends in good order. State: left or detached.</summary>
+    DaemonStopped,
+
+    /// <summary>Node: the coordinator. Count: the members.</summary>
+    ViewInstalled,
+
+    /// <summary>State: member. In the first view of an incarnation all members join.</summary>
+    NodeJoined,
+
+    /// <summary>State: left after a goodbye, else lost.</summary>
+    NodeLeft,
+
+    /// <summary>The peer has been silent for half a token.</summary>
+    NodeSuspected,
+
+    /// <summary>Node: the peer. Subject: one of several networks, or empty. State: up, lossy or down.</summary>
+    LinkChanged,
+
+    /// <summary>Subject: the zone, or empty for the cluster.</summary>
+    QuorumGained,
+
+    /// <summary>Subject: the zone, or empty for the cluster.</summary>
+    QuorumLost,
+
+    /// <summary>On the observing node. State: started, stopping, stop-failed and so on. Count: the failures.</summary>
+    ResourceChanged,
+
+    /// <summary>On the observing node; of a recurring monitor only a new result. State: ok or failed.</summary>
+    OperationEnded,
+
+    /// <summary>The coordinator has ordered an action on any node. State: the action, such as start.</summary>
+    ActionOrdered,
+
+    /// <summary>Seen by the coordinator only. Node: the target. Subject: the device.</summary>
+    FenceRequested,
+
+    /// <summary>Node: the target. Subject: the device.</summary>
+    FenceConfirmed,
+
+    /// <summary>Node: the target. Subject: the device. State: failed or unknown.</summary>
+    FenceFailed,
+
+    /// <summary>Node: the member that has checked the fence device. State: ok or failed.</summary>
+    DeviceChanged,
+
+    /// <summary>Of a process group. Count: its members.</summary>
+    GroupChanged,
+
+    /// <summary>A transaction has been in doubt for a minute. Count: its age in seconds.</summary>
+    TransactionAged,
+
+    /// <summary>Of a node attribute. State: set or removed. Only administrators receive it.</summary>
+    AttributeChanged,
+
+    /// <summary>Count: the revision that the observing node has applied.</summary>
+    ConfigurationChanged,
+}

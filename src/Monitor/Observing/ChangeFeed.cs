@@ -1,0 +1,65 @@
+using System.Runtime.CompilerServices;
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>The last changes, for any number of readers. A slow reader gets a gap, and holds up nobody.</summary>
+internal sealed class ChangeFeed
+{
+    public const int Capacity = 10_000;
+
+    private readonly Lock _gate = new();
+    private readonly FeedEntry[] _ring = new FeedEntry[Capacity];
+    private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _last;
+    private int _count;
+
+    public long LastSequence => Volatile.Read(ref _last);
+
+    /// <param name="entry">The first one may have any number, and the others follow it.</param>
+    public void Add(FeedEntry entry)
+    {
+        lock (_gate)
+        {
+            if (_count > 0) ArgumentOutOfRangeException.ThrowIfNotEqual(entry.Sequence, _last + 1);
+            _ring[entry.Sequence % Capacity] = entry;
+            (_last, _count) = (entry.Sequence, Math.Min(Capacity, _count + 1));
+            _grown.SetResult();
+            _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+    }
+
+    /// <inheritdoc cref="IClusterObserver.FollowAsync"/>
+    public async IAsyncEnumerable<FeedEntry> FollowAsync(
+        long after, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        if (after < 0 || after > LastSequence) after = long.MaxValue;
+        while (true)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            if (Next(after, out var grown) is { } entry)
+            {
+                after = entry.Sequence;
+                yield return entry;
+            }
+            else
+            {
+                await grown.WaitAsync(cancellation).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private FeedEntry? Next(long after, out Task grown)
+    {
+        lock (_gate)
+        {
+            grown = _grown.Task;
+            if (_count == 0 || after == _last) return null;
+            var dropped = _last - _count;
+            if (after >= dropped && after < _last) return _ring[(after + 1) % Capacity];
+            var (oldest, missed) = (_ring[(dropped + 1) % Capacity].Change, Math.Max(0, dropped - after));
+            var text = missed > 0 ? $"{missed} changes are no longer kept" : "the sequence numbers have begun anew";
+            return new(dropped, new Change(ChangeKind.Gap, "", "", "", text, oldest.At, Count: missed));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using Ocf.Client;
+using Ocf.Monitoring;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>The cluster as the local node has reported it (paper 4.6). What it could not report is absent.</summary>
+/// <param name="TakenAt">When the node was asked.</param>
+internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
+{
+    /// <summary>Before the first answer.</summary>
+    public static Snapshot None { get; } =
+        new(new ClusterStatus(0, false, [], []), DateTimeOffset.UnixEpoch) { Problem = "the node has not answered" };
+
+    /// <summary>Why the node does not answer now; empty if it does.</summary>
+    public string Problem { get; init; } = "";
+
+    /// <summary>If not, everything here is stale.</summary>
+    public bool IsAnswering => Problem == "";
+
+    /// <summary>When the snapshot was handed out, by a monotonic clock.</summary>
+    public TimeSpan Age { get; init; }
+
+    /// <summary>The snapshot includes the changes up to this one, and perhaps later ones.</summary>
+    public long Sequence { get; init; }
+
+    /// <summary>The links from this node to each other one.</summary>
+    public IReadOnlyList<PeerEvidence> Peers { get; init; } = [];
+
+    /// <summary>Votes, zones and the witness. Null on a remote node.</summary>
+    public QuorumReport? Quorum { get; init; }
+
+    /// <summary>Null if the node runs an earlier release.</summary>
+    public Inventory? Inventory { get; init; }
+
+    /// <summary>The last actions in the whole cluster, oldest first.</summary>
+    public IReadOnlyList<ActionSummary> Actions { get; init; } = [];
+
+    /// <summary>By resource: why it is where it is, or why it does not run. Absent if that is unknown.</summary>
+    public IReadOnlyDictionary<string, string> Reasons { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>What the failure of each node of the view would mean.</summary>
+    public IReadOnlyList<NodeSurvival> Survival { get; init; } = [];
+
+    /// <summary>Null on a remote node.</summary>
+    public NodeCounters? Counters { get; init; }
+}
