@@ -41,9 +41,9 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
     {
         var console = await RunClusterAsync("shutdown.sh", """
             nodes: {alice: {address: 127.0.0.1}, bob: {address: 127.0.0.2}, carol: {address: 127.0.0.3}}
-            timing: {token: 3s}
+            timing: {token: 5s}
             fencing: [{id: watchdog, agent: fence_watchdog, timeout: 60s, targets: [alice]}]
-            resources: [{id: app, agent: "ocf:test:slow", stop-timeout: 3m}]
+            resources: [{id: app, agent: "ocf:test:slow", start-timeout: 5m, monitor-timeout: 5m, stop-timeout: 5m}]
             constraints: [{location: app on alice, score: 1, resource-discovery: exclusive}]
             """);
         Assert.Contains("the service has stopped, and all nodes have left", console);

@@ -13,9 +13,10 @@ esac
 END
 chmod +x /run/agents/resource.d/test/slow
 nodes=
+# Three nodes at realtime priority would leave the agent almost nothing of one emulated processor.
 for name in alice bob carol; do
     "$1" node run --config "$2" --node $name --data /run/$name --socket /run/$name.sock --agents /run/agents \
-        --stop-timeout 300 &
+        --stop-timeout 400 --no-realtime &
     nodes="$nodes $!"
 done
 until [ -e /run/service ]; do sleep 1; done
