@@ -1,5 +1,4 @@
-using System.Globalization;
-using static Ocf.Cli.TimelinePage;
+using Ocf.Charts;
 
 namespace Ocf.Cli;
 
@@ -20,29 +19,23 @@ internal sealed class OutageChart
         (_run, _page, _outage) = (run, page, outage);
         var fault = outage.FaultAt.Ticks;
         var end = outage.Spans is not [.., var last] ? fault : outage.IsLost ? last.From + Endless.Ticks : last.Until;
-        var margin = Math.Max((end - fault) / 4, TimeSpan.TicksPerSecond);
+        var margin = BandChart.MarginOf(end - fault);
         (_from, _until) = (Math.Max(0, fault - margin), Math.Min(run.End, end + margin));
     }
 
-    public static string Percent(double share) => (100 * share).ToString("0.##", CultureInfo.InvariantCulture) + "%";
-
     public void Write(RehearsedService service)
     {
-        _page.WriteLine("<div class=\"chart\">");
-        Row("service", ServiceBands());
+        var chart = new BandChart(_from, _until);
+        chart.AddRow("service", ServiceBands());
         var nodes = NodeBands.Of(_run);
         foreach (var node in _run.Scenario.Cluster.AllNodes)
         {
-            Row($"<b>{Text(_run.Scenario.Cluster.NameOf(node))}</b>", nodes[node.Index]);
-            foreach (var member in service.Members) Row(Text(member.Id), ResourceBands.Of(_run, member.Index, node));
+            chart.AddRow(_run.Scenario.Cluster.NameOf(node), nodes[node.Index], isHeading: true);
+            foreach (var member in service.Members) chart.AddRow(member.Id, ResourceBands.Of(_run, member.Index, node));
         }
 
-        var (second, fault) = (TimeSpan.TicksPerSecond, _outage.FaultAt.Ticks);
-        var step = second * ((long[])[1, 2, 5, 10, 30, 60, 120, 300])
-            .FirstOrDefault(one => 10 * one * second >= _until - _from, 600);
-        Row("since the fault", Enumerable.Range(0, 10).Select(i => new Band(
-            fault + i * step, fault + (i + 1) * step, "tick", $"{i * step / second} s")));
-        _page.WriteLine("</div>");
+        chart.AddAxis("since the fault", _outage.FaultAt.Ticks);
+        _page.WriteLine(chart.ToHtml());
     }
 
     private IEnumerable<Band> ServiceBands()
@@ -58,19 +51,5 @@ internal sealed class OutageChart
         }
 
         yield return new Band(up, _until, "active", "up");
-    }
-
-    /// <param name="label">As HTML.</param>
-    private void Row(string label, IEnumerable<Band> bands)
-    {
-        double width = _until - _from;
-        var shown = string.Concat(
-            from band in bands
-            let begin = Math.Max(band.From, _from)
-            let end = Math.Min(band.Until, _until)
-            where end > begin
-            select $"<i class=\"{band.Style}\" title=\"{Text(band.Text)}\" style=\"left:"
-                + $"{Percent((begin - _from) / width)};width:{Percent((end - begin) / width)}\">{Text(band.Text)}</i>");
-        if (shown != "") _page.WriteLine($"<span>{label}</span><div>{shown}</div>");
     }
 }

@@ -1,3 +1,4 @@
+using Ocf.Charts;
 using static Ocf.Cli.TimelinePage;
 
 namespace Ocf.Cli;
@@ -33,7 +34,7 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
             <title>Rehearsal of {name}</title>
-            <style>{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
+            <style>{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}{BandChart.StyleSheet}</style>
             <h1>Rehearsal of {name}</h1>
             <p><strong class="{style}">{verdict}</strong> <span class="quiet">{rehearsal.Size}</span></p>
             <p>{Rehearsal.Caveat}</p>
@@ -69,8 +70,8 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
     {
         var figures = !row.IsGood ? $"<strong class=\"bad\">{row.Trouble}</strong>" : $"""
             <span>{Rehearsal.Seconds(row.Median)}</span><span>{Rehearsal.Seconds(row.Worst)}</span>
-            <span class="bar"><i style="width:{OutageChart.Percent(row.Worst / _longest)}"></i>
-            <i style="width:{OutageChart.Percent(row.Median / _longest)}"></i></span>
+            <span class="bar"><i style="width:{BandChart.Percent(row.Worst / _longest)}"></i>
+            <i style="width:{BandChart.Percent(row.Median / _longest)}"></i></span>
             <span class="quiet">{Rehearsal.Word(row.Basis)}</span>
             """;
         page.WriteLine($"""

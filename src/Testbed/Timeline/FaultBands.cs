@@ -1,3 +1,4 @@
+using Ocf.Charts;
 using Ocf.Scenarios;
 using Ocf.Sim;
 

@@ -1,3 +1,4 @@
+using Ocf.Charts;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ocf.Charts;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Ocf.Charts;
 using Ocf.Cli;
 using Ocf.Kernel;
 

@@ -1,7 +1,7 @@
-namespace Ocf.Cli;
+namespace Ocf.Charts;
 
 /// <summary>A stretch of time on the page in which something was so.</summary>
-/// <param name="From">In ticks of virtual time.</param>
+/// <param name="From">In ticks.</param>
 /// <param name="Style">What it looks like: the name of a class of the style sheet.</param>
 /// <param name="Event">The number of the event with which it began; 0 if there is none.</param>
 internal sealed record Band(long From, long Until, string Style, string Text, long Event = 0);

@@ -1,0 +1,67 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+
+namespace Ocf.Charts;
+
+/// <summary>The timeline of an outage, rehearsed or real, as HTML without scripts. Times are in ticks.</summary>
+internal sealed class BandChart(long start, long end)
+{
+    private const int MaxTicks = 10;
+
+    private static readonly long[] StepSeconds = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 43_200];
+
+    private readonly StringBuilder _rows = new();
+
+    public static string StyleSheet
+    {
+        get
+        {
+            using var reader = new StreamReader(typeof(BandChart).Assembly.GetManifestResourceStream("chart.css")
+                ?? throw new InvalidOperationException("chart.css is not in the program"));
+            return reader.ReadToEnd();
+        }
+    }
+
+    /// <summary>How much to show before and after an outage of that length.</summary>
+    public static long MarginOf(long length) => Math.Max(length / 4, TimeSpan.TicksPerSecond);
+
+    public static string Percent(double share) => (100 * share).ToString("0.##", CultureInfo.InvariantCulture) + "%";
+
+    /// <summary>A row without a visible band is left out.</summary>
+    public void AddRow(string label, IEnumerable<Band> bands, bool isHeading = false)
+    {
+        double width = end - start;
+        // SVG places the bands, because a strict content security policy forbids style attributes.
+        var shown = string.Concat(
+            from band in bands
+            let left = Math.Max(band.From, start)
+            let right = Math.Min(band.Until, end)
+            where right > left
+            let text = WebUtility.HtmlEncode(band.Text)
+            select $"<foreignObject x=\"{Percent((left - start) / width)}\" "
+                + $"width=\"{Percent((right - left) / width)}\" height=\"100%\">"
+                + $"<i class=\"{band.Style}\" title=\"{text}\">{text}</i></foreignObject>");
+        var tag = isHeading ? "b" : "span";
+        if (shown != "") _rows.AppendLine($"<{tag}>{WebUtility.HtmlEncode(label)}</{tag}><svg>{shown}</svg>");
+    }
+
+    public void AddAxis(string label, long zero)
+    {
+        var (second, day) = (TimeSpan.TicksPerSecond, TimeSpan.TicksPerDay);
+        var least = (end - start) / MaxTicks;
+        var step = StepSeconds.Select(one => one * second).FirstOrDefault(one => one >= least, (least / day + 1) * day);
+        var (unit, name) = step switch
+        {
+            >= TimeSpan.TicksPerDay => (day, "d"),
+            >= TimeSpan.TicksPerHour => (TimeSpan.TicksPerHour, "h"),
+            >= TimeSpan.TicksPerMinute => (TimeSpan.TicksPerMinute, "min"),
+            _ => (second, "s"),
+        };
+        AddRow(label, Enumerable.Range(0, MaxTicks)
+            .Select(i => new Band(zero + i * step, zero + (i + 1) * step, "tick", $"{i * step / unit} {name}"))
+            .Where(tick => tick.From + least / 2 < end));
+    }
+
+    public string ToHtml() => $"<div class=\"chart\">\n{_rows}</div>";
+}
