@@ -41,6 +41,9 @@ public sealed class Window : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until that element is visible.</summary>
+    public Task Sees(string selector) => Page.Locator(selector).First.WaitForAsync();
+
     public Task<string> Text(string selector) => Page.Locator(selector).InnerTextAsync();
 
     public async Task Press(string keys)

@@ -1,0 +1,67 @@
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>A service as it was last seen running.</summary>
+/// <param name="Since">When it was first seen running after its last downtime.</param>
+internal sealed record Sighting(Service Service, DateTimeOffset Since, DateTimeOffset At);
+
+/// <summary>What a snapshot says about whether, when and why a service went down.</summary>
+internal sealed class DowntimeEvidence(Snapshot snapshot)
+{
+    /// <summary>Of the times of actions and failures.</summary>
+    private static readonly TimeSpan Precision = TimeSpan.FromSeconds(1);
+
+    private readonly ILookup<string, ActionSummary> _actions = snapshot.Actions.ToLookup(each => each.Resource);
+
+    /// <summary>The downtime that has begun since the sighting, even if it is already over.</summary>
+    public Downtime? Find(Sighting last, Service service)
+    {
+        var (source, now) = (last.Service.Nodes[0], snapshot.TakenAt);
+        // A group that gains a member is incomplete for a while, but has lost nothing.
+        if (service.IsMigrating || service.Members.Length > last.Service.Members.Length) return null;
+        var orders = OrdersFor(service, source, last.At - Precision);
+        var stop = Array.Find(orders, IsStop);
+        if (service.Nodes.Intersect(last.Service.Nodes).Any())
+        {
+            var isRestarted = service.Nodes.Length == 1 && last.Service.Nodes.Length == 1
+                && stop is not null && TimeOf(stop) > last.Since && !IsStop(orders[^1]);
+            if (!isRestarted) return null;
+        }
+        else if (NodeHistory.LastHeard(snapshot, source) is { } heard)
+        {
+            return new Downtime(service.Id, source, $"{source} was lost", heard, now);
+        }
+        else if (service.Nodes is not []
+            && OrdersFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
+        {
+            return null;
+        }
+
+        var failure = service.Instances.FirstOrDefault(
+            each => each.Node == source && each.FailedAt >= last.At.ToUnixTimeSeconds());
+        var began = failure.FailedAt > 0 ? DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt)
+            : stop is not null ? TimeOf(stop)
+            : service.Nodes is [] ? now : (DateTimeOffset?)null;
+        var cause = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}"
+            : !snapshot.Status.Details.IsQuorate ? "quorum was lost"
+            : stop is null && !snapshot.Status.HasMember(source) ? $"{source} left the cluster" : "";
+        // Those times are rounded down, and from the clocks of other nodes.
+        var start = began > last.At ? began.Value : last.At;
+        return new Downtime(service.Id, source, cause, start < now ? start : now, now) { IsUpperBound = began is null };
+    }
+
+    public string ReasonFor(Downtime downtime, Service service) =>
+        OrdersFor(service, downtime.Source, downtime.From - 2 * Precision)
+            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= downtime.Until + Precision)?.Reason ?? "";
+
+    private ActionSummary[] OrdersFor(Service service, string node, DateTimeOffset since) =>
+    [
+        .. service.Members.SelectMany(member => _actions[member.Id])
+            .Where(each => each.Node == node && TimeOf(each) >= since).OrderBy(each => each.At),
+    ];
+
+    private static bool IsStop(ActionSummary order) => order.Action is "stop" or "demote";
+
+    private static DateTimeOffset TimeOf(ActionSummary order) => DateTimeOffset.FromUnixTimeMilliseconds(order.At);
+}

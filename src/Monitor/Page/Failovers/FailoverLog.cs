@@ -1,0 +1,91 @@
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// Finds failovers by comparing consecutive snapshots. The feed alone cannot: it has the orders for other nodes, but
+/// not their ends.
+/// </summary>
+internal sealed class FailoverLog
+{
+    public const int Capacity = 20;
+
+    /// <summary>A downtime that begins later than this is a failover of its own, even if the last one lasts.</summary>
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(30);
+
+    private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
+    private Dictionary<string, Sighting> _running = [];
+    private bool _wasBlind;
+    private int _count;
+
+    /// <summary>Newest first.</summary>
+    public IReadOnlyList<Failover> Failovers { get; private set; } = [];
+
+    public void Observe(Snapshot snapshot)
+    {
+        _wasBlind |= !snapshot.IsAnswering || !snapshot.Status.Details.IsQuorate;
+        if (!snapshot.IsAnswering || !snapshot.Status.IsComplete) return;
+        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot));
+        var (now, running) = (snapshot.TakenAt, new Dictionary<string, Sighting>());
+        foreach (var service in services.Values)
+        {
+            var last = _running.GetValueOrDefault(service.Id);
+            if (service.Nodes is [] && service.Instances.Any(each => each.State == ResourceState.Unknown)
+                && last is not null)
+            {
+                running[service.Id] = last; // The probes will tell.
+                continue;
+            }
+
+            var downtime = last is null ? null : evidence.Find(last, service);
+            if (downtime is not null) Add(downtime);
+            if (service.Nodes is not [])
+                running[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
+            else if (service.IsMigrating && last is not null)
+                running[service.Id] = last with { At = now };
+        }
+
+        foreach (var (_, downtimes) in _failovers)
+            for (var i = 0; i < downtimes.Count; i++)
+            {
+                var service = services.GetValueOrDefault(downtimes[i].Service);
+                if (downtimes[i].IsOpen) downtimes[i] = Continue(downtimes[i], service, now);
+                // The coordinator publishes its reasons after it has acted.
+                if (downtimes[i].Cause == "" && service is not null)
+                    downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
+            }
+
+        (_running, _wasBlind) = (running, !snapshot.Status.Details.IsQuorate);
+        Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
+    }
+
+    private Downtime Continue(Downtime downtime, Service? service, DateTimeOffset now)
+    {
+        var awaited = service is { NeedsPrimary: true } ? ResourceState.Promoting : ResourceState.Starting;
+        var starting = service?.Instances.FirstOrDefault(each => each.State == awaited).Node;
+        var target = service is null ? "" : service.Nodes.FirstOrDefault() ?? starting ?? downtime.Target;
+        return downtime with
+        {
+            Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
+            IsOpen = service is { Nodes: [] },
+            IsUpperBound = downtime.IsUpperBound || _wasBlind,
+            Target = target,
+            StartingAt = service?.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped)
+                != true ? null : (target == downtime.Target ? downtime.StartingAt : null) ?? now,
+        };
+    }
+
+    private void Add(Downtime downtime)
+    {
+        if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= Together
+            && latest.Exists(each => each.IsOpen || each.Until >= downtime.From)
+            && !latest.Exists(each => each.Service == downtime.Service))
+        {
+            latest.Add(downtime);
+            return;
+        }
+
+        _failovers.Insert(0, (++_count, [downtime]));
+        if (_failovers.Count > Capacity) _failovers.RemoveAt(Capacity);
+    }
+}

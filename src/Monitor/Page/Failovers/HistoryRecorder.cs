@@ -1,0 +1,81 @@
+using Ocf.Monitoring;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>What has led up to a snapshot, newest first.</summary>
+/// <param name="Since">When the monitor first saw the cluster.</param>
+internal sealed record RecentHistory(
+    DateTimeOffset? Since, IReadOnlyList<Failover> Failovers, NodeHistory Nodes, IReadOnlyList<FeedEntry> Events);
+
+/// <summary>Watches the cluster while it changes, so that failovers are timed even without a reader.</summary>
+internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider time)
+{
+    private const int MaxEvents = 50;
+
+    private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Bridges the pauses between the actions of one transition.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(3);
+
+    /// <summary>A failure on another node that leads to no action is not in the feed.</summary>
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(30);
+
+    private readonly SemaphoreSlim _reading = new(1), _changed = new(0);
+    private readonly FailoverLog _log = new();
+    private NodeHistory _nodes = new([]);
+    private Snapshot _last = Snapshot.None;
+    private DateTimeOffset? _since;
+    private volatile FeedEntry[] _events = [];
+
+    /// <summary>Callers take turns, so that snapshots are recorded in their order.</summary>
+    public async Task<(Snapshot Snapshot, RecentHistory History)> ReadAsync(CancellationToken cancellation)
+    {
+        await _reading.WaitAsync(cancellation);
+        try
+        {
+            var snapshot = await observer.GetAsync(cancellation);
+            if (!ReferenceEquals(snapshot.Status, _last.Status) || snapshot.IsAnswering != _last.IsAnswering)
+            {
+                _log.Observe(snapshot);
+                (_nodes, _last) = (_nodes.After(snapshot), snapshot);
+                if (snapshot.IsAnswering) _since ??= snapshot.TakenAt;
+            }
+
+            return (snapshot, new RecentHistory(_since, _log.Failovers, _nodes, _events));
+        }
+        finally
+        {
+            _reading.Release();
+        }
+    }
+
+    public async Task FollowAsync(CancellationToken stop)
+    {
+        await foreach (var entry in observer.FollowAsync(0, stop))
+        {
+            if (entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
+                or { Kind: ChangeKind.OperationEnded, State: "ok" }) continue;
+            if (entry.Change.Kind is not (ChangeKind.ResourceChanged or ChangeKind.ViewInstalled))
+                _events = [entry, .. _events.Take(MaxEvents - 1)];
+            if (_changed.CurrentCount == 0) _changed.Release();
+        }
+    }
+
+    public async Task SampleAsync(CancellationToken stop)
+    {
+        var busyAt = time.GetTimestamp();
+        while (true)
+        {
+            var (snapshot, _) = await ReadAsync(stop);
+            if (IsChanging(snapshot)) busyAt = time.GetTimestamp();
+            await Task.Delay(BusyInterval, time, stop);
+            var timeout = time.GetElapsedTime(busyAt) < Settling ? TimeSpan.Zero : IdleInterval;
+            if (await _changed.WaitAsync(timeout, stop)) busyAt = time.GetTimestamp();
+        }
+    }
+
+    private static bool IsChanging(Snapshot snapshot) => snapshot is { IsAnswering: true, Status.IsQuorate: true }
+        && (!snapshot.Status.IsComplete
+            || snapshot.Status.Resources.Any(each => each.Instances.Any(one => one.State.IsChanging())));
+}

@@ -1,0 +1,52 @@
+using Ocf.Charts;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>The last conditions of each node, as bands of a timeline. Immutable.</summary>
+internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
+{
+    private const int MaxBands = 200;
+
+    /// <summary>When a lost node sent its last heartbeat; null for any other.</summary>
+    public static DateTimeOffset? LastHeard(Snapshot snapshot, string node) => snapshot.Status.HasMember(node) ? null
+        : snapshot.TakenAt
+            - snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead)?.Silence;
+
+    public Band[] Of(string node) => bands.GetValueOrDefault(node, []);
+
+    public NodeHistory After(Snapshot snapshot) =>
+        new(snapshot.Status.Nodes.ToDictionary(node => node.Name, node => After(snapshot, node)));
+
+    private Band[] After(Snapshot snapshot, NodeSummary node)
+    {
+        var (known, now) = (Of(node.Name), snapshot.TakenAt.UtcTicks);
+        if (!snapshot.IsAnswering) return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
+        if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)
+            known = Append(known, heard.UtcTicks, "silent", "silent");
+        var joined = known.LastOrDefault(band => band.Style == "member")?.From ?? 0;
+        var isFenced = snapshot.Status.Details.Fencing.Any(line => line.Target == node.Name
+            && line.Outcome == "confirmed" && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks > joined);
+        var (style, text) = node switch
+        {
+            { IsMember: true } when !snapshot.Status.Details.IsQuorate => ("powerless", "no quorum"),
+            { IsMember: true } => ("member", Wording.Spelled(node.Condition)),
+            { Condition: NodeCondition.Unclean } => ("unclean", "unclean"),
+            { Condition: NodeCondition.Offline } when isFenced => ("fenced", "off (fenced)"),
+            _ => ("off", Wording.Spelled(node.Condition)),
+        };
+        // The history of fencing is committed after the node counts as off.
+        return style == "fenced" && known is [.. var earlier, { Text: "offline" } off]
+            ? [.. earlier, off with { Style = style, Text = text }]
+            : Append(known, now, style, text);
+    }
+
+    private static Band[] Append(Band[] known, long at, string style, string text)
+    {
+        if (known is not [.., var last]) return [new Band(at, long.MaxValue, style, text)];
+        if (last.Text == text) return known;
+        at = Math.Max(at, last.From);
+        return [.. known[..^1].TakeLast(MaxBands - 2), last with { Until = at }, new(at, long.MaxValue, style, text)];
+    }
+}

@@ -1,0 +1,40 @@
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>What fails over as a whole: the enabled part of a group, a clone or a single resource.</summary>
+/// <param name="Nodes">Where all of it runs; of a promotable one, where it is promoted.</param>
+internal sealed record Service(string Id, ResourceSummary[] Members, bool NeedsPrimary, string[] Nodes)
+{
+    public IEnumerable<InstanceSummary> Instances => Members.SelectMany(member => member.Instances);
+
+    public bool IsMigrating => Instances.Any(each => each.State is ResourceState.Departing or ResourceState.Departed);
+
+    /// <summary>The instances of a unique clone are groups of their own, but share their primary.</summary>
+    public static string IdOf(ResourceSummary resource) =>
+        resource.InClone is { IsUnique: true, IsPromotable: true } clone ? clone.Id : resource.Group;
+
+    public static Dictionary<string, Service> AllOf(Snapshot snapshot)
+    {
+        var unpromoted = snapshot.Inventory?.Clones.Where(each => each.Promoted == 0).Select(each => each.Group)
+            .ToHashSet() ?? [];
+        return snapshot.Status.Resources.Where(each => !each.IsDisabled).GroupBy(IdOf)
+            .ToDictionary(same => same.Key, same => Of(same.Key, [.. same], !unpromoted.Contains(same.Key)));
+    }
+
+    private static Service Of(string id, ResourceSummary[] members, bool mayPromote)
+    {
+        var needsPrimary = mayPromote && members[0].InClone is { IsPromotable: true };
+        var nodes = needsPrimary
+            ? members.SelectMany(member => member.Instances).Where(each => each.State == ResourceState.Promoted)
+                .Select(each => each.Node).Distinct()
+            : members.Select(ActiveOn).Aggregate((some, others) => some.Intersect(others));
+        return new Service(id, members, needsPrimary, [.. nodes]);
+    }
+
+    /// <summary>A replica goes on serving while its role changes.</summary>
+    private static IEnumerable<string> ActiveOn(ResourceSummary member) =>
+        from each in member.Instances
+        where each.State.IsRunning() || each.State is ResourceState.Promoting or ResourceState.Demoting
+        select each.Node;
+}

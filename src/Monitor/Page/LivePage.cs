@@ -1,0 +1,81 @@
+using System.Numerics;
+using Ocf.Charts;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// Serves the live page (paper 4.6). It is rendered here; the script only fetches it again and merges the differences.
+/// </summary>
+internal sealed class LivePage(IClusterObserver observer, TimeProvider time)
+{
+    /// <summary>Each explanation costs the node a plan. The script has the same limit.</summary>
+    private const int MaxOpened = 8;
+
+    /// <summary>A slow explanation must not make the whole page stale.</summary>
+    private static readonly TimeSpan ExplanationTimeout = TimeSpan.FromSeconds(1);
+
+    private static readonly (string Name, string Type, string Text)[] Assets =
+    [
+        ("page.css", "text/css", BandChart.StyleSheet + Embedded("page.css")),
+        ("page.js", "text/javascript", Embedded("page.js")),
+        ("merge.js", "text/javascript", Embedded("merge.js")),
+    ];
+
+    /// <summary>A checksum, because a cryptographic digest would load OpenSSL.</summary>
+    private static readonly uint Checksum =
+        Assets.SelectMany(each => each.Text).Aggregate(0u, (sum, letter) => BitOperations.Crc32C(sum, (ushort)letter));
+
+    private readonly HistoryRecorder _recorder = new(observer, time);
+
+    public void AddTo(Routes routes, List<Func<CancellationToken, Task>> work)
+    {
+        work.Add(_recorder.FollowAsync);
+        work.Add(_recorder.SampleAsync);
+        routes.Map("/", ServeAsync);
+        foreach (var (name, type, text) in Assets)
+            routes.Map($"/page/{name}", context =>
+            {
+                context.Response.ContentType = $"{type}; charset=utf-8";
+                return context.Response.WriteAsync(text, context.RequestAborted);
+            });
+    }
+
+    private async Task ServeAsync(HttpContext context)
+    {
+        var (asked, aborted) = (context.Request.Query, context.RequestAborted);
+        if (asked["open"].Count > MaxOpened)
+        {
+            await context.AnswerAsync(400, $"at most {MaxOpened} resources can be open at once");
+            return;
+        }
+
+        var (snapshot, history) = await _recorder.ReadAsync(aborted);
+        var opened = await Task.WhenAll(snapshot.Status.Resources.Select(each => each.Id)
+            .Intersect(asked["open"].OfType<string>()).Select(id => ExplainAsync(id, aborted)));
+        var query = new ResourceQuery(asked["filter"].ToString(), asked.ContainsKey("all"), opened.ToDictionary());
+        var page = PageDocument.Render(new Assessment(snapshot), history, query, Checksum);
+        context.Response.ContentType = "text/html; charset=utf-8";
+        await using var writer = new StreamWriter(context.Response.Body, bufferSize: 8192, leaveOpen: true);
+        await page.WriteAsync(writer, aborted);
+    }
+
+    private async Task<(string, IReadOnlyList<PlaceSummary>?)> ExplainAsync(string id, CancellationToken aborted)
+    {
+        try
+        {
+            return (id, await observer.ExplainAsync(id, aborted).WaitAsync(ExplanationTimeout, time, aborted));
+        }
+        catch (TimeoutException)
+        {
+            return (id, null);
+        }
+    }
+
+    private static string Embedded(string name)
+    {
+        using var reader = new StreamReader(typeof(LivePage).Assembly.GetManifestResourceStream($"Page.{name}")
+            ?? throw new InvalidOperationException($"{name} is not in the program"));
+        return reader.ReadToEnd();
+    }
+}

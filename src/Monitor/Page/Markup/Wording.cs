@@ -1,0 +1,39 @@
+using System.Text.Json;
+
+namespace Ocf.Monitor;
+
+/// <summary>Numbers, times and lists as the page writes them.</summary>
+internal static class Wording
+{
+    public static string Count(int number, string thing) => $"{number:N0} {thing}{(number == 1 ? "" : "s")}";
+
+    /// <summary>The first names, and how many more there are.</summary>
+    public static string Some(IEnumerable<string> names, int limit = 4, int? total = null)
+    {
+        string[] all = [.. names];
+        var more = (total ?? all.Length) - Math.Min(all.Length, limit);
+        return string.Join(", ", all.Take(limit)) + (more > 0 ? $" and {more:N0} more" : "");
+    }
+
+    /// <summary>Such as "stop failed".</summary>
+    public static string Spelled(Enum value) =>
+        JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()).Replace('-', ' ');
+
+    public static string Duration(TimeSpan span) => span.TotalSeconds switch
+    {
+        < 120 => $"{Math.Max(0, span.TotalSeconds):0.#} s",
+        < 7200 => $"{(int)span.TotalMinutes} min",
+        < 172_800 => $"{(int)span.TotalHours} h {span.Minutes} min",
+        _ => $"{span.Days} days",
+    };
+
+    /// <summary>In UTC, like <c>ocf status</c>; with the date unless that is today.</summary>
+    public static Html Time(DateTimeOffset at, DateTimeOffset now)
+    {
+        var text = at.UtcDateTime.ToString(at.UtcDateTime.Date == now.UtcDateTime.Date ? "HH:mm:ss" : "MMM d HH:mm:ss");
+        return $"<time>{text}</time>";
+    }
+
+    public static Html Time(long unixMilliseconds, DateTimeOffset now) =>
+        Html.If(unixMilliseconds > 0, Time(DateTimeOffset.FromUnixTimeMilliseconds(unixMilliseconds), now));
+}

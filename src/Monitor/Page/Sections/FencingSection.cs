@@ -1,0 +1,51 @@
+using Ocf.Resources;
+using static Ocf.Monitor.Wording;
+
+namespace Ocf.Monitor;
+
+/// <summary>The fence devices, worst first, and their last uses.</summary>
+internal sealed class FencingSection(Assessment cluster)
+{
+    private const int ShownDevices = 4, MaxAttempts = 5;
+
+    public Html Render()
+    {
+        var details = cluster.Status.Details;
+        DeviceSummary[] devices = [.. details.Devices.OrderByDescending(Assessment.SeverityOf)];
+        Html more = $"""
+            <details><summary>{Count(devices.Length - ShownDevices, "more device")}</summary>
+            <ul>{Html.Each(devices.Skip(ShownDevices), Device)}</ul></details>
+            """;
+        return $"""
+            <section id="fencing"><h2>Fencing</h2>
+            {Html.If(devices.Length == 0, $"<p class=\"quiet\">The node reports no fence device.</p>")}
+            <ul>{Html.Each(devices.Take(ShownDevices), Device)}</ul>{Html.If(devices.Length > ShownDevices, more)}
+            <ul class="log">{Html.Each(details.Fencing.Take(MaxAttempts), Attempt)}</ul></section>
+            """;
+    }
+
+    private static Html Device(DeviceSummary device)
+    {
+        var severity = Assessment.SeverityOf(device);
+        bool? isUsable = severity == Severity.Unknown ? null : severity == Severity.Ok;
+        var answered = device.AnsweredSecondsAgo is { } ago
+            ? $"answered {Duration(TimeSpan.FromSeconds(ago))} ago" : "has not answered yet";
+        return $"""
+            <li data-device="{device.Id}" data-usable="{isUsable}" data-key="{device.Id}" class="sign {severity}">
+            <b>{device.Id}</b> <span>for {Some(device.Targets)}</span>
+            <span class="quiet" title="{device.Agent}">{answered}</span><p>{device.Problem}</p></li>
+            """;
+    }
+
+    private Html Attempt(FenceLine line)
+    {
+        var outcome = line.Outcome == "confirmed"
+            ? $"{line.Target} was fenced" : $"fencing {line.Target}: {line.Outcome}";
+        string[] notes = [line.Why, line.Text];
+        return $"""
+            <li data-key="{line.Target} {line.At}">{Time(line.At, cluster.Now)}
+            <span>{outcome}{(line.Device == "" ? "" : $" ({line.Device})")}
+            <span class="quiet">{string.Join("; ", notes.Where(note => note != ""))}</span></span></li>
+            """;
+    }
+}

@@ -1,0 +1,52 @@
+using Ocf.Resources;
+using static Ocf.Monitor.Wording;
+
+namespace Ocf.Monitor;
+
+/// <summary>A card for each node, worst first.</summary>
+internal sealed class NodeSection(Assessment cluster)
+{
+    /// <summary>With more nodes a card counts its resources instead of naming them.</summary>
+    private const int FewNodes = 6;
+
+    private readonly ILookup<string, string> _resources = cluster.Status.Resources
+        .SelectMany(each => each.RunsOn, (each, node) => (node, each.Id)).ToLookup(each => each.node, each => each.Id);
+
+    private bool IsDense => cluster.Status.Nodes.Count > FewNodes;
+
+    public Html Render()
+    {
+        var nodes = cluster.Status.Nodes.OrderByDescending(node => (cluster.SeverityOf(node), Survives(node) == false));
+        return $"""
+            <section id="nodes"><h2>Nodes</h2>
+            <div class="cards{(IsDense ? " dense" : "")}">{Html.Each(nodes, Card)}</div></section>
+            """;
+    }
+
+    private bool? Survives(NodeSummary node) => Array.Find(cluster.Survival, each => each.Node == node.Name) switch
+    {
+        { Verdict: SurvivalVerdict.Survives } => true,
+        { Verdict: SurvivalVerdict.Outage } => false,
+        _ => null,
+    };
+
+    private Html Card(NodeSummary node)
+    {
+        var (name, survives) = (node.Name, Survives(node));
+        var state = Spelled(node.Condition) + (cluster.ComplaintAbout(node) is null ? "" : ", degraded");
+        var role = name == cluster.Status.Coordinator ? "coordinator" : node.IsRemote ? "remote" : "";
+        var load = _resources[name].Count() switch
+        {
+            0 when node.IsUnclean || node.IsMember != node.HasReported => "resources unknown",
+            0 => "no resources",
+            var count => IsDense ? Count(count, "resource") : Some(_resources[name], 6),
+        };
+        return $"""
+            <a data-node="{name}" data-condition="{node.Condition}" data-survives="{survives}" data-key="{name}"
+            class="card {cluster.SeverityOf(node)}" href="?filter={Uri.EscapeDataString($"node:{name}")}#resources">
+            <b class="sign">{name}</b><span>{state}</span><span class="quiet">{role}</span>
+            <span class="quiet load">{load}</span>
+            {Html.If(survives == false, $"<span class=\"sign warning\">must not fail</span>")}</a>
+            """;
+    }
+}

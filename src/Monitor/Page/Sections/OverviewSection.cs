@@ -1,0 +1,96 @@
+using Ocf.Resources;
+using static Ocf.Monitor.Wording;
+
+namespace Ocf.Monitor;
+
+/// <summary>What can be read from across the room, and what needs attention.</summary>
+internal sealed class OverviewSection(Assessment cluster)
+{
+    private const int ShownFindings = 6, MaxFindings = 100;
+
+    public Html Render() => $"""
+        <nav id="overview" aria-label="Summary" data-quorate="{cluster.Status.Details.IsQuorate}">
+        {Quorum()}{Nodes()}{Resources()}{Fencing()}{Survival()}</nav>{Findings()}
+        """;
+
+    private Html Findings()
+    {
+        var all = cluster.Findings;
+        Html more = $"""
+            <details><summary>{all.Length - ShownFindings} more</summary>
+            <ul>{Html.Each(all.Take(ShownFindings..MaxFindings), Item)}</ul>
+            {Html.If(all.Length > MaxFindings, $"<p><code>ocf status</code> lists the rest.</p>")}</details>
+            """;
+        return Html.If(all.Length > 0, $"""
+            <section id="findings" class="{cluster.Health}"><h2>Needs attention</h2>
+            <ul>{Html.Each(all.Take(ShownFindings), Item)}</ul>{Html.If(all.Length > ShownFindings, more)}</section>
+            """);
+    }
+
+    private static Html Item(Finding finding) => $"""
+        <li class="sign {finding.Severity}" data-key="{finding.Text}">{finding.Text}
+        {Html.Each(finding.Remedies ?? [], Command)}</li>
+        """;
+
+    private static Html Command(Remedy remedy) =>
+        $"<p class=\"quiet\">{(remedy.Condition == "" ? "run" : remedy.Condition)}: <code>{remedy.Command}</code></p>";
+
+    private Html Quorum()
+    {
+        var (report, isQuorate) = (cluster.Snapshot.Quorum, cluster.Status.Details.IsQuorate);
+        var note = report is null ? "votes unknown"
+            : $"{report.Nodes.Sum(each => each.IsMember ? each.Votes : 0)} of "
+                + Count(report.Nodes.Sum(each => each.Votes), "vote");
+        if (report?.Witness is { } witness)
+            note += $", {(witness.IsDisk ? "disk" : "arbiter")} {(witness.IsEnrolled ? "reached" : "unavailable")}";
+        else if (report is { Rule: not "majority" }) note += $", {report.Rule}";
+        var severity = !isQuorate ? Severity.Critical
+            : report?.Witness is { IsEnrolled: false } ? Severity.Warning : Severity.Ok;
+        return Tile("nodes", "Quorum", severity, isQuorate ? "quorate" : "no quorum", note);
+    }
+
+    private Html Nodes()
+    {
+        var nodes = cluster.Status.Nodes;
+        var online = nodes.Count(node => node.Condition == NodeCondition.Online);
+        return Tile("nodes", "Nodes", nodes.Max(cluster.SeverityOf), $"{online} of {nodes.Count}", "online");
+    }
+
+    private Html Resources()
+    {
+        var all = cluster.Resources;
+        if (all.Length == 0) return Tile("resources", "Resources", Severity.Inactive, "none", "configured");
+        var disabled = all.Count(each => each.Severity == Severity.Inactive);
+        return Tile(
+            "resources", "Resources", all[0].Severity,
+            $"{all.Count(each => each.Resource.RunsOn.Any()):N0} of {all.Length - disabled:N0}",
+            disabled == 0 ? "running" : $"running, {disabled:N0} more disabled");
+    }
+
+    private Html Fencing()
+    {
+        Severity[] devices = [.. cluster.Status.Details.Devices.Select(Assessment.SeverityOf)];
+        if (cluster.Snapshot.Inventory is { IsFencingEnabled: false })
+            return Tile("fencing", "Fence devices", Severity.Warning, "disabled", "no node is fenced");
+        if (devices.Length == 0) return Tile("fencing", "Fence devices", Severity.Inactive, "none", "reported");
+        var usable = devices.Count(each => each == Severity.Ok);
+        return Tile("fencing", "Fence devices", devices.Max(), $"{usable} of {devices.Length}", "usable");
+    }
+
+    private Html Survival()
+    {
+        var all = cluster.Survival;
+        var vital = all.Count(each => each.Verdict == SurvivalVerdict.Outage);
+        var (severity, answer, note) =
+            vital > 0 ? (Severity.Warning, "at risk", $"{Count(vital, "node")} must not fail")
+            : all.Length > 0 && all.All(each => each.Verdict == SurvivalVerdict.Survives)
+                ? (Severity.Ok, "covered", "any one node may fail")
+                : (Severity.Unknown, "unknown", "no forecast now");
+        return Tile("survival", "Next failure", severity, answer, note);
+    }
+
+    private static Html Tile(string section, string title, Severity severity, string value, string note) => $"""
+        <a class="card {severity}" href="#{section}"><span>{title}</span>
+        <b class="sign">{value}</b><span class="quiet">{note}</span></a>
+        """;
+}

@@ -1,0 +1,107 @@
+using Ocf.Resources;
+using static Ocf.Monitor.Wording;
+
+namespace Ocf.Monitor;
+
+/// <summary>What one reader wants to see of the resources.</summary>
+/// <param name="Opened">By resource, the verdict on each node; null while the node works on that.</param>
+internal sealed record ResourceQuery(
+    string Filter, bool ShowsAll, IReadOnlyDictionary<string, IReadOnlyList<PlaceSummary>?> Opened);
+
+/// <summary>The resources, worst first, and why each is where it is.</summary>
+internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
+{
+    private const int ShownRows = 50, MaxActions = 6;
+    private const string NodePrefix = "node:";
+
+    public Html Render()
+    {
+        var words = query.Filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        ResourceHealth[] found = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
+        var shown = found.Where(
+            (each, place) => query.ShowsAll || place < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
+        var count = (words.Length == 0 ? "" : $"{found.Length:N0} of ") + Count(cluster.Resources.Length, "resource");
+        var toggle = query.ShowsAll ? $"Show the first {ShownRows}" : $"Show all {found.Length:N0}";
+        return $"""
+            <section id="resources"><div class="bar"><h2>Resources</h2><span id="count" class="quiet">{count}</span>
+            <input id="filter" type="search" maxlength="80" placeholder="Filter ( / )" autocomplete="off"
+            aria-label="Filter by name, group, agent, state or node:NAME" spellcheck="false"></div>
+            <div>{Html.Each(shown, Row)}</div>
+            {Html.If(found.Length > ShownRows, $"<button id=\"all\" type=\"button\">{toggle}</button>")}</section>
+            """;
+    }
+
+    private static bool Matches(ResourceHealth health, string word)
+    {
+        const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
+        var resource = health.Resource;
+        var nodes = resource.Instances.Select(each => each.Node);
+        return word.StartsWith(NodePrefix, AnyCase)
+            ? nodes.Any(node => node.Equals(word[NodePrefix.Length..], AnyCase))
+            : nodes.Concat([resource.Id, resource.Group, resource.Agent, health.State])
+                .Any(text => text.Contains(word, AnyCase));
+    }
+
+    private Html Row(ResourceHealth health)
+    {
+        var (resource, id) = (health.Resource, health.Resource.Id);
+        var nodes = resource.Instances.Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
+            .OrderBy(each => each.State == ResourceState.Started)
+            .Select(each => each.State == ResourceState.Promoted ? $"{each.Node} (primary)" : each.Node);
+        var why = resource.Obstacle != "" ? resource.Obstacle : cluster.Snapshot.Reasons.GetValueOrDefault(id);
+        var isOpen = query.Opened.TryGetValue(id, out var places);
+        return $"""
+            <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
+            class="{health.Severity}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
+            {Html.If(resource.Group != id, $"<span class=\"quiet\">in {resource.Group}</span>")}</span>
+            <span class="sign">{health.State}</span><span>{Some(nodes, 3)}</span>
+            <span class="quiet why">{why}</span>{Html.Each(Failures(resource).Take(isOpen ? int.MaxValue : 1), Note)}
+            </summary>{(isOpen ? Details(resource, places) : Html.Empty)}</details>
+            """;
+    }
+
+    private static Html Note(string text) => $"""<span class="failure">{text}</span>""";
+
+    private static IEnumerable<string> Failures(ResourceSummary resource) =>
+        from each in resource.Instances
+        where each.FailCount > 0 || each.IsDegraded
+        orderby each.FailedAt descending
+        let limit = resource.MigrationThreshold is > 0 and < Score.Infinity and var most ? $" (limit {most})" : ""
+        let count = each.FailCount >= Score.Infinity ? "a fatal failure" : Count(each.FailCount, "failure") + limit
+        select $"{(each.FailCount > 0 ? $"{count} " : "")}on {each.Node}{(each.Reason == "" ? "" : ": ")}{each.Reason}";
+
+    private Html Details(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
+    {
+        var details = cluster.Status.Details;
+        var actions = cluster.Snapshot.Actions.Where(each => each.Resource == resource.Id).TakeLast(MaxActions);
+        var log = Html.Each(actions.Reverse(), each =>
+            $"<li>{Time(each.At, cluster.Now)}<span>{each.Action} on {each.Node}: {each.Reason}</span></li>");
+        var locations = details.Bans.Concat(details.Moves).Where(each => resource.IsPartOf(each.Resource));
+        return $"""
+            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{Places(places)}</ul>
+            <ul>{Html.Each(locations, Location)}</ul><ul class="log">{log}</ul></div>
+            """;
+    }
+
+    private Html Location(LocationSummary each) => $"""
+        <li><code>{each.Id}</code>: {each.Node}{ScoreOf(each.Score)}{(each.IsPromotedOnly ? " for the primary" : "")}
+        {Html.If(each.Until > 0, $"until {Time(each.Until * 1000, cluster.Now)}")}</li>
+        """;
+
+    private static Html Places(IReadOnlyList<PlaceSummary>? places)
+    {
+        if (places is null) return $"<li>Asking the node…</li>";
+        if (places.Count == 0) return $"<li>The node cannot explain the placement now.</li>";
+        return Html.Each(
+            places.OrderByDescending(each => each.Score).GroupBy(each => each.Text + ScoreOf(each.Score)),
+            same => $"<li><b>{string.Join(", ", same.Select(each => each.Node))}</b>: {same.Key}</li>");
+    }
+
+    private static string ScoreOf(int? score) => score switch
+    {
+        null => "",
+        >= Score.Infinity => ", score INFINITY",
+        <= Score.MinusInfinity => ", score -INFINITY",
+        _ => $", score {score}",
+    };
+}
