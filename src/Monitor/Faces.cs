@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ocf.Client;
 
 namespace Ocf.Monitor;
 
@@ -7,5 +8,8 @@ internal static class Faces
 {
     public static void Add(ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> work, TextWriter log)
     {
+        var cluster = new Cluster(parsed.GetValue(MonitorOptions.Socket));
+        var observer = new ClusterObserver(cluster, parsed.GetValue(MonitorOptions.StateDirectory), log);
+        work.Add(observer.RunAsync);
     }
 }

@@ -71,6 +71,8 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     /// <summary>How many locks programs on this node have or want.</summary>
     public int Locks => _locks.Count;
 
+    internal IEnumerable<LockspaceTally> Lockspaces => _locks.Spaces;
+
     public IEnumerable<StatusValue> Status =>
     [
         new("locks of programs here", Locks),

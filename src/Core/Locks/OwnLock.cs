@@ -47,7 +47,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public NodeId? Master { get; set; }
 
     /// <summary>The mode that was granted last; null before the first time.</summary>
-    public LockMode? Mode { get; private set; }
+    public LockMode? Mode { get; private set => Recount(ref field, value); }
 
     /// <summary>Those of the request that was granted last.</summary>
     public LockFlags Flags { get; private set; }
@@ -64,7 +64,10 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     public LockValue? Newest => Mode > LockMode.ConcurrentRead ? Value : Witnessed;
 
     /// <summary>What is asked for and not answered; null if nothing is.</summary>
-    public LockWish? Wish { get; set; }
+    public LockWish? Wish { get; set => Recount(ref field, value); }
+
+    /// <summary>Counts the lock until it is over.</summary>
+    public LockspaceTally? Tally { get; set => Recount(ref field, value); }
 
     /// <summary>The last mode that it has kept another request from, since it was granted.</summary>
     public LockMode? Blocked { get; set; }
@@ -117,5 +120,12 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
         if (wish.Mode.IsWithin(mode)) Demote(wish.Mode);
         else if (wish.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
         else Demote(LockModes.Common(LockModes.Common(mode, wish.Mode), wish.Flags.AlternativeTo(wish.Mode)));
+    }
+
+    private void Recount<T>(ref T counted, T value)
+    {
+        Tally?.Count(this, -1);
+        counted = value;
+        Tally?.Count(this, 1);
     }
 }

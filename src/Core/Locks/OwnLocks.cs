@@ -13,9 +13,13 @@ internal sealed class OwnLocks
     private readonly SortedDictionary<ulong, OwnLock> _locks = [];
     private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
     private readonly SortedSet<(string? Key, ulong Number)> _byKey = new(ByKey);
+    private readonly SortedDictionary<string, LockspaceTally> _spaces = new(StringComparer.Ordinal);
+    private readonly LockspaceTally _defaultSpace = new("");
     private ulong _last;
 
     public int Count => _locks.Count;
+
+    public IEnumerable<LockspaceTally> Spaces => _spaces.Values.Prepend(_defaultSpace);
 
     /// <summary>In the order in which they were taken.</summary>
     public IEnumerable<OwnLock> All => _locks.Values;
@@ -43,7 +47,7 @@ internal sealed class OwnLocks
     public OwnLock Add(string key, TakeLock taken, OwnLock? parent, Instant now)
     {
         Invariant.That(Count < LockLimits.OnNode && (parent is null || LockKey.IsBelow(key, parent.Stem)));
-        var own = new OwnLock(++_last, key, taken, now);
+        var own = new OwnLock(++_last, key, taken, now) { Tally = parent?.Tally ?? TallyOf(key) };
         own.MoveBelow(parent);
         _locks.Add(own.Number, own);
         _byKey.Add((key, own.Number));
@@ -57,6 +61,8 @@ internal sealed class OwnLocks
         Invariant.That(isKnown && own is { IsOrphan: true, HasChildren: false });
         own.MoveBelow(null);
         own.IsOver = true;
+        if (own.Tally is { Entries: 1, Name: not "" } last) _spaces.Remove(last.Name);
+        own.Tally = null;
     }
 
     /// <summary>The lock ends, and its master may not know all that its program has changed.</summary>
@@ -76,6 +82,13 @@ internal sealed class OwnLocks
     {
         var isBound = _byCall.Remove((call.Session, call.Number));
         Invariant.That(isBound);
+    }
+
+    private LockspaceTally TallyOf(string key)
+    {
+        if (LockKey.IsBelow(key, "")) return _defaultSpace;
+        var name = LockKey.Split(key).Space;
+        return _spaces.TryGetValue(name, out var known) ? known : _spaces[name] = new LockspaceTally(name);
     }
 
     private IEnumerable<OwnLock> Between((string?, ulong) first, (string?, ulong) last) =>

@@ -47,7 +47,7 @@ internal sealed partial record OperationResult(
 /// <summary>What a <see cref="Change"/> reports.</summary>
 internal enum ChangeKind
 {
-    /// <summary>Added by a monitor: changes are missing here. Count: how many, or zero if that is unknown.</summary>
+    /// <summary>Changes are missing here. Count: how many, or zero if that is unknown.</summary>
     Gap,
 
     /// <summary>Added by a monitor: its node has ended or is frozen.</summary>
@@ -71,7 +71,7 @@ internal enum ChangeKind
     /// <summary>State: left after a goodbye, else lost.</summary>
     NodeLeft,
 
-    /// <summary>The peer has been silent for half a token.</summary>
+    /// <summary>The peer has been silent for half a token. Count: the silence in milliseconds.</summary>
     NodeSuspected,
 
     /// <summary>Node: the peer. Subject: one of several networks, or empty. State: up, lossy or down.</summary>
@@ -107,7 +107,7 @@ internal enum ChangeKind
     /// <summary>Of a process group. Count: its members.</summary>
     GroupChanged,
 
-    /// <summary>A transaction has been in doubt for a minute. Count: its age in seconds.</summary>
+    /// <summary>A transaction is in doubt a minute after it began. Count: its age in seconds.</summary>
     TransactionAged,
 
     /// <summary>Of a node attribute. State: set or removed. Only administrators receive it.</summary>

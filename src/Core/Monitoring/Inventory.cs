@@ -104,4 +104,8 @@ internal sealed partial record LatencyBucket(TimeSpan UpTo, long Count);
 [Wire, Since(3)]
 internal sealed partial record ActionSummary(
     long At, [Max(WireBounds.Id)] string Resource, [Max(WireBounds.Id)] string Action,
-    [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Text)] string Reason);
+    [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Text)] string Reason)
+{
+    /// <summary>It brings the resource, or its promoted role, to the node.</summary>
+    public bool IsPlacement => Action is "start" or "promote" or "migrate_from";
+}

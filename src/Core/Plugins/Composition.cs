@@ -6,6 +6,7 @@ using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
+using Ocf.Monitoring;
 using Ocf.Nodes;
 using Ocf.Resources;
 
@@ -58,6 +59,7 @@ public static class Composition
         LockManager.Kind,
         TransactionalStore.Kind,
         Reconfiguration.With(LifeSettings.AtLevel),
+        MonitoringService.With(IsBuiltIn),
     ];
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> KnownRoutes = [];
@@ -106,6 +108,9 @@ public static class Composition
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }
+
+    private static bool IsBuiltIn(ComponentKind kind) =>
+        Kinds.Any(own => own.Role == kind.Role && own.Name == kind.Name);
 
     /// <summary>The kind that a cluster runs in a role unless its configuration names another one.</summary>
     private static ComponentKind DefaultOf(string role, ClusterConfiguration configuration) =>

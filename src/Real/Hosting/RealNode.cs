@@ -4,6 +4,7 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Monitoring;
 using Ocf.Nodes;
 using Ocf.Plugins;
 using Ocf.Resources;
@@ -107,12 +108,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             IsCrowded = Pump.IsCrowded,
         };
-        var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply) { Time = place.Time };
-        _host = new NodeHost(self, Stack, ports with { ClusterFile = this, Witnesses = Witnesses }, events)
-        {
-            Speaks = place.Speaks, Machine = ReadMachine,
-        };
+        _host = CreateHost(place.Speaks);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
         {
@@ -270,6 +267,22 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _agents.Processes?.Dispose();
         _power.Dispose();
         _disk.Dispose();
+    }
+
+    private NodeHost CreateHost(LevelRange speaks)
+    {
+        var history = new ChangeHistory(Stack.Context, () => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
+        {
+            PreviousIncarnation = _disk.Recovered.OfType<BootRecord>().SingleOrDefault()?.Incarnation ?? 0,
+        };
+        var recorder = new ChangeRecorder(Stack, history, _agents, Clock, _events);
+        Stack.Of<MonitoringService>().Attach(recorder, _disk.Latency.Read, Pump.PostCommand);
+        var pinger = new IcmpPinger(Pump.PostReply);
+        var ports = new Ports(Clock, Network, _disk, _power, recorder.Instances, Clients, pinger)
+        {
+            ClusterFile = this, Witnesses = Witnesses,
+        };
+        return new NodeHost(Self, Stack, ports, recorder) { Speaks = speaks, Machine = ReadMachine };
     }
 
     /// <summary>Agents on other nodes find the promoted instance by this, also while this node is slow.</summary>

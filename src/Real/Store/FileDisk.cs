@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -58,6 +59,8 @@ public sealed class FileDisk : IDisk, IDisposable
 
     /// <summary>Bytes of a write that the last crash had torn; nothing had been promised on it.</summary>
     public int TornBytes => _files.TornBytes;
+
+    internal SyncLatency Latency { get; } = new();
 
     public void Write(long sequence, Record record)
     {
@@ -154,7 +157,9 @@ public sealed class FileDisk : IDisk, IDisposable
 
             try
             {
+                var began = Stopwatch.GetTimestamp();
                 _files.Append(_writing);
+                Latency.Add(Stopwatch.GetElapsedTime(began));
             }
             catch (Exception fault) when (fault is IOException or StoreFault or UnauthorizedAccessException)
             {

@@ -73,6 +73,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         new("programs in groups", _programs.Count),
     ];
 
+    internal GroupTable Table => _table;
+
     public bool IsCongested => _own.IsCongested;
 
     public void Step(in Input input, Effects effects)

@@ -54,6 +54,9 @@ public sealed class GroupQuorum : IComponent
         Tells = [typeof(GroupPrimaryTried), typeof(GroupPrimaryFormed)],
     };
 
+    /// <summary>Null unless this node decides the quorum of that group.</summary>
+    internal bool? MayAct(string group) => _quorate.TryGetValue(group, out var known) ? known.MayAct : null;
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)

@@ -15,12 +15,16 @@ internal sealed class DoubtfulTransactions
 
     // A claim about a number of the status reads it after every event that changes anything.
     private StatusValue[]? _status;
+    private DoubtfulTransaction[]? _all;
+
+    /// <summary>Oldest first, and then those of unknown age.</summary>
+    public IReadOnlyList<DoubtfulTransaction> All => _all ??= List();
 
     public IReadOnlyList<StatusValue> Status => _status ??= Describe().ToArray();
 
     public void OnChanged(ClusterEntriesChanged changed)
     {
-        _status = null;
+        (_status, _all) = (null, null);
         if (changed.IsWhole) _entries.Clear();
         foreach (var (key, value, _) in changed.Entries)
         {
@@ -34,14 +38,25 @@ internal sealed class DoubtfulTransactions
 
     private IEnumerable<StatusValue> Describe()
     {
-        var doubtful = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (key, value) in _entries)
-            if (SubordinateEntry.Read(key, value) is not { } known) doubtful[NameIn(key)] = value;
-            else if (known.State == SubordinateState.Prepared) doubtful[known.Name] = known.Text;
-        Invariant.That(doubtful.Count <= _entries.Count);
-        yield return new StatusValue("in doubt", doubtful.Count);
-        if (doubtful.Values.Select(BeganAt).Min(StringComparer.Ordinal) is { } oldest)
+        yield return new StatusValue("in doubt", All.Count);
+        if (All is [{ BeganAt: { } oldest }, ..])
             yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
+    }
+
+    private DoubtfulTransaction[] List()
+    {
+        var doubtful = new SortedDictionary<string, DoubtfulTransaction>(StringComparer.Ordinal);
+        foreach (var (key, value) in _entries)
+            if (SubordinateEntry.Read(key, value) is not { } known)
+                doubtful[NameIn(key)] = new(NameIn(key), false, BeganAt(value));
+            else if (known.State == SubordinateState.Prepared)
+                doubtful[known.Name] = new(known.Name, true, BeganAt(known.Text));
+        Invariant.That(doubtful.Count <= _entries.Count);
+        return
+        [
+            .. doubtful.Values.OrderBy(each => each.BeganAt is null)
+                .ThenBy(each => each.BeganAt, StringComparer.Ordinal),
+        ];
     }
 
     /// <summary>The name of the transaction in the key <c>commit/STORE/ocf-DOMAIN-NAME/BRANCH</c>.</summary>
@@ -56,3 +71,8 @@ internal sealed class DoubtfulTransactions
             ? word
             : null;
 }
+
+/// <summary>A transaction for which a store waits.</summary>
+/// <param name="IsPrepared">It waits for a superior coordinator.</param>
+/// <param name="BeganAt">As its client has written it; null if that has not.</param>
+internal sealed record DoubtfulTransaction(string Name, bool IsPrepared, string? BeganAt);

@@ -54,6 +54,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         .. _doubtful.Status,
     ];
 
+    internal IReadOnlyList<DoubtfulTransaction> InDoubt => _doubtful.All;
+
     public bool IsStale(Alarm alarm) => alarm is TransactionDue due && !_transactions.ContainsKey(due.Number);
 
     public void Step(in Input input, Effects effects)

@@ -42,7 +42,7 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
             typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored),
         ],
-        Tells = [typeof(FailureNoticed)],
+        Tells = [typeof(FailureNoticed), typeof(InstanceChanged)],
         Commands =
         [
             typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded),
@@ -90,6 +90,8 @@ public sealed class Executor : IInstantiation, IDescribed
     public long FailedAt(int resource) => _resources[resource].FailedAt;
 
     public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
+
+    internal void ReportInstanceChanges() => _resources.IsObserved = true;
 
     public void Describe(StateText state)
     {

@@ -86,6 +86,9 @@ public sealed record StateEntered(string Resource, ResourceState State) : TopicN
         node, "resource", Resource, State == ResourceState.StopFailed ? "stop-failed" : $"{State}");
 }
 
+/// <summary>The same for an observer of the host that has asked for it.</summary>
+internal sealed record InstanceChanged(string Resource, ResourceState State, int FailCount, string Reason) : Event;
+
 /// <summary>
 /// Needs no handler: its receiver inherits the cause, so no cluster file is replaced before these writes are durable.
 /// </summary>

@@ -48,6 +48,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>A topic of the cluster is open for the states of the resources.</summary>
     public bool IsPublished { get; set; }
 
+    /// <summary>An observer of the host records the states of the resources.</summary>
+    public bool IsObserved { get; set; }
+
     public bool IsWatched(int resource) => !Care.IsUnderMaintenance && !GroupOf(resource).IsUnderMaintenance;
 
     /// <summary>Stops under way.</summary>
@@ -201,6 +204,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Report(resource, effects);
         if (resource.IsUnprobed) Store(resource, effects);
         if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));
+        if (IsObserved)
+            effects.Raise(new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.Reason));
         Invariant.That(Stopping >= 0);
     }
 

@@ -1,0 +1,51 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Monitoring;
+
+/// <summary>
+/// What has this node seen happen? Answered at once from its history, then with each change, and at least every second.
+/// It needs neither quorum nor a disk. Beyond 64 such calls on a node, a call ends after the history.
+/// </summary>
+/// <param name="Incarnation">If the node has another one, its whole history is wanted.</param>
+/// <param name="After">The sequence number of the last change that the client has.</param>
+[Wire(44, 0), Since(3)]
+internal sealed partial record WatchChanges(ulong Incarnation, long After) : ClientRequest
+{
+    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
+}
+
+/// <summary>The next changes; none in a heartbeat.</summary>
+/// <param name="PreviousIncarnation">Zero if the node has started on an empty store.</param>
+/// <param name="Missed">So many changes before these are no longer kept.</param>
+/// <param name="Last">The sequence number after which to go on. It counts changes that the user may not see.</param>
+[Wire(44, 1), Since(3)]
+internal sealed partial record ChangeBatch(
+    [Max(MemberTold.MaxName)] string Node, int NodeNumber, ulong Incarnation, ulong PreviousIncarnation, long Missed,
+    long Last, [Max(ChangeBatch.MaxChanges)] IReadOnlyList<Change> Changes) : ClientAnswer
+{
+    /// <summary>So many of the longest fit a frame.</summary>
+    public const int MaxChanges = 100;
+
+    internal override bool IsObservation => true;
+}
+
+/// <summary>Asks for the <see cref="Inventory"/>. Answered at once, by this node alone.</summary>
+[Wire(44, 2), Since(3)]
+internal sealed partial record GetInventory : HostedRequest;
+
+/// <summary>One of the answers to a <see cref="GetInventory"/>.</summary>
+/// <param name="Inventory">In the first part.</param>
+/// <param name="Actions">Oldest first: the last 1,000, and the last start or promotion of each resource.</param>
+[Wire(44, 3), Since(3)]
+internal sealed partial record InventoryPart(
+    Inventory? Inventory, [Max(InventoryPart.MaxActions)] IReadOnlyList<ActionSummary> Actions) : ClientAnswer
+{
+    public const int MaxActions = 200;
+
+    internal override bool IsObservation => true;
+}
+
+/// <summary>From the host: there are changes that the watching clients have not been sent.</summary>
+internal sealed record ChangesRecorded : Event;

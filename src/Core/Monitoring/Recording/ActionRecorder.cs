@@ -1,0 +1,45 @@
+using System.Globalization;
+using Ocf.Events;
+using Ocf.Groups;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Records the actions that coordinators publish, and remembers why each resource was placed.</summary>
+internal sealed class ActionRecorder(ChangeHistory history)
+{
+    private const int MaxRecent = 1000;
+
+    private readonly Queue<ActionSummary> _recent = new();
+
+    // By resource: the last placement among the actions that are no longer recent.
+    private readonly SortedDictionary<string, ActionSummary> _placed = new(StringComparer.Ordinal);
+
+    public TopicTail Topic { get; } = new(Topics.Resources, history);
+
+    public IEnumerable<ActionSummary> All => _placed.Values.OrderBy(each => each.At).Concat(_recent);
+
+    public void OnWritten(IReadOnlyList<StateEntry> written)
+    {
+        foreach (var entry in Topic.NewIn(written))
+            foreach (var line in entry.Value.Split('\n'))
+                if (line.Split(' ', 5) is [var date, var resource, var action, var node, var reason]
+                    && uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds))
+                    Add(new ActionSummary(seconds * 1000L, resource, action, node, reason));
+    }
+
+    public void OnReconfigured()
+    {
+        foreach (var id in _placed.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
+            _placed.Remove(id);
+    }
+
+    private void Add(ActionSummary action)
+    {
+        _recent.Enqueue(action);
+        if (_recent.Count > MaxRecent && _recent.Dequeue() is { IsPlacement: true } old) _placed[old.Resource] = old;
+        if (!Topic.IsCurrent) return;
+        history.Add(new(
+            ChangeKind.ActionOrdered, action.Node, action.Resource, action.Action,
+            $"{action.Action} of {action.Resource} on {action.Node} was ordered: {action.Reason}"));
+    }
+}

@@ -1,0 +1,60 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Records new values of node attributes. Those that a node finds when it starts are no changes.</summary>
+internal sealed class AttributeRecorder(ChangeHistory history)
+{
+    private readonly SortedDictionary<string, AttributeValue> _known = new(StringComparer.Ordinal);
+    private (NodeSet Standby, NodeSet Maintenance) _modes;
+    private bool _isCurrent;
+
+    /// <summary>These are attributes in Pacemaker, so its alert agents select them as such.</summary>
+    public void OnModes(NodeSet standby, NodeSet maintenance)
+    {
+        Compare("standby", _modes.Standby, standby);
+        Compare("maintenance", _modes.Maintenance, maintenance);
+        _modes = (standby, maintenance);
+    }
+
+    public void OnChanged(AttributesChanged changed)
+    {
+        if (changed.IsWhole)
+        {
+            var kept = new SortedSet<string>(changed.Changes.Select(each => each.Name.Key), StringComparer.Ordinal);
+            foreach (var (_, gone) in _known.Where(each => !kept.Contains(each.Key)).ToArray()) Set(gone.Name, null);
+        }
+
+        foreach (var (name, value) in changed.Changes)
+            if (name.Scope is AttributeName.Transient or AttributeName.Permanent
+                && FailureMemory.ResourceOf(name) is null)
+                Set(name, value);
+        _isCurrent |= changed.IsCurrent;
+    }
+
+    private void Compare(string mode, NodeSet before, NodeSet now)
+    {
+        if (!_isCurrent) return;
+        foreach (var node in ((before - now) | (now - before)) & history.Configuration.AllNodes)
+        {
+            var (name, value) = (history.Configuration.NameOf(node), now.Contains(node) ? "on" : "off");
+            history.Add(new(
+                ChangeKind.AttributeChanged, name, mode, "set", $"{mode} of {name} is {value}", Value: value));
+        }
+    }
+
+    private void Set(AttributeName name, string? value)
+    {
+        var key = name.Key;
+        if (_known.GetValueOrDefault(key).Value == value) return;
+        if (value is null) _known.Remove(key);
+        else _known[key] = new AttributeValue(name, value);
+        if (!_isCurrent) return;
+        var state = value is null ? "removed" : "set";
+        history.Add(new(
+            ChangeKind.AttributeChanged, name.Owner, name.Name, state,
+            $"attribute {name.Name} of {name.Owner} was {state}", Value: value));
+    }
+}

@@ -1,0 +1,72 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Monitoring;
+
+/// <summary>The last changes of this incarnation, numbered from 1. They are kept in memory only.</summary>
+/// <param name="date">Reads the wall clock, in milliseconds since 1970.</param>
+internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
+{
+    public const int Capacity = 10_000;
+
+    private readonly List<Change> _ring = [];
+    private readonly long[] _counts = new long[Enum.GetValues<ChangeKind>().Length];
+
+    public event Action? Added;
+
+    public ulong Incarnation { get; set; }
+
+    public ulong PreviousIncarnation { get; init; }
+
+    /// <summary>What the next changes are stamped with.</summary>
+    public Standing Standing { get; set; }
+
+    public long Last { get; private set; }
+
+    public long Date => date();
+
+    public ClusterConfiguration Configuration => node.Configuration;
+
+    public string Self => node.Configuration.NameOf(node.Self);
+
+    public IEnumerable<EventCount> Counts =>
+        from kind in Enum.GetValues<ChangeKind>()
+        where kind >= ChangeKind.DaemonStarted
+        select new EventCount(kind, _counts[(int)kind]);
+
+    public void Add(Change change)
+    {
+        var place = (int)(Last++ % Capacity);
+        var stamped = change with
+        {
+            Text = Shortened(change.Text).ReplaceLineEndings(" "),
+            Value = change.Value is { } value ? Shortened(value) : null,
+            At = Date, Incarnation = Incarnation, NodeSequence = Last,
+            View = Standing.View, IsQuorate = Standing.IsQuorate,
+            NodeNumber = Configuration.FindNode(change.Node)?.Index,
+        };
+        if (place == _ring.Count) _ring.Add(stamped);
+        else _ring[place] = stamped;
+        _counts[(int)change.Kind]++;
+        Added?.Invoke();
+    }
+
+    public ChangeBatch Read(long after, bool withAttributes)
+    {
+        Invariant.That(after >= 0 && after <= Last);
+        var first = Math.Max(after, Last - _ring.Count);
+        var last = Math.Min(Last, first + ChangeBatch.MaxChanges);
+        var changes = new List<Change>((int)(last - first));
+        for (var before = first; before < last; before++)
+        {
+            var change = _ring[(int)(before % Capacity)];
+            if (withAttributes || change.Kind != ChangeKind.AttributeChanged) changes.Add(change);
+        }
+
+        return new ChangeBatch(Self, node.Self.Index, Incarnation, PreviousIncarnation, first - after, last, changes);
+    }
+
+    private static string Shortened(string text) => text.Length <= WireBounds.Text ? text : text[..WireBounds.Text];
+}

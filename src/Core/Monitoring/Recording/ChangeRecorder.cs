@@ -1,0 +1,143 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Turns the events of a node into its <see cref="ChangeHistory"/> (paper 4.6).</summary>
+/// <remarks>
+/// The topics of the cluster cannot serve, because they need quorum and a disk. As an observer of the host it has no
+/// effects, so it changes nothing that the node sends or writes, and a simulated node does without it.
+/// </remarks>
+internal sealed class ChangeRecorder : IHostObserver
+{
+    private const int AgedSeconds = 60;
+
+    private readonly Stack _stack;
+    private readonly IHostObserver? _next;
+    private readonly LinkRecorder _links;
+    private readonly AttributeRecorder _attributes;
+    private readonly IManager _manager;
+    private SortedSet<string> _aged = new(StringComparer.Ordinal);
+    private bool _hasManagerStepped;
+    private ulong _revision;
+    private Instant _now;
+
+    /// <param name="next">Receives all events too.</param>
+    public ChangeRecorder(Stack stack, ChangeHistory history, IAgentRunner agents, IClock clock, IHostObserver? next)
+    {
+        (_stack, History, _next, _revision) = (stack, history, next, history.Configuration.Agreed.Number);
+        (_links, _attributes, _manager) = (new(history), new(history), stack.Of<IManager>());
+        (Views, Fencing, Actions) = (new(history), new(history), new(history));
+        Instances = new InstanceRecorder(history, agents, clock);
+        foreach (var executor in stack.Components.OfType<Executor>()) executor.ReportInstanceChanges();
+    }
+
+    public ChangeHistory History { get; }
+
+    public ViewRecorder Views { get; }
+
+    public FencingRecorder Fencing { get; }
+
+    public ActionRecorder Actions { get; }
+
+    /// <summary>The host must call its agents through this.</summary>
+    public InstanceRecorder Instances { get; }
+
+    /// <summary>In milliseconds since 1970.</summary>
+    public long StartedAt { get; private set; }
+
+    public void OnStep(NodeId node, int component, in Input input)
+    {
+        _next?.OnStep(node, component, input);
+        if (_hasManagerStepped) _attributes.OnModes(_manager.Standby, _manager.Decisions.Maintenance);
+        (_now, _hasManagerStepped) = (input.Now, ReferenceEquals(_stack.Components[component], _manager));
+        switch (input.Event)
+        {
+            case Started started when History.Incarnation == 0:
+                (History.Incarnation, StartedAt, Views.Began) = (started.Incarnation, History.Date, _now);
+                History.Add(new(ChangeKind.DaemonStarted, History.Self, "", "started", $"{History.Self} has started"));
+                break;
+            case AgentReply reply:
+                Instances.OnReply(reply);
+                break;
+            case Goodbye goodbye:
+                Views.OnGoodbye(input.From, goodbye.Incarnation);
+                break;
+            case DetachGoodbye goodbye:
+                Views.OnGoodbye(input.From, goodbye.Incarnation);
+                break;
+            case Reconfigured { Next.Agreed.Number: var revision } when revision != _revision:
+                _revision = revision;
+                Actions.OnReconfigured();
+                Instances.OnReconfigured();
+                Fencing.OnReconfigured();
+                History.Add(new(
+                    ChangeKind.ConfigurationChanged, History.Self, "", "applied",
+                    $"{History.Self} has applied revision {revision} of the configuration", Count: (long)revision));
+                break;
+        }
+    }
+
+    public void OnRaised(NodeId node, int component, Event raised)
+    {
+        _next?.OnRaised(node, component, raised);
+        switch (raised)
+        {
+            case QuorumDecided decided:
+                Views.OnDecided(decided);
+                break;
+            case PeerJudged judged:
+                _links.OnJudged(judged.Peer, judged.Evidence);
+                break;
+            case InstanceChanged changed:
+                Instances.OnChanged(changed);
+                break;
+            case FenceWanted or FenceBegun or FenceEnded or DeviceDoubted:
+                Fencing.OnRaised(_now, raised);
+                break;
+            case MirroredEntriesChanged mirrored:
+                Fencing.OnWritten(mirrored.Written);
+                Actions.OnWritten(mirrored.Written);
+                break;
+            case StateCurrent:
+                Fencing.Topic.IsCurrent = Actions.Topic.IsCurrent = true;
+                break;
+            case AttributesChanged changed:
+                _attributes.OnChanged(changed);
+                break;
+            case GroupSizeChanged(var group, var members):
+                History.Add(new(
+                    ChangeKind.GroupChanged, History.Self, group, members == 0 ? "empty" : "changed",
+                    $"group {group} has {members} member{(members == 1 ? "" : "s")}", Count: members));
+                break;
+            case LeftCluster left:
+                var how = left.Detaches ? "detached" : "left";
+                History.Add(new(ChangeKind.DaemonStopped, History.Self, "", how, $"{History.Self} has {how}"));
+                break;
+        }
+    }
+
+    /// <summary>The oldest transactions in doubt, and then those of unknown age.</summary>
+    public IEnumerable<TransactionSummary> InDoubt() =>
+        from monitor in _stack.Components.OfType<TransactionMonitor>()
+        from each in monitor.InDoubt.Take(Inventory.MaxRows)
+        let began = each.BeganAt is null ? null : Resources.Scheduling.DateText.ReadDate(each.BeganAt)
+        select new TransactionSummary(
+            each.Name, each.IsPrepared, began is { } at ? Math.Max(0, History.Date / 1000 - at) : null);
+
+    /// <summary>Records what becomes true by the passing of time alone.</summary>
+    public void CheckAges(Instant now)
+    {
+        Views.CheckFirstQuorum(now);
+        var aged = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var (name, isPrepared, seconds) in InDoubt())
+            if (seconds is >= AgedSeconds and var age && aged.Add(name) && !_aged.Contains(name))
+                History.Add(new(
+                    ChangeKind.TransactionAged, History.Self, name, isPrepared ? "prepared" : "committed",
+                    $"transaction {name} is in doubt, {age} s after it began", Count: age));
+        _aged = aged;
+    }
+}

@@ -1,0 +1,80 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Records the states of the resources on this node, and the results of their agents.</summary>
+internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agents, IClock clock) : IAgentRunner
+{
+    private readonly SortedDictionary<long, (AgentCall Call, Instant At, int Expected)> _running = [];
+
+    // Without those that are stopped, as most are on each node.
+    private readonly SortedDictionary<string, ResourceState> _states = new(StringComparer.Ordinal);
+
+    // By resource and interval: the last result of each recurring monitor in the present state.
+    private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome, int)>> _monitors =
+        new(StringComparer.Ordinal);
+
+    public void Ask(int component, AgentCall call)
+    {
+        var expected = call.Action != AgentAction.Monitor ? AgentVerdict.Success : StateOf(call.Definition.Id) switch
+        {
+            ResourceState.Started => AgentVerdict.Success,
+            ResourceState.Promoted => AgentVerdict.RunningPromoted,
+            _ => AgentVerdict.NotRunning,
+        };
+        _running[call.Id] = (call, clock.Now, expected);
+        agents.Ask(component, call);
+    }
+
+    public void OnReply(AgentReply reply)
+    {
+        if (!_running.Remove(reply.Id, out var run) || !IsNews(run.Call, reply, run.Expected)) return;
+        var (call, began, expected) = run;
+        var (id, isProbe) = (call.Definition.Id, call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
+        var isOk = AgentVerdict.Exited(reply, expected) || (isProbe && AgentVerdict.IsRunning(reply));
+        var result = isOk && !isProbe ? $"{call.Action.Word()} succeeded"
+            : isOk || AgentVerdict.Exited(reply, AgentVerdict.Success) ? "monitor found it running"
+            : AgentVerdict.Describe(call.Action, reply);
+        history.Add(new(
+            ChangeKind.OperationEnded, history.Self, id, isOk ? "ok" : "failed", $"{id} on {history.Self}: {result}",
+            Operation: new OperationResult(
+                call.Action, call.Interval, reply.Outcome, reply.ExitCode, expected, clock.Now - began, reply.Reason)));
+    }
+
+    /// <summary>A probe that confirms the last state is no change.</summary>
+    public void OnChanged(InstanceChanged changed)
+    {
+        var (id, state, failures, reason) = changed;
+        if (state == ResourceState.Unknown || state == StateOf(id)) return;
+        if (state == ResourceState.Stopped) _states.Remove(id);
+        else _states[id] = state;
+        _monitors.Remove(id);
+        var word = state == ResourceState.StopFailed ? "stop-failed" : state.ToString().ToLowerInvariant();
+        var text = state is ResourceState.Failed or ResourceState.StopFailed
+            ? $"{id} has failed on {history.Self}: {reason}"
+            : $"{id} is {word} on {history.Self}";
+        history.Add(new(ChangeKind.ResourceChanged, history.Self, id, word, text, Count: failures));
+    }
+
+    public void OnReconfigured()
+    {
+        foreach (var id in _monitors.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
+            _monitors.Remove(id);
+    }
+
+    private ResourceState StateOf(string id) => _states.GetValueOrDefault(id, ResourceState.Stopped);
+
+    private bool IsNews(AgentCall call, AgentReply reply, int expected)
+    {
+        // With this code the node refuses a reload, and has not run the agent.
+        if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
+        if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
+        if (call.Interval == TimeSpan.Zero) return !AgentVerdict.Exited(reply, expected);
+        if (!_monitors.TryGetValue(call.Definition.Id, out var results)) _monitors[call.Definition.Id] = results = [];
+        if (results.TryGetValue(call.Interval, out var last) && last == (reply.Outcome, reply.ExitCode)) return false;
+        results[call.Interval] = (reply.Outcome, reply.ExitCode);
+        return true;
+    }
+}

@@ -1,0 +1,36 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Picks each event of one topic once from what the replicated state applies or fetches.</summary>
+internal sealed class TopicTail(string topic, ChangeHistory history)
+{
+    private readonly string _key = Topics.KeyOf(topic);
+    private ulong _last;
+
+    /// <summary>Until the state has caught up for the first time, its events are older than this incarnation.</summary>
+    public bool IsCurrent { get; set; }
+
+    public IReadOnlyList<StateEntry> NewIn(IReadOnlyList<StateEntry> written)
+    {
+        List<StateEntry>? events = null;
+        var last = _last;
+        for (var i = 0; i < written.Count; i++)
+        {
+            var key = written[i].Key;
+            if (!key.StartsWith(_key, StringComparison.Ordinal)) continue;
+            if (key == _key) last = Math.Max(last, written[i].Data.Unpack<TopicHead>().Last);
+            if (key == _key || key[_key.Length] != StateTopic.Separator || StateTopic.NumberOf(key) <= _last) continue;
+            last = Math.Max(last, StateTopic.NumberOf(key));
+            (events ??= []).Add(written[i]);
+        }
+
+        if (IsCurrent && last - _last > (ulong)(events?.Count ?? 0))
+            history.Add(new(
+                ChangeKind.Gap, history.Self, topic, "", $"{history.Self} has missed events of the topic {topic}"));
+        _last = last;
+        return events is null ? Array.Empty<StateEntry>() : events;
+    }
+}

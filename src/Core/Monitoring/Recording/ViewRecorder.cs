@@ -1,0 +1,80 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Records views, the nodes that join and leave by them, and quorum in each scope.</summary>
+internal sealed class ViewRecorder(ChangeHistory history)
+{
+    /// <summary>Every node starts without quorum. That is worth a report only if it lasts.</summary>
+    private static readonly TimeSpan FirstQuorumTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly List<ViewSummary> _recent = [];
+    private readonly SortedSet<string> _quorateScopes = new(StringComparer.Ordinal);
+
+    // By node index: the incarnation that has said goodbye.
+    private readonly ulong[] _departed = new ulong[NodeSet.Capacity];
+    private View? _view;
+    private bool _hasReportedQuorum;
+
+    public Instant Began { get; set; }
+
+    public IReadOnlyList<ViewSummary> Recent => _recent;
+
+    public void OnGoodbye(NodeId node, ulong incarnation) =>
+        _departed[node.Index] = Math.Max(_departed[node.Index], incarnation);
+
+    public void OnDecided(QuorumDecided decided)
+    {
+        var view = decided.View;
+        if (view.Id.Epoch == 0) return; // A remote node that has yet to attach.
+        var isQuorate = decided.IsPending ? history.Standing.IsQuorate : decided.Quorate;
+        history.Standing = new Standing(view.Id.Packed, isQuorate);
+        if (view.Id != _view?.Id) OnInstalled(view.WithRemotes());
+        _recent[^1] = _recent[^1] with { IsQuorate = decided.Quorate };
+        if (decided.IsPending) return;
+        var zones = ZoneQuorum.Of(history.Configuration);
+        foreach (var scope in ZoneTree.PathsOf(history.Configuration.Nodes).Prepend(""))
+        {
+            var has = zones.IsQuorate(scope, view.Nodes & history.Configuration.AllNodes, isQuorate);
+            if (has ? _quorateScopes.Add(scope) : _quorateScopes.Remove(scope)) AddQuorum(scope, has);
+        }
+    }
+
+    public void CheckFirstQuorum(Instant now)
+    {
+        if (!_hasReportedQuorum && now - Began >= FirstQuorumTimeout) AddQuorum("", has: false);
+    }
+
+    private void AddQuorum(string scope, bool has)
+    {
+        _hasReportedQuorum |= scope == "";
+        history.Add(new(
+            has ? ChangeKind.QuorumGained : ChangeKind.QuorumLost, history.Self, scope, has ? "quorate" : "inquorate",
+            $"{history.Self} has {(has ? "quorum" : "no quorum")}{(scope == "" ? "" : $" in zone {scope}")}"));
+    }
+
+    private void OnInstalled(View view)
+    {
+        string[] names = [.. view.Members.Select(member => history.Configuration.NameOf(member.Node))];
+        history.Add(new(
+            ChangeKind.ViewInstalled, names[0], "", "installed", $"view {view.Id}: {string.Join(", ", names)}",
+            Count: names.Length));
+        foreach (var (place, member) in (_view?.Members ?? []).Index())
+        {
+            if (view.IncarnationOf(member.Node) == member.Incarnation) continue;
+            var (name, isClean) = (_recent[^1].Members[place], _departed[member.Node.Index] == member.Incarnation);
+            history.Add(new(
+                ChangeKind.NodeLeft, name, "", isClean ? "left" : "lost", name + (isClean ? " has left" : " is lost")));
+        }
+
+        foreach (var (member, name) in view.Members.Zip(names))
+            if (_view?.IncarnationOf(member.Node) != member.Incarnation)
+                history.Add(new(ChangeKind.NodeJoined, name, "", "member", $"{name} is a member"));
+        if (_recent.Count == Inventory.MaxViews) _recent.RemoveAt(0);
+        _recent.Add(new ViewSummary(view.Id.Packed, history.Date, false, names));
+        _view = view;
+    }
+}

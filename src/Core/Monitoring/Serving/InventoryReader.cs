@@ -1,0 +1,57 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Locks;
+
+namespace Ocf.Monitoring;
+
+/// <summary>Reads the <see cref="Inventory"/> from the components of a node, at one moment.</summary>
+internal sealed class InventoryReader(
+    ChangeRecorder recorder, Func<LatencySummary> syncLatency, Func<ComponentKind, bool> isBuiltIn)
+{
+    public IReadOnlyList<InventoryPart> Read(Stack stack, Instant now)
+    {
+        var cluster = stack.Context.Configuration;
+        var lockspaces =
+            from manager in stack.Components.OfType<LockManager>()
+            from space in manager.Lockspaces
+            select new LockspaceSummary(space.Name, space.Clients, space.Granted, space.Waiting);
+        var components =
+            from kind in stack.Kinds
+            where kind.RunsOnRemoteNodes || !stack.Context.IsRemote
+            select new ComponentSummary(kind.Role, kind.Name, !isBuiltIn(kind));
+        var clones = cluster.Groups.Select(each => each.CloneOptions is { } options
+            ? new CloneTarget(each.Id, options.Max, each.StaysUnpromoted ? 0 : options.PromotedMax)
+            : null);
+        var inventory = new Inventory(
+            recorder.History.Incarnation, recorder.StartedAt, [.. recorder.Views.Recent], Rows(GroupsOf(stack)),
+            Rows(lockspaces), Rows(recorder.InDoubt()), Rows(components), Rows(recorder.Fencing.ChecksAt(now)),
+            Rows(recorder.History.Counts), syncLatency(), cluster.Properties.FencingEnabled,
+            cluster.Properties.MaintenanceMode, [.. clones.OfType<CloneTarget>().Take(Inventory.MaxClones)]);
+        return
+        [
+            new(inventory, []),
+            .. recorder.Actions.All.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some)),
+        ];
+    }
+
+    private static T[] Rows<T>(IEnumerable<T> all) => [.. all.Take(Inventory.MaxRows)];
+
+    private static IEnumerable<GroupSummary> GroupsOf(Stack stack)
+    {
+        if (stack.Components.OfType<GroupMessaging>().FirstOrDefault()?.Table is not { } table) yield break;
+        var quorum = stack.Components.OfType<GroupQuorum>().FirstOrDefault();
+        var room = Inventory.MaxMembers;
+        foreach (var name in table.Names)
+        {
+            var members = table.MembersOf(name);
+            GroupMemberSummary[] listed =
+            [
+                .. members.Take(room).Select(each => new GroupMemberSummary(
+                    stack.Context.Configuration.NameOf(each.Key.Node), each.Key.Number, each.Value.Process?.Id ?? 0)),
+            ];
+            room -= listed.Length;
+            yield return new GroupSummary(name, members.Count, quorum?.MayAct(name), listed);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Monitoring;
+
+/// <summary>
+/// Serves the changes and the inventory of this node to monitors (paper 4.6). It never waits for one: the call of a
+/// client that does not read is lost, and that client goes on from the history.
+/// </summary>
+internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : IComponent, IDescribed
+{
+    private const int MaxWatchers = 64;
+
+    private readonly List<Watcher> _watchers = [];
+    private ChangeRecorder? _recorder;
+    private InventoryReader? _inventory;
+    private bool _isTimerSet;
+    private bool _isWoken;
+
+    public int Watchers => _watchers.Count;
+
+    public static ComponentKind With(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", 44)
+    {
+        Interface = typeof(MonitoringService),
+        RunsOnRemoteNodes = true,
+        Create = _ => new MonitoringService(isBuiltIn),
+        Messages = [WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire],
+        Hears = [typeof(ChangesRecorded), typeof(CallEnded)],
+        Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
+    };
+
+    /// <summary>Called before the node starts. Without it, as in the simulator, the answers are empty.</summary>
+    /// <param name="post">Gives the host a command after the present step.</param>
+    public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
+    {
+        (_recorder, _inventory) = (recorder, new InventoryReader(recorder, syncLatency, isBuiltIn));
+        recorder.History.Added += () =>
+        {
+            if (_watchers.Count == 0 || _isWoken) return;
+            _isWoken = true;
+            post(new ChangesRecorded());
+        };
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case GetInventory request:
+                var parts = _inventory?.Read(request.Host.Stack, input.Now) ?? [new InventoryPart(null, [])];
+                foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, i == parts.Count - 1);
+                break;
+            case WatchChanges request:
+                OnWatch(request, effects);
+                break;
+            case CallEnded ended when _watchers.Count > 0:
+                OnEnded(ended.Call);
+                break;
+            case ChangesRecorded:
+                _isWoken = false;
+                foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+                break;
+            case WatchHeartbeatDue:
+                _isTimerSet = false;
+                _recorder?.CheckAges(input.Now);
+                foreach (var watcher in _watchers) Send(watcher, ends: false, effects);
+                break;
+        }
+
+        if (_isTimerSet || _watchers.Count == 0) return;
+        _isTimerSet = true;
+        effects.After(WatchChanges.HeartbeatInterval, new WatchHeartbeatDue());
+    }
+
+    public void Describe(StateText state) => state.Add("clients that watch", Watchers);
+
+    private void OnEnded(ClientCall call) => _watchers.RemoveAll(watcher => watcher.Request.Call == call);
+
+    private void OnWatch(WatchChanges request, Effects effects)
+    {
+        if (_recorder?.History is not { } history)
+        {
+            effects.Answer(request.Call, new ChangeBatch("", 0, 0, 0, 0, 0, []));
+            return;
+        }
+
+        var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.Last) : 0;
+        var (watcher, isFull) = (new Watcher(request) { After = after }, _watchers.Count == MaxWatchers);
+        if (!isFull) _watchers.Add(watcher);
+        Send(watcher, ends: isFull, effects);
+    }
+
+    private void Send(Watcher watcher, bool ends, Effects effects)
+    {
+        Invariant.That(_recorder is not null);
+        var history = _recorder.History;
+        do
+        {
+            var batch = history.Read(watcher.After, withAttributes: !watcher.Request.IsRestricted);
+            watcher.After = batch.Last;
+            effects.Answer(watcher.Request.Call, batch, isLast: ends && batch.Last == history.Last);
+        }
+        while (watcher.After < history.Last);
+    }
+
+    private sealed record WatchHeartbeatDue : Alarm;
+
+    private sealed record Watcher(WatchChanges Request)
+    {
+        public long After { get; set; }
+    }
+}

@@ -1,0 +1,133 @@
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>Brings the changes of the node into the feed, and judges by its heartbeats whether it answers.</summary>
+internal sealed class ChangeCollector
+{
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
+
+    private readonly Cluster _cluster;
+    private readonly ChangeFeed _feed;
+    private readonly FeedJournal? _journal;
+    private readonly TimeSpan _timeout;
+    private readonly TextWriter _log;
+    private readonly HistoryPosition _position;
+    private volatile string _problem = "";
+    private bool _isOfEarlierRelease;
+
+    // Until the first answer. A node that starts together with its monitor is worth no alert.
+    private long? _waitingSince;
+
+    public ChangeCollector(Cluster cluster, ChangeFeed feed, FeedJournal? journal, TimeSpan timeout, TextWriter log)
+    {
+        (_cluster, _feed, _journal, _timeout, _log) = (cluster, feed, journal, timeout, log);
+        (_position, _waitingSince) = (new HistoryPosition(cluster.Time), cluster.Time.GetTimestamp());
+        foreach (var entry in journal?.Entries ?? [])
+        {
+            feed.Add(entry);
+            _position.Pass(entry.Change);
+        }
+    }
+
+    /// <summary>Why the node does not answer; empty if it does, or has yet to be asked.</summary>
+    public string Problem => _problem;
+
+    public string TimeoutProblem => $"the node has been silent for {_timeout.TotalSeconds:0.#} s";
+
+    public async Task RunAsync(CancellationToken stop)
+    {
+        using var journal = _journal;
+        if (journal is { IsDamaged: true })
+            await AddAsync([_position.Gap("has a damaged event file, so changes may be missing or repeated")]);
+        while (true)
+        {
+            try
+            {
+                if (await FollowAsync(stop)) continue;
+            }
+            catch (Exception fault) when (fault is IOException or RequestRefusedException)
+            {
+                await OnUnresponsiveAsync(fault.Message);
+            }
+
+            await Task.Delay(RetryPause, _cluster.Time, stop);
+        }
+    }
+
+    /// <summary>
+    /// Follows one call. Its silence or its end proves nothing, because it may be this process that was frozen. Only a
+    /// new call without an answer counts against the node.
+    /// </summary>
+    /// <returns>True if the next call is due at once.</returns>
+    private async Task<bool> FollowAsync(CancellationToken stop)
+    {
+        using var connection = await AwaitNodeAsync(_cluster.ConnectAsync(stop));
+        await connection.AskAsync(_position.Next, stop);
+        var told = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
+            ?? throw new NodeUnavailableException("the node ended before it answered");
+        var wasOfEarlierRelease = _isOfEarlierRelease;
+        _isOfEarlierRelease = told.Status == ClientStatus.Invalid;
+        if (_isOfEarlierRelease)
+        {
+            (_problem, _waitingSince) = ("", null);
+            await AddAsync(_position.OnAnswered());
+            if (!wasOfEarlierRelease)
+                await AddAsync([_position.Gap("runs an earlier release, and reports no changes")]);
+            return false;
+        }
+
+        var batches = 0;
+        for (; Connection.Accept(told) is { Answer: ChangeBatch batch, IsLast: var isLast }; batches++)
+        {
+            (_problem, _waitingSince) = ("", null);
+            await AddAsync(_position.OnBatch(batch));
+            if (isLast) return false;
+            using var silence = new CancellationTokenSource(_timeout, _cluster.Time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token);
+            try
+            {
+                told = await connection.ReadAnyAsync(either.Token);
+            }
+            catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+            {
+                return true;
+            }
+        }
+
+        return batches > 1;
+    }
+
+    /// <summary>Waits on after the timeout, because more connections would fill the queue of a frozen node.</summary>
+    private async Task<T> AwaitNodeAsync<T>(Task<T> answer)
+    {
+        try
+        {
+            return await answer.WaitAsync(_timeout, _cluster.Time);
+        }
+        catch (TimeoutException)
+        {
+            _waitingSince = null;
+            await OnUnresponsiveAsync(TimeoutProblem);
+            return await answer;
+        }
+    }
+
+    private async Task OnUnresponsiveAsync(string problem)
+    {
+        _problem = problem;
+        if (_waitingSince is { } since && _cluster.Time.GetElapsedTime(since) < _timeout) return;
+        await AddAsync(_position.OnUnresponsive(problem));
+    }
+
+    private async Task AddAsync(IReadOnlyList<Change> changes)
+    {
+        if (changes.Count == 0) return;
+        FeedEntry[] entries = [.. changes.Select((change, i) => new FeedEntry(_feed.LastSequence + i + 1, change))];
+        if (_journal is not null) await _journal.AppendAsync(entries);
+        foreach (var entry in entries) _feed.Add(entry);
+        foreach (var own in changes.Where(change => change.NodeSequence == 0)) await _log.WriteLineAsync(own.Text);
+    }
+}

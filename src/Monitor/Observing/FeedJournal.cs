@@ -1,0 +1,169 @@
+using System.Buffers.Binary;
+using System.Numerics;
+using Ocf.Hosting;
+using Ocf.Monitoring;
+using Ocf.Plugins;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// The feed in the state directory, so that a sequence number keeps its meaning after a restart or a power cut. A
+/// record is a CRC-32C of the rest, the sequence number, and the change as a frame.
+/// </summary>
+internal sealed class FeedJournal : IDisposable
+{
+    private const int FrameOffset = sizeof(uint) + sizeof(long);
+    private const int HeaderLength = FrameOffset + ClientFrames.HeaderLength;
+
+    /// <summary>Alerts are needed most while the disk hangs, so they wait for it no longer.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>For the last write, when the monitor ends.</summary>
+    private static readonly TimeSpan MaxFinalWait = TimeSpan.FromSeconds(20);
+
+    private readonly Queue<FeedEntry> _entries = new();
+    private readonly string _path;
+    private readonly TextWriter _log;
+    private readonly FileStream _lock;
+    private Task? _writer;
+    private long _unwritten;
+
+    // Null if the file must be written anew, because its end may be torn.
+    private long? _recordsInFile;
+    private bool _isFailing;
+
+    /// <exception cref="MonitorFailure">The directory cannot be used.</exception>
+    public FeedJournal(string directory, TextWriter log)
+    {
+        (_path, _log) = (Path.Combine(directory, "events"), log);
+        try
+        {
+            Directory.CreateDirectory(directory);
+            _lock = Open(_path + ".lock", FileMode.OpenOrCreate);
+            IsDamaged = File.Exists(_path) && !TryLoad(File.ReadAllBytes(_path));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new MonitorFailure(
+                $"--state-dir {directory}: {fault.Message} Give each monitor a directory of its own that it may write");
+        }
+    }
+
+    /// <summary>Consecutive, oldest first.</summary>
+    public IEnumerable<FeedEntry> Entries => _entries;
+
+    /// <summary>Only the beginning of the file could be read.</summary>
+    public bool IsDamaged { get; }
+
+    /// <summary>Ends when the entries are durable, unless the disk is slow or fails.</summary>
+    public async Task AppendAsync(IReadOnlyList<FeedEntry> entries)
+    {
+        Task writer;
+        lock (_entries)
+        {
+            foreach (var entry in entries) Keep(entry);
+            _unwritten += entries.Count;
+            if (_writer is not null) return;
+            writer = _writer = Task.Run(WriteAll);
+        }
+
+        await writer.WaitAsync(MaxWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public void Dispose()
+    {
+        _writer?.Wait(MaxFinalWait);
+        _lock.Dispose();
+    }
+
+    /// <summary>Only for the owner, because the values of attributes may be secret.</summary>
+    private static FileStream Open(string path, FileMode mode)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        return new FileStream(path, new FileStreamOptions
+        {
+            Mode = mode, Access = FileAccess.Write, Share = FileShare.None,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        });
+    }
+
+    private static uint ChecksumOf(ReadOnlySpan<byte> record)
+    {
+        var sum = uint.MaxValue;
+        foreach (var each in record[sizeof(uint)..]) sum = BitOperations.Crc32C(sum, each);
+        return ~sum;
+    }
+
+    private static void Write(string path, FileMode mode, FeedEntry[] entries)
+    {
+        using var file = Open(path, mode);
+        foreach (var (sequence, change) in entries)
+        {
+            byte[] record = [.. new byte[FrameOffset], .. ClientFrames.Encode(change)];
+            BinaryPrimitives.WriteInt64BigEndian(record.AsSpan(sizeof(uint)), sequence);
+            BinaryPrimitives.WriteUInt32BigEndian(record, ChecksumOf(record));
+            file.Write(record);
+        }
+
+        file.Flush(flushToDisk: true);
+    }
+
+    private bool TryLoad(ReadOnlySpan<byte> rest)
+    {
+        for (long? last = null; rest.Length >= HeaderLength;)
+        {
+            if (ClientFrames.LengthOf(rest[FrameOffset..], rest.Length - HeaderLength) is not { } length) return false;
+            var record = rest[..(HeaderLength + length)];
+            var sequence = BinaryPrimitives.ReadInt64BigEndian(record[sizeof(uint)..]);
+            if (BinaryPrimitives.ReadUInt32BigEndian(record) != ChecksumOf(record) || sequence != (last + 1 ?? sequence)
+                || !ClientFrames.TryDecode<Change>(record[HeaderLength..], Composition.Codec, out var change))
+                return false;
+            Keep(new FeedEntry(sequence, change));
+            last = sequence;
+            rest = rest[record.Length..];
+        }
+
+        return rest.IsEmpty;
+    }
+
+    private void Keep(FeedEntry entry)
+    {
+        if (_entries.Count == ChangeFeed.Capacity) _entries.Dequeue();
+        _entries.Enqueue(entry);
+    }
+
+    private void WriteAll()
+    {
+        while (TakeUnwritten() is var (entries, appends))
+        {
+            try
+            {
+                Write(appends ? _path : _path + ".new", appends ? FileMode.Append : FileMode.Create, entries);
+                if (!appends) File.Move(_path + ".new", _path, overwrite: true);
+                (_recordsInFile, _isFailing) = ((appends ? _recordsInFile : 0) + entries.Length, false);
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                if (!_isFailing) _log.WriteLine($"{_path}: {fault.Message}; a restart would repeat events");
+                (_recordsInFile, _isFailing) = (null, true);
+            }
+        }
+    }
+
+    /// <returns>Null if the writer is to end.</returns>
+    private (FeedEntry[] Entries, bool Appends)? TakeUnwritten()
+    {
+        lock (_entries)
+        {
+            (var count, _unwritten) = (_unwritten, 0);
+            if (count == 0)
+            {
+                _writer = null;
+                return null;
+            }
+
+            var appends = count <= _entries.Count && _recordsInFile + count <= 2 * ChangeFeed.Capacity;
+            return (_entries.Skip(appends ? _entries.Count - (int)count : 0).ToArray(), appends);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>How far the feed has come in the history of the node. It can be restored from the feed alone.</summary>
+internal sealed class HistoryPosition(TimeProvider time)
+{
+    private (string Name, int? Number) _node = (Environment.MachineName, null);
+    private (ulong View, bool IsQuorate) _standing;
+    private bool _hasStopped;
+    private bool _isUnresponsive;
+
+    public WatchChanges Next { get; private set; } = new(0, 0);
+
+    /// <summary>Called for each change of the feed, in order.</summary>
+    public void Pass(Change change)
+    {
+        if (change.Kind is ChangeKind.NodeUnresponsive or ChangeKind.NodeResponsive)
+            _isUnresponsive = change.Kind == ChangeKind.NodeUnresponsive;
+        if (change.NodeSequence == 0) return;
+        if (change.Kind is ChangeKind.DaemonStarted or ChangeKind.ResourceChanged)
+            _node = (change.Node, change.NodeNumber);
+        _hasStopped = change.Kind == ChangeKind.DaemonStopped
+            || (_hasStopped && change.Incarnation == Next.Incarnation);
+        (Next, _standing) = (new(change.Incarnation, change.NodeSequence), (change.View, change.IsQuorate));
+    }
+
+    /// <summary>The changes of the batch, after those that say what has happened since the last one.</summary>
+    public IReadOnlyList<Change> OnBatch(ChangeBatch batch)
+    {
+        var isOther = Next.Incarnation != 0 && batch.Incarnation != Next.Incarnation;
+        var hasMissedEnd = isOther && !(_hasStopped && batch.PreviousIncarnation == Next.Incarnation);
+        foreach (var change in batch.Changes) Pass(change);
+        (Next, _node) = (new WatchChanges(batch.Incarnation, batch.Last), (batch.Node, batch.NodeNumber));
+        List<Change> changes = [.. OnAnswered()];
+        if (hasMissedEnd) changes.Add(Gap("has restarted, and its last changes before that may be missing"));
+        if (batch.Missed > 0) changes.Add(Gap($"no longer has {batch.Missed} changes") with { Count = batch.Missed });
+        return [.. changes, .. batch.Changes];
+    }
+
+    public IReadOnlyList<Change> OnAnswered()
+    {
+        if (!_isUnresponsive) return [];
+        _isUnresponsive = false;
+        return [Make(ChangeKind.NodeResponsive, "responsive", "answers again")];
+    }
+
+    public IReadOnlyList<Change> OnUnresponsive(string problem)
+    {
+        if (_isUnresponsive) return [];
+        _isUnresponsive = true;
+        return [Make(ChangeKind.NodeUnresponsive, "unresponsive", $"does not answer: {problem}")];
+    }
+
+    public Change Gap(string predicate) => Make(ChangeKind.Gap, "", predicate);
+
+    private Change Make(ChangeKind kind, string state, string predicate) => new(
+        kind, _node.Name, "", state, $"{_node.Name} {predicate}", time.GetUtcNow().ToUnixTimeMilliseconds(),
+        Next.Incarnation, 0, _standing.View, _standing.IsQuorate && !_isUnresponsive, _node.Number);
+}

@@ -1,0 +1,34 @@
+using Ocf.Monitoring;
+
+namespace Ocf.Real;
+
+/// <summary>How long it takes to write and sync a batch. The node's thread reads it without a lock.</summary>
+internal sealed class SyncLatency
+{
+    private static readonly int[] BoundsMilliseconds = [1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
+
+    private readonly long[] _counts = new long[BoundsMilliseconds.Length + 1];
+    private long _sumTicks;
+    private long _lastTicks;
+
+    public void Add(TimeSpan took)
+    {
+        var bucket = 0;
+        while (bucket < BoundsMilliseconds.Length && took.TotalMilliseconds > BoundsMilliseconds[bucket]) bucket++;
+        Volatile.Write(ref _lastTicks, took.Ticks);
+        Interlocked.Add(ref _sumTicks, took.Ticks);
+        Interlocked.Increment(ref _counts[bucket]);
+    }
+
+    public LatencySummary Read()
+    {
+        var (count, buckets) = (0L, new LatencyBucket[BoundsMilliseconds.Length]);
+        for (var i = 0; i < _counts.Length; i++)
+        {
+            count += Volatile.Read(ref _counts[i]);
+            if (i < buckets.Length) buckets[i] = new(TimeSpan.FromMilliseconds(BoundsMilliseconds[i]), count);
+        }
+
+        return new(count, new(Volatile.Read(ref _sumTicks)), new(Volatile.Read(ref _lastTicks)), buckets);
+    }
+}

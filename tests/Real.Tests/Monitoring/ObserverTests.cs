@@ -1,0 +1,208 @@
+using System.Net;
+using System.Net.Sockets;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Monitoring;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.Tests;
+
+/// <summary>The snapshot and the feed of a monitor, on real nodes.</summary>
+public sealed class ObserverTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+    private readonly LocalNode _local = new();
+    private readonly CancellationTokenSource _end = new();
+
+    public void Dispose()
+    {
+        _end.Cancel();
+        _end.Dispose();
+        _local.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task A_user_that_may_only_read_gets_every_table()
+    {
+        var cluster = new Cluster(_local.Start().Socket);
+        await using var space = await cluster.Locks.OpenSpaceAsync("files");
+        var held = await space.AcquireAsync("a");
+        var waiting = space.AcquireAsync("a");
+        await using var group = await cluster.JoinAsync("workers");
+        await cluster.State.SetAsync("key", "value");
+        await cluster.State.SetAsync($"{TransactionEntries.CommitPrefix}db/ocf-c-7/1", "2020-01-01T00:00:00Z a client");
+        await using var monitor = new RunningObserver(ServeReaders(_local.Node));
+        Assert.Equal(1, (await monitor.NextAsync(ChangeKind.GroupChanged, "workers")).Count);
+        Assert.Equal("7", (await monitor.NextAsync(ChangeKind.TransactionAged)).Subject);
+        var snapshot = await monitor.UntilAsync(now => now.Inventory?.Lockspaces is [_, { Waiting: 1 }]);
+        var inventory = snapshot.Inventory!;
+        Assert.Equal([new("", 0, 0, 0), new("files", 1, 1, 1)], inventory.Lockspaces);
+        Assert.Equal(Environment.ProcessId, inventory.Groups.Single().Members.Single().ProcessId);
+        Assert.Equal((snapshot.Status.View, true), (inventory.Views[^1].Id, snapshot.Quorum?.IsQuorate));
+        Assert.True(inventory is { InDoubt: [{ AgeSeconds: > 60 }], Sync: { Count: > 0, Sum.Ticks: > 0 } });
+        Assert.True(snapshot.Counters is { InDoubt: 1, StateBytes: > 0, OldestInDoubtSeconds: > 60 });
+        Assert.Contains(new EventCount(ChangeKind.TransactionAged, 1), inventory.Events);
+        Assert.DoesNotContain(inventory.Components, each => each.IsPlugin);
+        await held.DisposeAsync();
+        await (await waiting).DisposeAsync();
+        await space.ReleaseAsync();
+        await monitor.UntilAsync(now => now.Inventory?.Lockspaces is [{ Name: "" }]);
+    }
+
+    [Fact]
+    public async Task Only_an_administrator_sees_attributes()
+    {
+        var cluster = new Cluster(_local.Start().Socket);
+        await using var administrator = new RunningObserver(_local.Socket);
+        await using var reader = new RunningObserver(ServeReaders(_local.Node));
+        await cluster.State.SetAsync("current", "");
+        await cluster.CallAsync<AttributeSet>(
+            new SetAttribute(new(AttributeName.Permanent, "only", "key"), "secret", TimeSpan.Zero), default);
+        var change = await administrator.NextAsync(ChangeKind.AttributeChanged);
+        Assert.Equal(("attribute key of only was set", "secret"), (change.Text, change.Value));
+        await using var later = await cluster.JoinAsync("later");
+        await reader.NextAsync(ChangeKind.GroupChanged);
+        Assert.Empty(reader.Of(ChangeKind.AttributeChanged).Concat(reader.Of(ChangeKind.Gap)));
+    }
+
+    [Fact]
+    public async Task A_monitor_that_starts_late_on_a_node_without_quorum_gets_a_flap_and_the_loss()
+    {
+        using var cluster = new LoopbackCluster(2, IPAddress.Loopback);
+        cluster.Start(0);
+        for (var round = 0; round < 2; round++)
+        {
+            cluster.Start(1);
+            await cluster.AgreeOnAsync(0, 1);
+            cluster.Crash(1);
+            await cluster.AgreeOnAsync(0);
+        }
+
+        await using var monitor = new RunningObserver(ServeReaders(cluster[0]));
+        for (var round = 0; round < 2; round++)
+        {
+            await monitor.NextAsync(ChangeKind.NodeJoined, "n1");
+            await monitor.NextAsync(ChangeKind.QuorumGained);
+            Assert.Equal(1, (await monitor.NextAsync(ChangeKind.NodeLeft, "n1 is lost")).NodeNumber);
+            Assert.False((await monitor.NextAsync(ChangeKind.QuorumLost)).IsQuorate);
+        }
+
+        var asked = monitor.Observer.GetAsync(default);
+        await cluster.UntilAsync(() => asked.IsCompleted, "the snapshot");
+        Assert.True(await asked is { IsAnswering: true, Quorum.IsQuorate: false, Peers: [{ IsWell: false }] });
+    }
+
+    [Fact]
+    public async Task A_resource_that_fails_and_recovers_gives_each_state_and_each_new_result()
+    {
+        var file = _folder.At("running");
+        Executable.Write(
+            _folder.At("resource.d/test/File"),
+            $"#!/bin/sh\ncase $1 in start) touch {file};; stop) rm -f {file};; *) [ -e {file} ] || exit 7;; esac");
+        var (interval, limit) = (TimeSpan.FromMilliseconds(50), Patience.Limit);
+        var web = new Resource(0, "web", "ocf:test:File", [], interval, limit, limit, limit, 0, TimeSpan.Zero);
+        var cluster = new ClusterConfiguration(
+            "c", [new NodeConfiguration("n")], new QuorumOptions(), TimingOptions.Default,
+            ClusterProperties.Default with { FencingEnabled = false }, [], [new(0, "web", [web], [0], 0, true)]);
+        var key = ClusterKey.FromSecret(new byte[32], "c");
+        using var node = new RealNode(
+            cluster, new NodeId(0), new(_folder.At("n"), LoopbackCluster.AnyPort, key) { AgentRoot = _folder.At("") });
+        node.Start();
+        await using var monitor = new RunningObserver(ServeReaders(node));
+        await monitor.NextAsync(ChangeKind.OperationEnded, "monitor succeeded");
+        var snapshot = await monitor.UntilAsync(now => now.Actions.Count > 0);
+        Assert.Equal("when placed on n: no free node has a better score", snapshot.Reasons["web"]);
+        Assert.Equal("runs it", (await monitor.Observer.ExplainAsync("web", default)).Single().Text);
+        File.Delete(file);
+        await monitor.NextAsync(ChangeKind.OperationEnded, "monitor succeeded");
+        Assert.Equal(
+            "starting 0, started 0, failed 1, stopping 1, stopped 1, starting 1, started 1",
+            string.Join(", ", monitor.Of(ChangeKind.ResourceChanged).Select(each => $"{each.State} {each.Count}")));
+        var results =
+            from change in monitor.Of(ChangeKind.OperationEnded)
+            let result = change.Operation!
+            select $"{result.Action.Word()}_{result.Interval.Milliseconds} {result.ExitCode}/{result.ExpectedExitCode}";
+        Assert.Equal(
+            "start_0 0/0, monitor_50 0/0, monitor_50 7/0, stop_0 0/0, start_0 0/0, monitor_50 0/0",
+            string.Join(", ", results));
+    }
+
+    [Fact]
+    public async Task A_frozen_or_crashed_node_is_reported_and_its_last_snapshot_is_stale()
+    {
+        await using var monitor = new RunningObserver(_local.Start().Socket, timeout: TimeSpan.FromSeconds(2));
+        await monitor.NextAsync(ChangeKind.QuorumGained);
+        await monitor.UntilAsync(now => now is { IsAnswering: true, Status.IsQuorate: true });
+        var thaw = new TaskCompletionSource();
+        _local.Node.Pump.PostCall(() => thaw.Task.Wait(Patience.Limit));
+        Assert.Equal("only", (await monitor.NextAsync(ChangeKind.NodeUnresponsive, "silent")).Node);
+        await monitor.UntilAsync(now => now is { IsAnswering: false, Status.IsQuorate: true, Age.TotalSeconds: > 2 });
+        thaw.SetResult();
+        await monitor.NextAsync(ChangeKind.NodeResponsive);
+        _local.Crash();
+        await monitor.NextAsync(ChangeKind.NodeUnresponsive);
+        Assert.Empty(monitor.Of(ChangeKind.Gap));
+        _local.Start();
+        await monitor.NextAsync(ChangeKind.Gap, "has restarted");
+        await monitor.NextAsync(ChangeKind.QuorumGained);
+        await monitor.UntilAsync(now => now.IsAnswering);
+    }
+
+    [Fact]
+    public async Task A_restarted_monitor_goes_on_with_what_it_has_missed()
+    {
+        var cluster = new Cluster(_local.Start().Socket);
+        var first = new RunningObserver(_local.Socket, _folder.At("state"));
+        await using (first) await first.NextAsync(ChangeKind.QuorumGained);
+        await using var group = await cluster.JoinAsync("meanwhile");
+        await using var second = new RunningObserver(_local.Socket, _folder.At("state"));
+        await second.NextAsync(ChangeKind.GroupChanged);
+        Assert.Equal(first.Seen, second.Seen.Take(first.Seen.Count));
+        Assert.All(second.Seen, each => Assert.Equal(each.Sequence, each.Change.NodeSequence));
+    }
+
+    [Fact]
+    public async Task A_frozen_monitor_holds_up_nothing_and_learns_what_it_has_lost()
+    {
+        var cluster = new Cluster(_local.Start().Socket);
+        using var frozen = await _local.ConnectWithAsync(ClientAccess.Read);
+        await frozen.AskAsync(1, new WatchChanges(0, 0));
+        var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
+        for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++) await (await cluster.JoinAsync("g")).DisposeAsync();
+        ClientTold? told;
+        do told = await frozen.HearAsync();
+        while (told is { Status: ClientStatus.Answered });
+        Assert.True(told is null or { Status: ClientStatus.Lost });
+        using var again = await _local.ConnectAsync();
+        await again.AskAsync(1, new WatchChanges(first.Incarnation, first.Last));
+        var next = Assert.IsType<ChangeBatch>((await again.HearAsync())?.Answer);
+        Assert.InRange(next.Missed, 100, 300);
+        Assert.Equal(first.Last + next.Missed + 1, next.Changes[0].NodeSequence);
+    }
+
+    /// <returns>A socket of that node on which every client has only the right to read.</returns>
+    private string ServeReaders(RealNode node)
+    {
+        var (path, end) = (_folder.At("reader.sock"), _end.Token);
+        _ = AcceptAsync();
+        return path;
+
+        async Task AcceptAsync()
+        {
+            using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+            listener.Bind(new UnixDomainSocketEndPoint(path));
+            listener.Listen();
+            while (true) _ = ServeAsync(await listener.AcceptAsync(end));
+        }
+
+        async Task ServeAsync(Socket client)
+        {
+            using (client) await node.Clients.ServeAsync(client, ClientAccess.Read, _ => { }, end);
+        }
+    }
+}
