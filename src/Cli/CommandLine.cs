@@ -55,6 +55,7 @@ internal static class CommandLine
         ("report", terminal => ReportCommand.Create(terminal, RunAsync)),
         ("query", QueryCommand.Create),
         ("wait", WaitCommand.Create),
+        ("monitor", MonitorCommand.Create),
         ("completion", terminal => CompletionCommand.Create(terminal, () => Tree(terminal))),
     ];
 

@@ -11,5 +11,9 @@ internal static class Faces
         var cluster = new Cluster(parsed.GetValue(MonitorOptions.Socket));
         var observer = new ClusterObserver(cluster, parsed.GetValue(MonitorOptions.StateDirectory), log);
         work.Add(observer.RunAsync);
+        HealthRoutes.Map(routes, observer);
+        routes.Map("/status", new StatusRoute(observer).ServeAsync);
+        routes.Map("/events", new EventsRoute(observer, TimeProvider.System).ServeAsync, RouteKind.Stream);
+        new LivePage(observer, TimeProvider.System).AddTo(routes, work);
     }
 }

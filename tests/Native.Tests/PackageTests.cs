@@ -26,6 +26,16 @@ public sealed class PackageTests : IDisposable
             """);
         AssertComplete("deb", "usr");
         AssertComplete("tar", "usr/local");
+        AssertMonitorServes();
+    }
+
+    /// <summary>Only here is the monitor native. It has TLS and a node, so that little of it is left untried.</summary>
+    private void AssertMonitorServes()
+    {
+        _shell.Run("grep -q Kestrel deb/usr/libexec/ocf/ocf", exitCode: 1);
+        var served = _shell.Run("\"$TREE/tests/Native.Tests/monitor.sh\" deb/usr/bin/ocf");
+        string[] parts = ["only has quorum", "ocf-status-1", "# TYPE ocf_", "data-node=\"only\"", "data: {\"sequence"];
+        Assert.All(parts, part => Assert.Contains(part, served));
     }
 
     private void AssertComplete(string root, string prefix)
@@ -37,6 +47,10 @@ public sealed class PackageTests : IDisposable
         var (ocf, share) = ($"{root}/{prefix}/bin/ocf", $"{root}/{prefix}/share");
         Assert.Contains("the package or the tarball ocf-testbed", _shell.Run($"{ocf} demo", exitCode: 69));
         Assert.Equal(_shell.Run($"{ocf} completion"), _shell.Run($"cat {share}/bash-completion/completions/ocf"));
+        var monitor = _shell.Run($"find {root} -path '*/lib/systemd/system/ocf-monitor.service' | xargs cat");
+        Assert.Contains($"\nExecStart=/{prefix}/bin/ocf monitor ", monitor);
+        _shell.Run($"test -s {share}/snmp/mibs/OCF-MIB.txt; test -s {share}/ocf/prometheus/ocf-rules.yaml");
+        Assert.Contains("prometheus-net", _shell.Run($"zcat -f {share}/doc/ocf/THIRD-PARTY-NOTICES*"));
         Assert.Contains("sharpyaml", _shell.Run($"zcat -f {share}/doc/ocf/THIRD-PARTY-NOTICES*"));
 
         var commands = _shell.Run($"{ocf} --help | sed -n '/^Commands:/,$ s/^  \\([a-z][a-z-]*\\).*/\\1/p'");

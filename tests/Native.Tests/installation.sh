@@ -21,7 +21,7 @@ name: web
 key-file: cluster.key
 nodes: {n1: {address: 10.78.0.1}, n2: {address: 10.78.0.2}, n3: {address: 10.78.0.3}}
 timing: {token: 10s}
-access: {administer: haclient}
+access: {administer: haclient, read: ocf-monitor}
 fencing: [{id: power, agent: fence_lab, targets: all}]
 resources:
   - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 10.78.0.100, cidr_netmask: 24}, prefer: {n1: 200, n2: 100}}
@@ -50,6 +50,12 @@ for machine in n1 n2 n3; do on $machine systemctl start --no-block ocf; done
 eventually serves n1
 await 'running(vip) and running(nginx)'
 on n1 setpriv --reuid nobody --regid haclient --clear-groups ocf status
+for machine in n2 n3; do
+    on $machine systemctl enable --now ocf-monitor
+    eventually on $machine curl --fail http://127.0.0.1:9664/health
+    expect "$machine: the monitor is unprivileged" ocf-monitor \
+        "$(on $machine stat -c %U "/proc/$(main_pid $machine ocf-monitor)")"
+done
 
 node=$(main_pid n1 ocf) nginx=$(main_pid n1 nginx)
 apt_install n1 '/shared/ocf_*-2_*.deb' > "$folder/upgrade"
@@ -74,6 +80,6 @@ is_off n1 || fail 'the service has moved, and the frozen node is not fenced'
 echo 'ok: a frozen node is fenced, and the service fails over'
 
 on n2 apt-get purge -y -qq ocf ocf-testbed
-expect 'a removal stops the node and its resources' '' "$(on n2 pgrep -x 'ocf|nginx')"
+expect 'a removal stops the node and its resources' '' "$(on n2 pgrep -x 'ocf|ocf-monitor|nginx')"
 expect 'a purge leaves no unit behind' '' "$(on n2 find /etc/systemd /run/systemd/system -name '*ocf*')"
 on n2 ls /etc/ocf/cluster.key /var/lib/ocf/web/n2/journal

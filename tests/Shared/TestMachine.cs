@@ -70,7 +70,7 @@ internal static class TestMachine
         Need.Haproxy => ("HAProxy", "apt-get install haproxy", "has /usr/sbin/haproxy"),
         Need.Qemu => ("an emulator", "apt-get install qemu-system-x86 busybox-static cpio kmod",
             "has qemu-system-x86_64 busybox cpio modprobe apt-get"),
-        Need.Lintian => ("lintian", "apt-get install lintian", "has lintian dpkg-deb man"),
+        Need.Lintian => ("lintian", "apt-get install lintian curl openssl", "has lintian dpkg-deb man curl openssl"),
         Need.Debootstrap => ("debootstrap", "apt-get install debootstrap", "has debootstrap"),
         _ => throw new ArgumentOutOfRangeException(nameof(need)),
     };

@@ -1,11 +1,9 @@
-using System.Runtime.InteropServices;
-
 namespace Ocf.Cli;
 
 /// <summary>
 /// The program <c>ocf-testbed</c>. It is looked for only beside <c>ocf</c>, where it has the same version and owner.
 /// </summary>
-internal static partial class TestbedProgram
+internal static class TestbedProgram
 {
     private static string Location => Path.Combine(AppContext.BaseDirectory, "ocf-testbed");
 
@@ -16,7 +14,7 @@ internal static partial class TestbedProgram
     public static ITestbed? IfInstalled(Terminal terminal) =>
         terminal.Testbed ?? (IsInstalled ? throw new TestbedNeeded() : null);
 
-    /// <summary>Replaces this process, so that signals, streams and the exit code need no relay.</summary>
+    /// <summary>Replaces this process.</summary>
     /// <returns>An exit code, if that fails.</returns>
     public static int Exec(string[] args, Terminal terminal)
     {
@@ -27,27 +25,6 @@ internal static partial class TestbedProgram
             return ExitCode.Unavailable;
         }
 
-        RemoveDiagnosticSocket();
-        // The generated marshaller for an array of strings can overflow in checked code.
-        _ = Exec(Location, [.. args.Prepend(Location).Select(Marshal.StringToCoTaskMemUTF8), 0]);
-        terminal.Error.WriteLine($"ocf: cannot run {Location}: {Marshal.GetLastPInvokeErrorMessage()}");
-        return ExitCode.Unavailable;
+        return ProcessImage.Replace([Location, .. args], terminal);
     }
-
-    /// <summary>The runtime removes it only at an exit, and the next runtime needs the same name.</summary>
-    private static void RemoveDiagnosticSocket()
-    {
-        try
-        {
-            var pattern = $"dotnet-diagnostic-{Environment.ProcessId}-*-socket";
-            foreach (var socket in Directory.GetFiles(Path.GetTempPath(), pattern)) File.Delete(socket);
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            // Only profilers use it, so the command runs all the same.
-        }
-    }
-
-    [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Exec(string path, ReadOnlySpan<nint> arguments);
 }

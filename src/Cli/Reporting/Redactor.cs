@@ -24,13 +24,14 @@ internal sealed partial class Redactor
     {
         foreach (var secret in _secrets.OrderByDescending(each => each.Length))
             text = text.Replace(secret, Hidden, StringComparison.Ordinal);
-        return Embedded().Replace(text, $"${{before}}{Hidden}");
+        return ParameterMask.Embedded().Replace(text, $"${{before}}{Hidden}");
     }
 
     /// <summary>Remembers the secrets of a parameter, and returns whether its value may be shown.</summary>
     private bool Inspect(string name, string value)
     {
-        foreach (Match found in Embedded().Matches(value)) Remember(found.Groups["secret"].Value.Trim('\'', '"'));
+        foreach (Match found in ParameterMask.Embedded().Matches(value))
+            Remember(found.Groups["secret"].Value.Trim('\'', '"'));
         if (ParameterName.IsFromFile(name)) RememberFile(value);
         if (!ParameterName.MayBeSecret(name)) return Harmless().IsMatch(value);
         if (value is not ("true" or "false")) Remember(value);
@@ -64,11 +65,4 @@ internal sealed partial class Redactor
     /// <summary>A short number or duration, a flag, an IPv4 address or a path.</summary>
     [GeneratedRegex(@"^(\d{1,5}[a-z]{0,2}|true|false|yes|no|on|off|\d+(\.\d+){3}(/\d+)?|(/[\w.:-]+)+/?)\z")]
     private static partial Regex Harmless();
-
-    /// <summary>A password in a connection string, on a command line, or in a URL.</summary>
-    [GeneratedRegex(
-        """(?<before>(pass(word|wd|phrase)?|pwd|secret|api.?key) ?= ?|--pass(word)? )"""
-        + """(?<secret>'[^'\n]*'|\\?"[^"\n]+"|[^\s"\\]+)|(?<before>://[^\s:/@]*:)(?<secret>[^\s/"]+)(?=@)""",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Embedded();
 }

@@ -163,7 +163,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
             if (resource.IsPromotable && saysRole)
                 SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
-            answer(component, reply);
+            answer(component, reply with { Reason = ParameterMask.Apply(reply.Reason, resource.Parameters) });
             Processes?.OnAgentEnded(call, reply);
         }
     }

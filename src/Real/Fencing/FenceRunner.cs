@@ -140,7 +140,8 @@ internal sealed class FenceRunner(
         (_, ChildEnd.NotStarted, _) => new PowerReply(call.Id, PowerOutcome.Failed, result.LastWord),
         _ => new PowerReply(
             call.Id, PowerOutcome.Failed,
-            result.LastWord is "" ? $"exit code {result.Code}" : $"exit code {result.Code}: {result.LastWord}"),
+            result.LastWord is "" ? $"exit code {result.Code}"
+                : $"exit code {result.Code}: {ParameterMask.Apply(result.LastWord, call.Device.Parameters)}"),
     };
 
     private static string FileOf(FencingDevice device) =>

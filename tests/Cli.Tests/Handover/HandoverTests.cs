@@ -46,6 +46,22 @@ public sealed class HandoverTests : IDisposable
     public async Task Administration_needs_no_testbed(params string[] args) =>
         Assert.Equal(await ProgramRun.Of(args), await RunAsync(InstallAlone(), args));
 
+    [Fact]
+    public async Task The_monitor_gets_its_own_options()
+    {
+        var run = await RunAsync(AppContext.BaseDirectory, ["monitor", "--no-color", "--insecure", "--listen", "a=b"]);
+        Assert.Equal(ExitCode.Usage, run.ExitCode);
+        Assert.EndsWith("not 'a=b'\n", run.Error);
+    }
+
+    [Fact]
+    public async Task A_missing_monitor_is_named_with_the_remedy()
+    {
+        var run = await RunAsync(InstallAlone(), ["monitor"]);
+        Assert.Equal(ExitCode.Unavailable, run.ExitCode);
+        Assert.Matches("/ocf-monitor.*part of the package", run.Error);
+    }
+
     private static void AssertSame(Command listed, Command whole)
     {
         Assert.Equal((whole.Name, whole.Description), (listed.Name, listed.Description));

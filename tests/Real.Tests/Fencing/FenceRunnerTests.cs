@@ -115,6 +115,14 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Contains(expected, text);
     }
 
+    [Fact]
+    public async Task The_message_of_an_agent_repeats_no_parameter()
+    {
+        const string agent = "grep -E '^(username|password)=' | sort | xargs >&2; exit 1";
+        var reply = await Ask(PowerAction.Off, agent, ("username", "admin"), ("password", "sesame"));
+        Assert.Equal("exit code 1: password=(a secret) username=$username", reply.Reason);
+    }
+
     private string Described(string content) =>
         $"cat > {_folder.At("seen")}; echo '<resource-agent>{content}</resource-agent>'";
 

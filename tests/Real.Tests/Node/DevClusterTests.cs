@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Ocf.Tests;
 
 [Slow]
@@ -35,10 +37,12 @@ public sealed class DevClusterTests : IDisposable
         await ExpectAsync(
             0, "done", "resource create web ocf:test:daemon op monitor interval=1 --group site --unchecked");
         var daemon = DaemonOn("n1");
+        await UntilServedAsync(dev, "n1", "running/site", "site is running on n1");
         await ExpectAsync(0, "n1: off", "fence n1");
         Assert.True(Patience.IsGone(daemon));
         await Patience.UntilAsync(() => watch.Output.Contains("Started n2"), "the watch shows the failover");
         await ExpectAsync(0, "true", "wait member(n1) --timeout 300");
+        await UntilServedAsync(dev, "n1", "health", "n1 has quorum");
         await ExpectAsync(0, "done", "constraint location site prefers n1=100");
         await AdministerAsync();
 
@@ -73,6 +77,17 @@ public sealed class DevClusterTests : IDisposable
         await ExpectAsync(64, "the cluster's own", "state remove --prefix c");
         await ExpectAsync(0, "65", "state remove --prefix app/");
         Assert.Equal("apple", Assert.Single(await state.ListAsync("app")).Key);
+    }
+
+    private static async Task UntilServedAsync(OcfProgram dev, string node, string route, string text)
+    {
+        var page = Regex.Match(dev.Output, $"Live page of {node}: (.*)").Groups[1].Value;
+        using var client = new HttpClient { BaseAddress = new Uri(page) };
+        await Patience.UntilAsync(async () =>
+        {
+            var answer = await Task.WhenAny(client.GetStringAsync(route));
+            return answer.IsCompletedSuccessfully && (await answer).Contains(text);
+        }, text);
     }
 
     private string DaemonOn(string node) => File.ReadAllText(_folder.At($"ocf/dev/{node}/run/web")).Trim();

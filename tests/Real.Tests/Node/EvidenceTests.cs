@@ -36,6 +36,7 @@ public sealed class EvidenceTests : ChangingCluster
         await UntilStatusSaysAsync("after fixing the cause: ocf resource cleanup web\n");
         Assert.Matches("(?s)<last_change time=\"\\w.* last-failure=\"\\w", await RunAsync("status", "-o", "xml"));
 
+        await AssertMonitorServesNoSecretAsync();
         var report = await ReportAsync();
         Assert.All(report.Values, content => Assert.DoesNotContain("sesame", content));
         Assert.Matches("user=\"uid=\\d+ pid=\\d+\" command=\"disable web\" outcome=\"done\"", report["audit.txt"]);
@@ -82,6 +83,23 @@ public sealed class EvidenceTests : ChangingCluster
             OcfProgram.Tested, "agent", "list", "--agents", closed);
         Assert.Equal(69, await list.EndAsync(90));
         Assert.Contains("is denied", list.Error);
+    }
+
+    private async Task AssertMonitorServesNoSecretAsync()
+    {
+        const string masked = "(a secret) (a secret) $url";
+        using var monitor = new OcfProgram("monitor", "--socket", Socket, "--listen", "127.0.0.1:0");
+        await Patience.UntilAsync(() => monitor.Output != "" || monitor.HasExited, "the monitor listens");
+        using var client = new HttpClient { BaseAddress = new Uri(monitor.Output.Split(' ')[^1]) };
+        await Patience.UntilAsync(async () => (await GetAsync("status")).Contains(masked), "the failure is served");
+        foreach (var route in new[] { "status", "metrics", "?open=web", "running/web" })
+            Assert.DoesNotMatch("sesame|db://|no such route", await GetAsync(route));
+        using var limit = new CancellationTokenSource(Patience.Limit);
+        using var events = new StreamReader(await client.GetStreamAsync("events?after=0"));
+        for (var line = ""; !line.Contains(masked); Assert.DoesNotContain("sesame", line))
+            line = Assert.IsType<string>(await events.ReadLineAsync(limit.Token));
+
+        async Task<string> GetAsync(string route) => await (await client.GetAsync(route)).Content.ReadAsStringAsync();
     }
 
     private async Task<Dictionary<string, string>> ReportAsync()

@@ -4,9 +4,11 @@ using Ocf.Real;
 namespace Ocf.Cli;
 
 /// <summary>Real nodes on the loopback, from their creation to Ctrl-C.</summary>
-internal sealed class DevCluster(string folder, int count, Terminal terminal)
+internal sealed class DevCluster(string folder, int count, bool hasMonitors, Terminal terminal)
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
+    private static readonly TimeSpan MonitorTimeout = TimeSpan.FromMinutes(2);
 
     private readonly MachineFolder[] _machines =
         [.. Enumerable.Range(1, count).Select(number => new MachineFolder(folder, $"n{number}"))];
@@ -29,6 +31,8 @@ internal sealed class DevCluster(string folder, int count, Terminal terminal)
             foreach (var machine in _machines) Start(machine);
             while (!await IsFormedAsync(end.Token)) await PauseAsync(end.Token);
             Relink();
+            for (var clock = Stopwatch.StartNew(); _machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout;)
+                await PauseAsync(end.Token);
             Greet(firstPort);
             for (; ; Relink()) await PauseAsync(end.Token);
         }
@@ -97,6 +101,7 @@ internal sealed class DevCluster(string folder, int count, Terminal terminal)
     private void Start(MachineFolder machine)
     {
         string[] command = [.. DevMachine.Program, "cluster", "dev", "--machine", machine.Name];
+        if (!hasMonitors) command = [.. command, "--no-monitor"];
         var process = new Process { StartInfo = new(command[0], command[1..]) { RedirectStandardInput = true } };
         process.Start();
         _processes.Add(process);
@@ -130,6 +135,9 @@ internal sealed class DevCluster(string folder, int count, Terminal terminal)
         }
     }
 
+    private static bool IsMonitorStarting(MachineFolder machine) =>
+        File.Exists(machine.MonitorProcessId) && machine.MonitorAddress is null;
+
     /// <summary>Clients stay with one node while it runs: at first the last, since people fence the first.</summary>
     private void Relink()
     {
@@ -144,7 +152,12 @@ internal sealed class DevCluster(string folder, int count, Terminal terminal)
     {
         terminal.Output.WriteLine(
             $"cluster dev is ready: {Words.Count(count, "node")} on 127.0.0.1 from port {firstPort}, logs in "
-            + $"{folder}/NODE/log\nIn another terminal try:");
+            + $"{folder}/NODE/log");
+        foreach (var machine in Enumerable.Reverse(hasMonitors ? _machines : []))
+            terminal.Output.WriteLine(machine.MonitorAddress is { } address
+                ? $"Live page of {machine.Name}: http://{address}/"
+                : $"{machine.Name} runs without a monitor; see {machine.MonitorLog}");
+        terminal.Output.WriteLine("In another terminal try:");
         if (LocalNode.PathOf(null) != Link) terminal.Output.WriteLine($"  export OCF_SOCKET='{Link}'");
         var hasAgents = File.Exists(Path.Combine(AgentHost.UsualRoot, "resource.d/heartbeat/Dummy"));
         terminal.Output.WriteLine($"""

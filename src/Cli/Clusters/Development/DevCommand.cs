@@ -17,20 +17,21 @@ internal static class DevCommand
         var port = NumberOption.Create(
             "--port", "PORT", "The UDP port of n1; the others follow", 15415, 1024, ushort.MaxValue - MaxNodes);
         var token = NumberOption.Create("--token", "SECONDS", "Silence after which a node is lost", 3, most: 60);
+        var noMonitor = new Option<bool>("--no-monitor") { Description = "Start no monitors, and so no live page" };
         var machine = new Option<string?>("--machine") { Description = "Be the process of one machine", Hidden = true };
         var command = new Command("dev", "Run a real cluster with fencing on this machine, without root, until Ctrl-C")
         {
-            nodes, port, token, machine, Power(),
+            nodes, port, token, noMonitor, machine, Power(),
         };
         command.SetAction(async parsed =>
         {
             try
             {
                 if (parsed.GetValue(machine) is not { } name)
-                    return await new DevCluster(Folder, parsed.GetValue(nodes), terminal)
+                    return await new DevCluster(Folder, parsed.GetValue(nodes), !parsed.GetValue(noMonitor), terminal)
                         .RunAsync(parsed.GetValue(port), parsed.GetValue(token));
                 using var running = DevCluster.Share(Folder);
-                return new DevMachine(new MachineFolder(Folder, name), terminal).Run();
+                return new DevMachine(new MachineFolder(Folder, name), !parsed.GetValue(noMonitor), terminal).Run();
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {

@@ -9,12 +9,12 @@ namespace Ocf.Cli;
 /// A process that stands for one machine and its power switch. It adopts every orphan below it, so a power-off reaches
 /// the node and all daemons that its agents have started, without root.
 /// </summary>
-internal sealed class DevMachine(MachineFolder folder, Terminal terminal)
+internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal terminal)
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
 
-    // Zero while the node does not run.
-    private int _node;
+    // Zero while the process does not run.
+    private int _node, _monitor;
 
     /// <summary>The command that starts this program.</summary>
     public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
@@ -61,29 +61,40 @@ internal sealed class DevMachine(MachineFolder folder, Terminal terminal)
 
     private void PowerOn()
     {
-        if (_node != 0) return;
         Directory.CreateDirectory(folder.Run);
         Environment.SetEnvironmentVariable("HA_RSCTMP", folder.Run);
         Environment.SetEnvironmentVariable("HA_VARRUN", folder.Run);
         Environment.SetEnvironmentVariable("NOTIFY_SOCKET", null);
+        if (_node == 0)
+            _node = Start(
+                folder.Log, folder.ProcessId, "node", "run", "--no-realtime", "--config", folder.Config,
+                "--node", folder.Name, "--data", folder.At("data"), "--socket", folder.Socket,
+                "--fence-agents", folder.Cluster, "--agents", AgentHost.UsualRoot);
+        // A free port, so that several clusters can run, and the same one after a reboot, for an open page.
+        if (_monitor == 0 && hasMonitor)
+            _monitor = Start(
+                folder.MonitorLog, folder.MonitorProcessId, "monitor", "--socket", folder.Socket,
+                "--state-dir", folder.At("monitor"), "--listen", folder.MonitorAddress ?? "127.0.0.1:0");
+    }
+
+    private static int Start(string log, string idFile, params string[] command)
+    {
         var environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
-        string[] arguments =
-        [
-            "-c", """exec "$@" < /dev/null >> "$0" 2>&1""", folder.Log, .. Program, "node", "run", "--no-realtime",
-            "--config", folder.Config, "--node", folder.Name, "--data", folder.At("data"), "--socket", folder.Socket,
-            "--fence-agents", folder.Cluster, "--agents", AgentHost.UsualRoot,
-        ];
+        string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. Program, .. command];
         var spec = new ChildSpec(
             "/bin/sh", arguments, [.. environment.Select(each => $"{each.Key}={each.Value}")], "", default, true);
         var started = Spawn.Start(spec, 0, 1, 2);
         if (started < 0)
             throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-started)}");
-        File.WriteAllText(folder.ProcessId, $"{_node = started}\n");
+        File.WriteAllText(idFile, $"{started}\n");
+        return started;
     }
 
     /// <summary>Only children are killed, whose ids cannot be reused before this thread has reaped them.</summary>
     private void PowerOff()
     {
+        // The monitor first: a machine without power cannot report that its node has ended.
+        if (_monitor != 0) Libc.Signal(_monitor, Libc.Kill);
         if (_node != 0) Libc.Signal(_node, Libc.Kill);
         for (_node = 0; Reap(); Thread.Sleep(1))
             foreach (var process in Directory.EnumerateDirectories("/proc"))
@@ -102,12 +113,19 @@ internal sealed class DevMachine(MachineFolder folder, Terminal terminal)
         int ended;
         while ((ended = Libc.Wait(-1, out var status, Libc.WaitNoHang)) > 0)
         {
+            if (ended == _monitor) ForgetMonitor();
             if (ended != _node) continue;
             ForgetNode();
             terminal.Error.WriteLine($"{folder.Name}: the node has {(status == 0 ? "stopped" : "died")}");
         }
 
         return ended == 0;
+    }
+
+    private void ForgetMonitor()
+    {
+        _monitor = 0;
+        if (File.Exists(folder.MonitorProcessId)) File.Delete(folder.MonitorProcessId);
     }
 
     private void ForgetNode()

@@ -17,6 +17,16 @@ internal sealed record MachineFolder(string Cluster, string Name)
     /// <summary>Exists while the node runs.</summary>
     public string ProcessId => At("pid");
 
+    public string MonitorLog => At("monitor.log");
+
+    /// <summary>Exists while the monitor runs.</summary>
+    public string MonitorProcessId => At("monitor.pid");
+
+    /// <summary>Null until the monitor has listened for the first time.</summary>
+    public string? MonitorAddress => !File.Exists(MonitorLog) ? null : File.ReadLines(MonitorLog)
+        .Select(line => line.Split('/') is ["listening on http:", "", var address, ""] ? address : null)
+        .FirstOrDefault(address => address is not null);
+
     public string At(string file) => Path.Combine(Cluster, Name, file);
 
     /// <param name="request"><c>on</c> or <c>off</c>.</param>

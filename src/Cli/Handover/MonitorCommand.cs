@@ -1,0 +1,34 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Runtime.InteropServices;
+using Ocf.Monitor;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf monitor</c> hands over to <c>ocf-monitor</c>, so that a node contains no web server.</summary>
+internal static class MonitorCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var command = MonitorOptions.CreateCommand();
+        command.SetAction(parsed => ProcessImage.Replace([.. FindProgram(), .. OptionsOf(parsed)], terminal));
+        return command;
+    }
+
+    private static string[] FindProgram()
+    {
+        var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
+        if (ProgramFile.WhyNotRunnable(program) is not { } why) return [program];
+        // A dotnet tool has one executable only.
+        return File.Exists($"{program}.dll")
+            ? [Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()), $"{program}.dll"]
+            : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
+    }
+
+    private static IEnumerable<string> OptionsOf(ParseResult parsed) =>
+        from given in parsed.CommandResult.Children.OfType<OptionResult>()
+        where given is { Implicit: false, Option.Recursive: false }
+        from value in given.Tokens.Select(token => $"={token.Value}").DefaultIfEmpty("")
+        select given.Option.Name + value;
+}

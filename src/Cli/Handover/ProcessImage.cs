@@ -1,0 +1,34 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Cli;
+
+/// <summary>Replaces this process by another program, so that signals, streams and exit code need no relay.</summary>
+internal static partial class ProcessImage
+{
+    /// <returns>An exit code, if that fails.</returns>
+    public static int Replace(string[] command, Terminal terminal)
+    {
+        RemoveDiagnosticSocket();
+        // The generated marshaller for an array of strings can overflow in checked code.
+        _ = Exec(command[0], [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0]);
+        terminal.Error.WriteLine($"ocf: cannot run {command[0]}: {Marshal.GetLastPInvokeErrorMessage()}");
+        return ExitCode.Unavailable;
+    }
+
+    /// <summary>The runtime removes it only at an exit, and the next runtime needs the same name.</summary>
+    private static void RemoveDiagnosticSocket()
+    {
+        try
+        {
+            var pattern = $"dotnet-diagnostic-{Environment.ProcessId}-*-socket";
+            foreach (var socket in Directory.GetFiles(Path.GetTempPath(), pattern)) File.Delete(socket);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // Only profilers use it, so the command runs all the same.
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Exec(string path, ReadOnlySpan<nint> arguments);
+}

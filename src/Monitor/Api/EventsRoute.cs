@@ -1,0 +1,88 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// <c>/events</c>: the feed as server-sent events. An id is <c>SEQUENCE-TIME</c>, because the number alone also exists
+/// in the feed of another node, and in one that has begun anew.
+/// </summary>
+internal sealed class EventsRoute(IClusterObserver observer, TimeProvider time)
+{
+    /// <summary>A number from the future gives a gap, and then all that is kept.</summary>
+    private const long OfAnotherFeed = long.MaxValue;
+
+    private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15), WriteTimeout = TimeSpan.FromSeconds(60);
+
+    public async Task ServeAsync(HttpContext context)
+    {
+        var request = context.Request;
+        // A browser that reconnects repeats its URL, so the header wins.
+        var id = (string?)request.Headers["Last-Event-ID"] ?? (string?)request.Query["after"]
+            ?? await IdAtAsync(observer.LastSequence);
+        if (id.Split('-') is not { Length: 1 or 2 } parts
+            || !parts.All(part => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out _)))
+        {
+            await context.AnswerAsync(400, "'after' and Last-Event-ID take the id of an event, or a sequence number");
+            return;
+        }
+
+        var after = long.Parse(parts[0], CultureInfo.InvariantCulture);
+        if (parts.Length == 2 && await IdAtAsync(after) is var known && known.Contains('-') && known != id)
+            after = OfAnotherFeed;
+        context.Response.ContentType = "text/event-stream";
+        context.Response.Headers["X-Accel-Buffering"] = "no";
+        if (HttpMethods.IsHead(request.Method)) return;
+        // With this id a client that is disconnected before its first event misses nothing.
+        await WriteAsync(context, $"retry: 1000\nid: {id}\n\n");
+        await FollowAsync(context, after);
+    }
+
+    private async Task FollowAsync(HttpContext context, long after)
+    {
+        await using var feed = observer.FollowAsync(after, context.RequestAborted).GetAsyncEnumerator();
+        while (true)
+        {
+            var next = feed.MoveNextAsync().AsTask();
+            while (!await EndsBeforeHeartbeatAsync(next)) await WriteAsync(context, ": heartbeat\n\n");
+            if (!await next) return;
+            var name = feed.Current.Change.Kind == ChangeKind.Gap ? "gap" : "change";
+            await WriteAsync(context, $"event: {name}\nid: {IdOf(feed.Current)}\ndata: {JsonOf(feed.Current)}\n\n");
+        }
+    }
+
+    private async Task<bool> EndsBeforeHeartbeatAsync(Task task)
+    {
+        await task.WaitAsync(Heartbeat, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return task.IsCompleted;
+    }
+
+    /// <summary>It does not throw when the client is gone: an enumerator that still waits cannot be disposed.</summary>
+    private async Task WriteAsync(HttpContext context, string text)
+    {
+        await using var deadline = time.CreateTimer(_ => context.Abort(), null, WriteTimeout, Timeout.InfiniteTimeSpan);
+        await context.Response.WriteAsync(text);
+    }
+
+    /// <summary>The bare number if the feed does not have that entry.</summary>
+    private async Task<string> IdAtAsync(long sequence) =>
+        sequence > 0 && sequence <= observer.LastSequence
+        && await observer.FollowAsync(sequence - 1, CancellationToken.None).FirstAsync() is var entry
+        && entry.Sequence == sequence ? IdOf(entry) : $"{sequence}";
+
+    private static string IdOf(FeedEntry entry) => $"{entry.Sequence}-{entry.Change.At}";
+
+    /// <summary>Never with <see cref="Change.Value"/>, which may be secret.</summary>
+    private static string JsonOf(FeedEntry entry) => new JsonObject
+    {
+        ["sequence"] = entry.Sequence,
+        ["time"] = entry.Time.UtcDateTime,
+        ["kind"] = entry.Change.Kind.Name(),
+        ["node"] = entry.Change.Node,
+        ["subject"] = entry.Change.Subject,
+        ["state"] = entry.Change.State,
+        ["count"] = entry.Change.Count,
+        ["text"] = entry.Change.Text,
+    }.ToJsonString();
+}

@@ -1,0 +1,41 @@
+using Ocf.Client;
+
+namespace Ocf.Monitor;
+
+/// <summary><c>/status</c>: the output of <c>ocf status -o json</c>, written once for each reading.</summary>
+internal sealed class StatusRoute(IClusterObserver observer)
+{
+    private readonly Lock _gate = new();
+    private ClusterStatus? _written;
+    private ReadOnlyMemory<byte> _json;
+
+    public async Task ServeAsync(HttpContext context)
+    {
+        var snapshot = await observer.GetAsync(context.RequestAborted);
+        if (!snapshot.IsAnswering)
+        {
+            await context.AnswerAsync(503, snapshot.Problem);
+            return;
+        }
+
+        var json = JsonOf(snapshot);
+        context.Response.ContentType = "application/json";
+        context.Response.ContentLength = json.Length;
+        // In pieces, or Kestrel would keep a copy of the whole for each slow reader.
+        for (var sent = 0; sent < json.Length; sent += HttpLimits.BufferBytes)
+            await context.Response.Body.WriteAsync(
+                json[sent..Math.Min(json.Length, sent + HttpLimits.BufferBytes)], context.RequestAborted);
+    }
+
+    private ReadOnlyMemory<byte> JsonOf(Snapshot snapshot)
+    {
+        lock (_gate)
+        {
+            if (ReferenceEquals(_written, snapshot.Status)) return _json;
+            using var stream = new MemoryStream();
+            StatusJson.Write(snapshot.Status, snapshot.TakenAt, stream);
+            _written = snapshot.Status;
+            return _json = stream.GetBuffer().AsMemory(0, (int)stream.Length);
+        }
+    }
+}

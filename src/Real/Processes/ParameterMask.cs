@@ -1,0 +1,67 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Removes the values of parameters from an agent's message. The message becomes part of the status, whose readers,
+/// such as the monitor, may not read the configuration.
+/// </summary>
+internal static partial class ParameterMask
+{
+    /// <summary>A message of this length may have been cut in the middle of a value.</summary>
+    private const int ShortestCut = 300;
+
+    private const int MaxLength = 400;
+
+    public static string Apply(string message, IReadOnlyList<KeyValuePair<string, string>> parameters)
+    {
+        if (message == "") return "";
+        var values = parameters.SelectMany(each => ValuesOf(each.Key, each.Value))
+            .OrderByDescending(each => each.Text.Length).ToList();
+        var masked = new StringBuilder();
+        // Values may overlap, so the search goes on within a match.
+        for (int at = 0, hiddenUntil = 0; at < message.Length && masked.Length < MaxLength; at++)
+        {
+            var found = values.Find(each => each.IsAt(message, at));
+            if (at >= hiddenUntil) masked.Append(found?.Mask ?? $"{message[at]}");
+            hiddenUntil = Math.Max(hiddenUntil, at + (found?.Text.Length ?? 0));
+        }
+
+        return masked.ToString();
+    }
+
+    /// <summary>A password in a connection string, on a command line, or in a URL.</summary>
+    [GeneratedRegex(
+        """(?<before>(pass(word|wd|phrase)?|pwd|secret|api.?key) ?= ?|--pass(word)? )"""
+        + """(?<secret>'[^'\n]*'|\\?"[^"\n]+"|[^\s"\\]+)|(?<before>://[^\s:/@]*:)(?<secret>[^\s/"]+)(?=@)""",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    public static partial Regex Embedded();
+
+    private static IEnumerable<Value> ValuesOf(string name, string value)
+    {
+        if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)) yield break;
+        foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            if (line.Length >= ResolvedParameters.MinRedacted || ParameterName.IsPassword(name))
+                yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");
+        foreach (Match found in Embedded().Matches(value))
+            if (found.Groups["secret"].Value.Trim('\'', '"') is not "" and var secret)
+                yield return new(secret, ParameterName.Redacted);
+    }
+
+    private sealed record Value(string Text, string Mask)
+    {
+        /// <summary>Only a secret counts within a word: <c>data</c> is not repeated by "database".</summary>
+        public bool IsAt(string message, int at)
+        {
+            var rest = message.AsSpan(at);
+            if (!rest.StartsWith(Text)) return message.Length >= ShortestCut && Text.AsSpan().StartsWith(rest);
+            return (Mask == ParameterName.Redacted && Text.Length >= ResolvedParameters.MinRedacted)
+                || (IsBoundary(message, at) && IsBoundary(message, at + Text.Length));
+        }
+
+        private static bool IsBoundary(string text, int at) =>
+            at == 0 || at == text.Length || !char.IsLetterOrDigit(text[at - 1]) || !char.IsLetterOrDigit(text[at]);
+    }
+}
