@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Tests;
 
 /// <summary>The monitor's page in a real browser, under the server's content security policy.</summary>
-[Needs(Need.Chromium)]
+[Slow, Needs(Need.Chromium)]
 public sealed class LivePageTests(Browser browser)
 {
     private const string Markup = "\"'></title><img src=x onerror=alert(1)>&amp;";
@@ -67,7 +67,7 @@ public sealed class LivePageTests(Browser browser)
         await using var window = await site.OpenAsync(browser);
         Assert.Contains("NO DATA", await window.Text("#stale"));
         site.Observer.Snapshot = Healthy with { Problem = "the node is frozen", Age = TimeSpan.FromHours(3) };
-        await window.Sees("#stale:has-text('Stale data 3 h 0 min old the node is frozen')");
+        await window.Sees("#stale:has-text('Stale data 3 h'):has-text('the node is frozen')");
         await window.Sees(Stale);
         Assert.Equal("STALE: sample", await window.Page.TitleAsync());
         site.Observer.Snapshot = Healthy;

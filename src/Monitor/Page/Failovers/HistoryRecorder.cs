@@ -75,7 +75,8 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
         }
     }
 
-    private static bool IsChanging(Snapshot snapshot) => snapshot is { IsAnswering: true, Status.IsQuorate: true }
+    private static bool IsChanging(Snapshot snapshot) =>
+        snapshot is { IsAnswering: true, Status.Details.IsQuorate: true }
         && (!snapshot.Status.IsComplete
             || snapshot.Status.Resources.Any(each => each.Instances.Any(one => one.State.IsChanging())));
 }

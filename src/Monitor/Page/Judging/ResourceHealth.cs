@@ -34,7 +34,8 @@ internal sealed record ResourceHealth(ResourceSummary Resource, Severity Severit
             if (!resource.IsManaged || resource.RunsOn.Any(paused.Contains)) return Is(Severity.Warning, "unmanaged");
             if (resource.IsDisabled) return Is(Severity.Warning, "disabled, still running");
             if (isComplete && running < wanted) return Is(Severity.Warning, $"{running} of {wanted} started");
-            if (resource.Instances.Any(each => each.FailCount > 0)) return Is(Severity.Warning, $"{state}, has failed");
+            if (resource.Instances.Any(each => each.FailCount > 0))
+                return Is(Severity.Warning, $"{state}, failed earlier");
             return Is(resource.Obstacle == "" ? Severity.Ok : Severity.Warning, state);
 
             bool Has(ResourceState one) => resource.Instances.Any(each => each.State == one);

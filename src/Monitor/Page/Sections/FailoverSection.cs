@@ -6,7 +6,7 @@ namespace Ocf.Monitor;
 /// <summary>The recent failovers, each on the timeline of a rehearsal.</summary>
 internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
 {
-    private const int MaxServices = 5;
+    private const int MaxServices = 3;
 
     public Html Render()
     {

@@ -60,11 +60,13 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var all = cluster.Resources;
         if (all.Length == 0) return Tile("resources", "Resources", Severity.Inactive, "none", "configured");
+        var troubled = all.Count(each => each.Severity > Severity.Ok);
         var disabled = all.Count(each => each.Severity == Severity.Inactive);
         return Tile(
             "resources", "Resources", all[0].Severity,
             $"{all.Count(each => each.Resource.RunsOn.Any()):N0} of {all.Length - disabled:N0}",
-            disabled == 0 ? "running" : $"running, {disabled:N0} more disabled");
+            troubled > 0 ? $"running, {troubled:N0} to check"
+            : disabled > 0 ? $"running, {disabled:N0} more disabled" : "running");
     }
 
     private Html Fencing()

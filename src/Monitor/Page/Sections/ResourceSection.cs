@@ -20,13 +20,13 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         ResourceHealth[] found = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
         var shown = found.Where(
             (each, place) => query.ShowsAll || place < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
-        var count = (words.Length == 0 ? "" : $"{found.Length:N0} of ") + Count(cluster.Resources.Length, "resource");
+        var count = (words.Length == 0 ? "" : $"{found.Length:N0} of ") + $"{cluster.Resources.Length:N0}";
         var toggle = query.ShowsAll ? $"Show the first {ShownRows}" : $"Show all {found.Length:N0}";
         return $"""
             <section id="resources"><div class="bar"><h2>Resources</h2><span id="count" class="quiet">{count}</span>
             <input id="filter" type="search" maxlength="80" placeholder="Filter ( / )" autocomplete="off"
             aria-label="Filter by name, group, agent, state or node:NAME" spellcheck="false"></div>
-            <div>{Html.Each(shown, Row)}</div>
+            <div id="rows">{Html.Each(shown, Row)}</div>
             {Html.If(found.Length > ShownRows, $"<button id=\"all\" type=\"button\">{toggle}</button>")}</section>
             """;
     }
@@ -78,7 +78,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             $"<li>{Time(each.At, cluster.Now)}<span>{each.Action} on {each.Node}: {each.Reason}</span></li>");
         var locations = details.Bans.Concat(details.Moves).Where(each => resource.IsPartOf(each.Resource));
         return $"""
-            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{Places(places)}</ul>
+            <div class="more"><p class="quiet">{resource.Agent}</p><ul class="places">{Places(resource, places)}</ul>
             <ul>{Html.Each(locations, Location)}</ul><ul class="log">{log}</ul></div>
             """;
     }
@@ -88,13 +88,14 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         {Html.If(each.Until > 0, $"until {Time(each.Until * 1000, cluster.Now)}")}</li>
         """;
 
-    private static Html Places(IReadOnlyList<PlaceSummary>? places)
+    private static Html Places(ResourceSummary resource, IReadOnlyList<PlaceSummary>? places)
     {
         if (places is null) return $"<li>Asking the node…</li>";
         if (places.Count == 0) return $"<li>The node cannot explain the placement now.</li>";
         return Html.Each(
-            places.OrderByDescending(each => each.Score).GroupBy(each => each.Text + ScoreOf(each.Score)),
-            same => $"<li><b>{string.Join(", ", same.Select(each => each.Node))}</b>: {same.Key}</li>");
+            places.OrderByDescending(each => (resource.MayBeOn(each.Node), each.Score))
+                .GroupBy(each => each.Text + ScoreOf(each.Score)),
+            same => $"<li>{string.Join(", ", same.Select(each => each.Node))}: <b>{same.Key}</b></li>");
     }
 
     private static string ScoreOf(int? score) => score switch

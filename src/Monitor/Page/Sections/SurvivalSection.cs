@@ -17,7 +17,7 @@ internal static class SurvivalSection
         var unknown = nodes.Where(node => node.Verdict == SurvivalVerdict.Unknown)
             .GroupBy(node => node.WhyUnknown, node => node.Node);
         string[] spare = [.. nodes.Where(node => node.Verdict == SurvivalVerdict.Survives).Select(node => node.Node)];
-        var which = spare.Length == nodes.Count ? "any one node" : AnyOf(spare, 4);
+        var which = spare.Length == nodes.Count ? "any one node" : spare.Length > 3 ? "any other node" : AnyOf(spare);
         Html yes = $"""<li class="sign ok"><b>Yes, if {which} fails:</b> all that runs now would run again.</li>""";
         Html more = $"""
             <li data-key="more"><details><summary>{Count(outages.Length - ShownEntries, "more risk")}</summary>
@@ -33,14 +33,14 @@ internal static class SurvivalSection
     }
 
     private static Html No(IGrouping<(string Loss, string Reason, string Remedy), string> same) => $"""
-        <li class="sign warning"><b>Not if {AnyOf([.. same], MaxNames)} fails:</b> {same.Key.Loss}.
+        <li class="sign warning"><b>Not if {AnyOf([.. same])} fails:</b> {same.Key.Loss}.
         <p>Cause: {same.Key.Reason}.</p><p class="quiet">Remedy: {same.Key.Remedy}.</p></li>
         """;
 
     private static Html Unknown(string title, string why) =>
         $"""<li class="sign unknown"><b>{title}:</b> {why}.</li>""";
 
-    private static string AnyOf(string[] nodes, int limit) => (nodes.Length > 1 ? "any of " : "") + Some(nodes, limit);
+    private static string AnyOf(string[] nodes) => (nodes.Length > 1 ? "any of " : "") + Some(nodes, MaxNames);
 
     private static string LossOf(Outage outage)
     {
