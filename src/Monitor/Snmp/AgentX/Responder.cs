@@ -1,0 +1,83 @@
+namespace Ocf.Monitor;
+
+/// <summary>Answers the master's requests (RFC 2741, 7.2.2 to 7.2.4). Nothing is writable.</summary>
+internal static class Responder
+{
+    /// <summary>With one more variable, a response still fits an SNMP datagram.</summary>
+    private const int MaxResponseBytes = 60_000;
+
+    /// <summary>The payload of the response; null if the request takes none.</summary>
+    public static PduWriter? Answer(Pdu request, IMibView view)
+    {
+        try
+        {
+            return request.Type switch
+            {
+                PduType.Get or PduType.GetNext or PduType.GetBulk => Read(request, view),
+                PduType.TestSet => Response(AgentXError.NotWritable, index: 1),
+                PduType.CommitSet => Response(AgentXError.CommitFailed),
+                PduType.UndoSet => Response(AgentXError.UndoFailed),
+                PduType.CleanupSet => null,
+                _ => Response(AgentXError.ParseError),
+            };
+        }
+        catch (InvalidDataException)
+        {
+            return Response(AgentXError.ParseError);
+        }
+    }
+
+    private static PduWriter Read(Pdu request, IMibView view)
+    {
+        var reader = request.Reader();
+        if (request.HasContext && !reader.Octets().IsEmpty) return Response(AgentXError.UnsupportedContext);
+        var isBulk = request.Type == PduType.GetBulk;
+        var nonRepeaters = isBulk ? reader.UInt16() : int.MaxValue;
+        var repetitions = isBulk ? reader.UInt16() : 0;
+        List<SearchRange> ranges = [];
+        while (!reader.IsAtEnd)
+        {
+            var (start, isInclusive) = reader.Oid();
+            ranges.Add(new(start, isInclusive, reader.Oid().Name));
+        }
+
+        var variables = request.Type == PduType.Get
+            ? ranges.Select(range => new VarBind(range.Start, view.Get(range.Start)))
+            : ranges.Take(nonRepeaters).Select(range => Next(range, view))
+                .Concat(Repeat([.. ranges.Skip(nonRepeaters)], repetitions, view));
+        var response = Response(AgentXError.None);
+        foreach (var variable in variables)
+        {
+            if (response.Length > MaxResponseBytes) return isBulk ? response : Response(AgentXError.TooBig);
+            response.VarBind(variable);
+        }
+
+        return response;
+    }
+
+    private static IEnumerable<VarBind> Repeat(SearchRange[] ranges, int repetitions, IMibView view)
+    {
+        for (var hasMore = true; hasMore && repetitions > 0; repetitions--)
+        {
+            hasMore = false;
+            for (var i = 0; i < ranges.Length; i++)
+            {
+                var next = Next(ranges[i], view);
+                ranges[i] = new(next.Name, IsInclusive: false, ranges[i].End);
+                hasMore |= next.Value.Type != SnmpType.EndOfMibView;
+                yield return next;
+            }
+        }
+    }
+
+    private static VarBind Next(SearchRange range, IMibView view) =>
+        view.Next(range.Start, range.IsInclusive) is { } next
+        && (range.End.Length == 0 || next.Name.AsSpan().SequenceCompareTo(range.End) < 0)
+            ? next
+            : new(range.Start, new(SnmpType.EndOfMibView));
+
+    private static PduWriter Response(AgentXError error, ushort index = 0) =>
+        new PduWriter().UInt32(0).UInt16((ushort)error).UInt16(index);
+
+    private readonly record struct SearchRange(uint[] Start, bool IsInclusive, uint[] End);
+}

@@ -1,0 +1,104 @@
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>The cluster, its nodes, links, views and quorum in OCF-MIB.</summary>
+internal static class MembershipTables
+{
+    public static MibTable[] Of(Snapshot snapshot) =>
+        [Cluster(snapshot), Nodes(snapshot), Links(snapshot), Views(snapshot), Quorum(snapshot)];
+
+    private static MibTable Cluster(Snapshot snapshot) => MibTable
+        .Of<StatusDetails>(3, "Cluster", snapshot.IsAnswering ? [snapshot.Status.Details] : [], "The whole cluster.")
+        .Text("View", _ => snapshot.Status.ViewName, "The id of the view, as in ocf status; empty without one.")
+        .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has quorum.")
+        .Text("Coordinator", _ => snapshot.Status.Coordinator, "The oldest member; empty without a view.")
+        .Truth("Complete", _ => snapshot.Status.IsComplete,
+            "Whether every member has reported its resources. If not, instances may be missing.")
+        .Number("NodesConfigured", _ => snapshot.Status.Nodes.Count, "The nodes, including remote ones.")
+        .Number("NodesOnline", _ => snapshot.Status.Nodes.Count(node => node.IsMember), "The nodes in the view.")
+        .Choice<SurvivalVerdict>("NextFailure", _ => Worst([.. snapshot.Survival.Select(node => node.Verdict)]),
+            "Whether all running services would survive the failure of any one node.")
+        .Number("Revision", row => (long)row.Revision, "The revision of the configuration that this node runs.")
+        .Text("Version", row => row.Version, "The release that this node runs.")
+        .Time("DaemonStartTime", _ => snapshot.Inventory?.StartedAt, "When this node started, and its counters too.")
+        .Text("QuorumRule", _ => snapshot.Quorum?.Rule, "What has decided on quorum, such as majority or two-node.")
+        .Number("VotesExpected", _ => snapshot.Quorum?.Nodes.Sum(node => (long)node.Votes), "The votes of all nodes.")
+        .Number("VotesPresent", _ => snapshot.Quorum?.Nodes.Sum(node => node.IsMember ? node.Votes : 0L),
+            "The votes of the members.")
+        .Truth("WitnessReachable", _ => snapshot.Quorum?.Witness?.IsReached,
+            "Whether this node reaches the arbiter or quorum disk; absent without one.")
+        .Build();
+
+    private static SurvivalVerdict Worst(List<SurvivalVerdict> verdicts) =>
+        verdicts.Contains(SurvivalVerdict.Outage) ? SurvivalVerdict.Outage
+        : verdicts.Count == 0 || verdicts.Contains(SurvivalVerdict.Unknown) ? SurvivalVerdict.Unknown
+        : SurvivalVerdict.Survives;
+
+    private static MibTable Nodes(Snapshot snapshot)
+    {
+        NodeSurvival Survival(NodeSummary node) => snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
+            ?? NodeSurvival.Unknown(node.Name, node.IsMember ? "it has not been reported" : "it is not a member");
+
+        return MibTable.Of(4, "Node", snapshot.Status.Nodes, "The configured nodes.")
+            .Key("Name", row => row.Name, "The name of the node.")
+            .Choice<NodeCondition>("State", row => row.Condition, "An unclean node is lost and not yet fenced.")
+            .Truth("Remote", row => row.IsRemote, "Whether it is a remote node.")
+            .Number("Votes", row => snapshot.Quorum?.Nodes.Where(each => each.Name == row.Name).Sum(each => each.Votes),
+                "Its votes.")
+            .Choice<SurvivalVerdict>("Survival", row => Survival(row).Verdict,
+                "Whether all running services would survive if it failed now. See ocfOutageTable.")
+            .Number("ServicesAtRisk",
+                row => Survival(row) is { Verdict: not SurvivalVerdict.Unknown } known ? known.Services : null,
+                "The services that would stay down or without a primary if it failed now.")
+            .Text("SurvivalReason",
+                row => Survival(row).WhyUnknown + string.Join("; ", Survival(row).Outages.Select(each => each.Reason)),
+                "Why ocfNodeSurvival is outage or unknown.")
+            .Build();
+    }
+
+    private static MibTable Links(Snapshot snapshot) => MibTable
+        .Of(5, "Link", snapshot.Peers.SelectMany(LinksTo), "The links from this node to other nodes and to routers.")
+        .Key("Peer", row => row.Peer.Node, "The name of the node, or the address of the router.")
+        .Key("Network", row => row.Network,
+            "Empty for all networks together. Each of several networks also has a row while the peer is reachable.")
+        .Choice<NetworkCondition>("State", row => row.State, "Whether it carries heartbeats in both directions.")
+        .Choice<PeerCondition>("PeerState", row => row.Peer.Condition, "A peer is suspect after half a token.")
+        .Gauge("MissedHeartbeats", row => row.Missed, "How many of the last twenty were lost or late.")
+        .Gauge("RoundTripMicroseconds", row => (long?)row.Peer.RoundTrip?.TotalMicroseconds,
+            "The last round trip to the peer, over any network.")
+        .Build();
+
+    private static IEnumerable<Link> LinksTo(PeerEvidence peer)
+    {
+        var state = peer.IsOneWay || peer.Condition is not (PeerCondition.Alive or PeerCondition.Suspect)
+            ? NetworkCondition.Down
+            : peer.IsLossy || peer.IsLossyThere ? NetworkCondition.Lossy : NetworkCondition.Up;
+        yield return new(peer, "", state, peer.Missed);
+        foreach (var each in peer.Networks)
+        {
+            var isImpaired = each is { Condition: NetworkCondition.Up, IsImpairedThere: true };
+            yield return new(peer, each.Network, isImpaired ? NetworkCondition.Lossy : each.Condition, each.Missed);
+        }
+    }
+
+    private static MibTable Views(Snapshot snapshot) => MibTable
+        .Of(6, "View", snapshot.Inventory?.Views, "The last views of this node since ocfDaemonStartTime.")
+        .Index("Epoch", row => (long)ViewId.FromPacked(row.Id).Epoch, "The epoch of the view.")
+        .Index("Founder", row => ViewId.FromPacked(row.Id).Founder.Index, "The number of the node that proposed it.")
+        .Time("Time", row => row.At, "When this node installed it.")
+        .Truth("Quorate", row => row.IsQuorate, "Whether it had quorum.")
+        .Number("Size", row => row.Members.Count, "The number of its nodes.")
+        .Text("Members", row => string.Join(' ', row.Members), "Its nodes, oldest first and separated by spaces.")
+        .Build();
+
+    private static MibTable Quorum(Snapshot snapshot) => MibTable
+        .Of(7, "Zone", snapshot.Quorum?.Zones, "Quorum by zone. The other scopes are ocfQuorate and ocfGroupQuorate.")
+        .Key("Name", row => row.Name, "The name of the zone.")
+        .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has the quorum of the zone.")
+        .Choice<LossEffect>("Loss", row => row.Loss, "What the loss of the whole zone would mean for the other nodes.")
+        .Build();
+
+    private sealed record Link(PeerEvidence Peer, string Network, NetworkCondition State, int Missed);
+}

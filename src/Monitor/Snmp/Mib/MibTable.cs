@@ -1,0 +1,77 @@
+namespace Ocf.Monitor;
+
+/// <summary>A table with its definition and its rows. A group of scalars has no keys, and one row.</summary>
+/// <param name="Number">Below <c>ocfObjects</c>.</param>
+/// <param name="Keys">The columns of the index. They come first, and are not accessible.</param>
+/// <param name="Indices">Of the rows, ascending.</param>
+internal sealed record MibTable(
+    uint Number, string Name, string Description, MibObject[] Keys, MibColumn[] Columns, uint[][] Indices)
+{
+    /// <summary>Below the enterprise number for examples (RFC 5612), because Ocf has none.</summary>
+    public static readonly uint[] Root = [1, 3, 6, 1, 4, 1, 32473, 2002];
+
+    public static readonly Comparer<uint[]> Order = Comparer<uint[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
+
+    private readonly uint[] _entry = Keys.Length == 0 ? [.. Root, 1, Number] : [.. Root, 1, Number, 1];
+
+    public static TableBuilder<TRow> Of<TRow>(uint number, string name, IEnumerable<TRow>? rows, string description) =>
+        new(number, name, rows ?? [], description);
+
+    /// <summary>Null if the name is in none of the columns.</summary>
+    public SnmpValue? Get(uint[] name)
+    {
+        var column = ColumnOf(name);
+        if (column < 0 || column >= Columns.Length) return null;
+        var row = RowOf(name);
+        return (row < 0 ? null : Columns[column].Read(row)) ?? new(SnmpType.NoSuchInstance);
+    }
+
+    /// <summary>The variables after that name, in order.</summary>
+    public IEnumerable<VarBind> After(uint[] name, bool isInclusive = false)
+    {
+        var column = ColumnOf(name);
+        if (column >= Columns.Length) return [];
+        if (column < 0) return From(0, 0);
+        var row = RowOf(name);
+        return From((int)column, row < 0 ? ~row : isInclusive ? row : row + 1);
+    }
+
+    /// <summary>Adds the indices and all values that are no measurements.</summary>
+    public void AddStateTo(ref HashCode hash)
+    {
+        MibColumn[] state = [.. Columns.Where(column => !column.IsMeasurement)];
+        for (var row = 0; row < Indices.Length; row++)
+        {
+            foreach (var part in Indices[row]) hash.Add(part);
+            foreach (var column in state)
+            {
+                var value = column.Read(row).GetValueOrDefault();
+                hash.Add((value.Type, value.Number));
+                hash.AddBytes(value.Octets);
+            }
+        }
+    }
+
+    private IEnumerable<VarBind> From(int column, int row)
+    {
+        for (; column < Columns.Length; column++, row = 0)
+            for (; row < Indices.Length; row++)
+                if (Columns[column].Read(row) is { } value)
+                    yield return new([.. _entry, (uint)(Keys.Length + column + 1), .. Indices[row]], value);
+    }
+
+    /// <summary>Negative before the first column, and at least their count after the last.</summary>
+    private long ColumnOf(uint[] name) => name.Length > _entry.Length && name.AsSpan().StartsWith(_entry)
+        ? (long)name[_entry.Length] - Keys.Length - 1
+        : Order.Compare(name, _entry) <= 0 ? -1 : Columns.Length;
+
+    private int RowOf(uint[] name) => Array.BinarySearch(Indices, name[(_entry.Length + 1)..], Order);
+}
+
+/// <summary>What OCF-MIB says of an object.</summary>
+/// <param name="Name">Without the prefix of the module and the table.</param>
+internal sealed record MibObject(string Name, string Syntax, string Description);
+
+/// <param name="IsMeasurement">It changes in a cluster at rest, so it does not count for <c>ocfGeneration</c>.</param>
+/// <param name="Read">By row; null if the value is unknown.</param>
+internal sealed record MibColumn(MibObject Definition, bool IsMeasurement, Func<int, SnmpValue?> Read);

@@ -1,0 +1,37 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Ocf.Monitor;
+
+/// <summary>The textual conventions <c>OcfText</c> and <c>OcfKey</c>.</summary>
+internal static class MibText
+{
+    public const int MaxTextBytes = 1000;
+
+    /// <summary>An OID has at most 128 parts, and some indices have two keys.</summary>
+    public const int MaxKeyBytes = 48;
+
+    /// <summary>Trap handlers read one variable per line, so an agent's message must not bring a line break.</summary>
+    public static byte[] Encode(string text)
+    {
+        if (text.Any(char.IsControl)) text = string.Concat(text.Select(each => char.IsControl(each) ? ' ' : each));
+        var bytes = Encoding.UTF8.GetBytes(text);
+        return bytes.Length <= MaxTextBytes ? bytes : Cut(bytes, MaxTextBytes, "...");
+    }
+
+    /// <summary>It depends on the name alone, so it is the same on every node and after every change.</summary>
+    public static uint[] Key(string name)
+    {
+        var bytes = Encoding.UTF8.GetBytes(name);
+        if (bytes.Length > MaxKeyBytes)
+            bytes = Cut(bytes, MaxKeyBytes, $"~{Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 8)}");
+        return [(uint)bytes.Length, .. bytes];
+    }
+
+    private static byte[] Cut(byte[] utf8, int limit, string suffix)
+    {
+        var end = limit - suffix.Length;
+        while ((utf8[end] & 0xc0) == 0x80) end--;
+        return [.. utf8.AsSpan(0, end), .. Encoding.ASCII.GetBytes(suffix)];
+    }
+}

@@ -1,0 +1,16 @@
+namespace Ocf.Monitor;
+
+/// <param name="Tables">Ascending by number.</param>
+internal sealed record MibView(MibTable[] Tables) : IMibView
+{
+    public SnmpValue Get(uint[] name) =>
+        Tables.Select(table => table.Get(name)).FirstOrDefault(value => value.HasValue) ?? new(SnmpType.NoSuchObject);
+
+    public VarBind? Next(uint[] name, bool isInclusive)
+    {
+        foreach (var table in Tables)
+            foreach (var variable in table.After(name, isInclusive))
+                return variable;
+        return null;
+    }
+}

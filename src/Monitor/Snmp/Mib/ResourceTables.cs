@@ -1,0 +1,131 @@
+using Ocf.Client;
+using Ocf.Monitoring;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>Resources, fencing and the outages after the next failure in OCF-MIB.</summary>
+internal static class ResourceTables
+{
+    private enum Summary
+    {
+        Unknown,
+        Stopped,
+        Started,
+        Promoted,
+        Changing,
+        Degraded,
+        Failed,
+    }
+
+    private enum DeviceState
+    {
+        Unknown,
+        Ok,
+        Failed,
+    }
+
+    public static MibTable[] Of(Snapshot snapshot) =>
+    [
+        Resources(snapshot.Status, snapshot.Status.IsComplete), Instances(snapshot.Status), Groups(snapshot.Status),
+        Devices(snapshot), Fencing(snapshot.Status), Outages(snapshot),
+    ];
+
+    private static MibTable Resources(ClusterStatus status, bool isComplete) => MibTable
+        .Of(8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
+        .Key("Name", row => row.Id, "The id of the resource.")
+        .Choice<Summary>("State", row => Summarize(row, isComplete),
+            "The first that holds for any instance: failed, degraded, promoted, started, changing, unknown, stopped.")
+        .Text("Nodes", row => string.Join(' ', row.RunsOn), "The nodes that report it running, separated by spaces.")
+        .Text("Parent", row => row.Group == row.Id ? "" : row.Group, "Its resource group; empty without one.")
+        .Text("Agent", row => row.Agent, "Its agent, such as ocf:heartbeat:IPaddr2.")
+        .Truth("Enabled", row => !row.IsDisabled, "Whether it should run.")
+        .Truth("Managed", row => row.IsManaged, "Whether the cluster starts and stops it.")
+        .Number("MigrationThreshold", row => row.MigrationThreshold,
+            "The fail count at which it leaves a node; zero for never.")
+        .Text("Obstacle", row => row.Obstacle, "What keeps it from its target state; empty if nothing does.")
+        .Build();
+
+    private static Summary Summarize(ResourceSummary resource, bool isComplete)
+    {
+        bool Any(Func<ResourceState, bool> holds) => resource.Instances.Any(each => holds(each.State));
+        if (Any(state => state is ResourceState.Failed or ResourceState.StopFailed)) return Summary.Failed;
+        if (resource.Instances.Any(each => each.IsDegraded)) return Summary.Degraded;
+        if (Any(state => state == ResourceState.Promoted)) return Summary.Promoted;
+        if (resource.RunsOn.Any()) return Summary.Started;
+        if (Any(state => state is not (ResourceState.Stopped or ResourceState.Unknown))) return Summary.Changing;
+        return !isComplete || Any(state => state == ResourceState.Unknown) ? Summary.Unknown : Summary.Stopped;
+    }
+
+    private static MibTable Instances(ClusterStatus status) => MibTable
+        .Of(9, "Instance", from each in status.Resources from instance in each.Instances select (each.Id, instance),
+            "Each resource on each member, unless it is stopped there and has not failed.")
+        .Key("Resource", row => row.Id, "The id of the resource.")
+        .Key("Node", row => row.instance.Node, "The name of the node.")
+        .Choice<ResourceState>("State", row => row.instance.State,
+            "Its state there. Expected, departing and departed are the steps of a live migration.")
+        .Number("FailCount", row => row.instance.FailCount, "Its fail count there.")
+        .Truth("Degraded", row => row.instance.IsDegraded, "Whether it runs, but not as it should.")
+        .Text("Reason", row => row.instance.Reason, "Why it is degraded, or why it last failed.")
+        .Build();
+
+    private static MibTable Groups(ClusterStatus status) => MibTable
+        .Of(10, "ResourceGroup", status.Resources.Where(each => each.Group != each.Id).GroupBy(each => each.Group),
+            "The resource groups.")
+        .Key("Name", row => row.Key, "The id of the group.")
+        .Number("Size", row => row.Count(), "The number of its resources.")
+        .Text("Nodes", row => string.Join(' ', row.First().RunsOn.Where(on => row.All(one => one.RunsOn.Contains(on)))),
+            "The nodes that report all its resources running, separated by spaces.")
+        .Build();
+
+    private static MibTable Devices(Snapshot snapshot)
+    {
+        DeviceCheck? Check(string id) => snapshot.Inventory?.DeviceChecks.FirstOrDefault(each => each.Device == id);
+        static DeviceState State(DeviceSummary device) => device.Problem != "" ? DeviceState.Failed
+            : device.AnsweredSecondsAgo is null ? DeviceState.Unknown : DeviceState.Ok;
+
+        return MibTable.Of(11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
+            .Key("Name", row => row.Id, "The id of the device.")
+            .Choice<DeviceState>("State", row => State(row), "Failed if any member cannot rely on it.")
+            .Text("Agent", row => row.Agent, "Its fence agent.")
+            .Text("Targets", row => string.Join(' ', row.Targets), "The nodes that it can fence, separated by spaces.")
+            .Gauge("CheckAgeSeconds", row => Check(row.Id)?.AgeSeconds, "The time since any member checked it.")
+            .Text("Problem", row => row.Problem, "Which members cannot rely on it, and why.")
+            .Build();
+    }
+
+    private static MibTable Fencing(ClusterStatus status)
+    {
+        var rows = status.Details.Fencing.Reverse().GroupBy(line => (line.At / 1000, line.Target))
+            .SelectMany(same => same.Index());
+        return MibTable.Of(12, "Fence", rows, "The last attempts at fencing, and those that this node has pending.")
+            .Index("Second", row => row.Item.At / 1000, "ocfFenceTime in seconds since 1970; zero without one.")
+            .Key("Target", row => row.Item.Target, "The node to be fenced.")
+            .Index("Ordinal", row => row.Index + 1, "Distinguishes the attempts within one second.")
+            .Text("Outcome", row => row.Item.Outcome, "One of pending, confirmed, failed and unknown.")
+            .Time("Time", row => row.Item.At == 0 ? null : row.Item.At, "When the last device answered.")
+            .Text("Device", row => row.Item.Device, "The devices that were used.")
+            .Text("Executor", row => row.Item.Executor, "The node that ran the fence agent.")
+            .Text("Reason", row => row.Item.Why, "Why the target was to be fenced.")
+            .Text("Result", row => row.Item.Text, "The details of the outcome.")
+            .Build();
+    }
+
+    private static MibTable Outages(Snapshot snapshot)
+    {
+        var rows =
+            from node in snapshot.Survival
+            from outage in node.Outages
+            from service in outage.Down.Concat(outage.WithoutPrimary)
+            select (node.Node, service, outage);
+        return MibTable.Of(13, "Outage", rows, "The services that would be lost if a node failed now; 200 per node.")
+            .Key("Node", row => row.Node, "The node that would fail.")
+            .Key("Service", row => row.service, "The resource, resource group or clone that would be lost.")
+            .Truth("PrimaryOnly", row => row.outage.WithoutPrimary.Contains(row.service),
+                "Whether it would still run, but without a promoted instance.")
+            .Choice<OutageCause>("Cause", row => row.outage.Cause, "What would prevent its recovery.")
+            .Text("Reason", row => row.outage.Reason, "The details of the cause.")
+            .Text("Remedy", row => row.outage.Remedy, "How to prevent the outage.")
+            .Build();
+    }
+}

@@ -1,0 +1,83 @@
+using System.Text.Json;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// Declares each object once, for the subagent and for the generated OCF-MIB. Columns and the values of enumerations
+/// are numbered in order, so new ones go last. A null value is unknown, and is not served.
+/// </summary>
+internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<TRow> rows, string summary)
+{
+    private readonly List<(MibObject Definition, Func<TRow, uint[]> Read)> _keys = [];
+    private readonly List<MibColumn> _columns = [];
+    private TRow[] _sorted = [];
+
+    /// <summary>A part of the index, and a column with the whole name.</summary>
+    public TableBuilder<TRow> Key(string name, Func<TRow, string> read, string description)
+    {
+        _keys.Add((new($"{name}Key", "OcfKey", $"The key of ocf{table}{name}."), row => MibText.Key(read(row))));
+        return Text(name, read, description);
+    }
+
+    public TableBuilder<TRow> Index(string name, Func<TRow, long> read, string description)
+    {
+        _keys.Add((new(name, "Unsigned32 (0..4294967295)", description), row => [uint.CreateTruncating(read(row))]));
+        return this;
+    }
+
+    public TableBuilder<TRow> Text(string name, Func<TRow, string?> read, string description) => Add(
+        new(name, "OcfText", description),
+        row => read(row) is { } text ? new(SnmpType.OctetString, Octets: MibText.Encode(text)) : null);
+
+    public TableBuilder<TRow> Truth(string name, Func<TRow, bool?> read, string description) => Add(
+        new(name, "TruthValue", description),
+        row => read(row) is { } truth ? new(SnmpType.Integer, truth ? 1u : 2u) : null);
+
+    public TableBuilder<TRow> Choice<T>(string name, Func<TRow, T?> read, string description) where T : struct, Enum
+    {
+        var values = Enum.GetValues<T>();
+        var labels = values.Select((value, i) => $"{JsonNamingPolicy.CamelCase.ConvertName($"{value}")}({i + 1})");
+        return Add(
+            new(name, $"INTEGER {{ {string.Join(", ", labels)} }}", description),
+            row => read(row) is { } value ? new(SnmpType.Integer, (uint)(Array.IndexOf(values, value) + 1)) : null);
+    }
+
+    public TableBuilder<TRow> Number(string name, Func<TRow, long?> read, string description) =>
+        Add(new(name, "Unsigned32", description), row => Saturated(read(row)));
+
+    public TableBuilder<TRow> Gauge(string name, Func<TRow, long?> read, string description) =>
+        Add(new(name, "Gauge32", description), row => Saturated(read(row)), isMeasurement: true);
+
+    public TableBuilder<TRow> Counter(string name, Func<TRow, long?> read, string description) => Add(
+        new(name, "Counter32", description),
+        row => read(row) is { } count ? new(SnmpType.Counter32, uint.CreateTruncating(count)) : null,
+        isMeasurement: true);
+
+    /// <param name="read">In milliseconds since 1970.</param>
+    public TableBuilder<TRow> Time(string name, Func<TRow, long?> read, string description) => Add(
+        new(name, "DateAndTime", description),
+        row => read(row) is { } at ? DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(at)) : null);
+
+    public MibTable Build()
+    {
+        SortedDictionary<uint[], TRow> byIndex = new(MibTable.Order);
+        foreach (var row in rows) byIndex[_keys.Count == 0 ? [0] : [.. _keys.SelectMany(key => key.Read(row))]] = row;
+        _sorted = [.. byIndex.Values];
+        return new(number, table, summary, [.. _keys.Select(key => key.Definition)], [.. _columns], [.. byIndex.Keys]);
+    }
+
+    private static SnmpValue? Saturated(long? value) =>
+        value is { } known ? new(SnmpType.Gauge32, uint.CreateSaturating(known)) : null;
+
+    private static SnmpValue DateAndTime(DateTimeOffset at) => new(SnmpType.OctetString, Octets:
+    [
+        (byte)(at.Year >> 8), (byte)(at.Year & 0xff), (byte)at.Month, (byte)at.Day,
+        (byte)at.Hour, (byte)at.Minute, (byte)at.Second, (byte)(at.Millisecond / 100), (byte)'+', 0, 0,
+    ]);
+
+    private TableBuilder<TRow> Add(MibObject definition, Func<TRow, SnmpValue?> read, bool isMeasurement = false)
+    {
+        _columns.Add(new(definition, isMeasurement, row => read(_sorted[row])));
+        return this;
+    }
+}

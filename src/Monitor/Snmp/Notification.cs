@@ -1,0 +1,27 @@
+using Ocf.Monitoring;
+using Ocf.Nodes;
+
+namespace Ocf.Monitor;
+
+/// <summary>A row of <c>ocfLogTable</c>, whose columns are also the variables of the notification.</summary>
+/// <param name="Position">In the feed: that of its change, or else that of the last change before it.</param>
+internal sealed record Notification(long Sequence, long Position, NotificationType Type, Change Change)
+{
+    public static MibTable Table(IEnumerable<Notification> rows) => MibTable
+        .Of(90, "Log", rows, $"The last {NotificationQueue.Capacity} notifications of this run, sent or not.")
+        .Index("Index", row => row.Sequence, "The same as ocfLogSequence.")
+        .Number("Sequence", row => row.Sequence, "Consecutive, so a gap shows that notifications were lost.")
+        .Text("Type", row => row.Type.Name, "The name of the notification.")
+        .Time("Time", row => row.Change.At, "When it happened, which may be long before it is sent.")
+        .Text("Node", row => row.Change.Node, "The node that it is about; empty if it is about the monitor.")
+        .Text("Subject", row => row.Change.Subject, "The resource, network, zone, device, group or transaction.")
+        .Text("State", row => row.Change.State, "The new state in one word, or empty.")
+        .Number("Count", row => row.Change.Count, "A number that the notification defines, or zero.")
+        .Number("Epoch", row => (long)ViewId.FromPacked(row.Change.View).Epoch,
+            "The epoch of the local node's view after the change; zero without a view, or if unknown.")
+        .Truth("Quorate", row => row.Change.IsQuorate, "Whether that view had quorum; false if the epoch is zero.")
+        .Number("Change", row => row.Type.Kind is null ? 0 : row.Position,
+            "The number of the change in the monitor's event stream; zero if it is about the monitor.")
+        .Text("Text", row => row.Change.Text, "What happened, in one line.")
+        .Build();
+}

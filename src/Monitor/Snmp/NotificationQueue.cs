@@ -1,0 +1,95 @@
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>Numbers and logs notifications, and keeps them in order until the master has taken them.</summary>
+internal sealed class NotificationQueue(long sequence, long position, TimeProvider time)
+{
+    public const int Capacity = 1000;
+
+    private readonly Lock _gate = new();
+    private readonly List<Notification> _waiting = [];
+    private readonly Queue<Notification> _log = [];
+    private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private MibTable? _table;
+    private long _sent, _dropped, _unreported;
+
+    public QueueCounters Counters
+    {
+        get
+        {
+            lock (_gate) return new(sequence, _waiting.Count, _sent, _dropped);
+        }
+    }
+
+    public MibTable Log
+    {
+        get
+        {
+            lock (_gate) return _table ??= Notification.Table(_log);
+        }
+    }
+
+    public void Add(FeedEntry entry)
+    {
+        lock (_gate)
+        {
+            position = entry.Sequence;
+            if (NotificationType.Of(entry.Change) is { } type) Enqueue(type, entry.Change);
+        }
+    }
+
+    /// <summary>A notification about the subagent itself.</summary>
+    public void Add(NotificationType type, string text, long count = 0)
+    {
+        var now = time.GetUtcNow().ToUnixTimeMilliseconds();
+        lock (_gate) Enqueue(type, new Change(default, "", "", "", text, now, Count: count));
+    }
+
+    /// <param name="grown">Completes with the next addition.</param>
+    public Notification? Peek(out Task grown)
+    {
+        lock (_gate)
+        {
+            grown = _grown.Task;
+            return _waiting.FirstOrDefault();
+        }
+    }
+
+    public void RemoveFirst(bool wasSent)
+    {
+        lock (_gate)
+        {
+            _waiting.RemoveAt(0);
+            if (wasSent) _sent++;
+            else _dropped++;
+
+            // Few managers compare sequence numbers. One report waits at a time, so that reports cause no storm.
+            if (_unreported == 0 || _waiting.Exists(each => each.Type == NotificationType.Dropped)) return;
+            Add(NotificationType.Dropped, $"{_unreported} notifications were dropped from a full queue", _unreported);
+            _unreported = 0;
+        }
+    }
+
+    private void Enqueue(NotificationType type, Change change)
+    {
+        if (_waiting.Count == Capacity)
+        {
+            // The first may be in flight. The newest is never dropped, so that a later number reveals each gap.
+            var victim = _waiting.FindIndex(1, each => each.Type.IsBulk);
+            if (victim < 0) victim = _waiting.FindIndex(1, each => each.Type != NotificationType.Dropped);
+            _waiting.RemoveAt(victim);
+            (_dropped, _unreported) = (_dropped + 1, _unreported + 1);
+        }
+
+        var notification = new Notification(++sequence, position, type, change);
+        _waiting.Add(notification);
+        if (_log.Count == Capacity) _log.Dequeue();
+        _log.Enqueue(notification);
+        _table = null;
+        _grown.SetResult();
+        _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+}
+
+internal sealed record QueueCounters(long LastSequence, int Waiting, long Sent, long Dropped);

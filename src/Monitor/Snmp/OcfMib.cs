@@ -1,0 +1,85 @@
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>The current contents of OCF-MIB. The cluster's tables are built on demand, once per snapshot.</summary>
+internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue, TimeProvider time)
+{
+    private static readonly TimeSpan MaxReuse = TimeSpan.FromSeconds(1);
+
+    private readonly int _run = Random.Shared.Next(1, int.MaxValue);
+    private volatile StatusDetails _identity = StatusDetails.Empty;
+    private Snapshot? _snapshot;
+    private MibTable[] _tables = [];
+    private long _changes, _readAt;
+    private TimeSpan _reuse;
+    private int _state;
+
+    /// <summary>For one caller at a time.</summary>
+    public async Task<IMibView> ReadAsync(CancellationToken cancellation)
+    {
+        var snapshot = _snapshot is not null && time.GetElapsedTime(_readAt) < _reuse
+            ? _snapshot
+            : await RefreshAsync(cancellation);
+
+        // Beginning at the run's random number, so that a restart during a walk shows too.
+        var generation = (_run + _changes) & uint.MaxValue;
+        var monitor = MibTable.Of(1, "Monitor", [queue.Counters], "The monitor, whether or not its node answers.")
+            .Number("Generation", _ => generation,
+                "The first object of a walk. It changes with any row or value of the cluster but gauges and counters.")
+            .Truth("Answering", _ => snapshot.IsAnswering,
+                "Whether the local node answers. If not, all objects that describe the cluster are absent.")
+            .Text("Problem", _ => snapshot.Problem, "Why the local node does not answer; else empty.")
+            .Number("LastSequence", row => row.LastSequence, "The ocfLogSequence of the newest notification.")
+            .Gauge("QueuedNotifications", row => row.Waiting, "The notifications that wait for the master agent.")
+            .Counter("SentNotifications", row => row.Sent, "The notifications that it has taken in this run.")
+            .Counter("DroppedNotifications", row => row.Dropped, "Those that it refused, or that a full queue dropped.")
+            .Build();
+        var end = MibTable.Of(99, "End", [snapshot], "The end of a walk.")
+            .Text("EndView", row => row.IsAnswering ? row.Status.ViewName : null, "The same as ocfView.")
+            .Number("EndGeneration", _ => generation,
+                "The same as ocfGeneration. A walk in which the two differ has spanned a change.")
+            .Build();
+        return new MibView([monitor, Identity(), .. _tables, queue.Log, end]);
+    }
+
+    public async Task<VarBind[]> VariablesAsync(Notification notification, CancellationToken cancellation)
+    {
+        if (_identity.Node == "") _identity = (await observer.GetAsync(cancellation)).Status.Details;
+        return [.. Identity().After([]), .. Notification.Table([notification]).After([])];
+    }
+
+    private MibTable Identity() => MibTable.Of(2, "Identity", [_identity], "The sender of a notification.")
+        .Text("ClusterName", row => row.Cluster, "The name of the cluster; empty until the node has answered once.")
+        .Text("LocalNode", row => row.Node, "The name of this node; empty until it has answered once.")
+        .Number("MonitorRun", _ => _run, "A random number that changes when the monitor restarts.")
+        .Build();
+
+    private async Task<Snapshot> RefreshAsync(CancellationToken cancellation)
+    {
+        var began = time.GetTimestamp();
+        var reading = observer.GetAsync(cancellation);
+        var hasWaited = !reading.IsCompleted;
+        var snapshot = (await reading) with { Age = TimeSpan.Zero, Sequence = 0 };
+        if (snapshot != _snapshot) Rebuild(snapshot);
+
+        // The master asks for each variable separately. While changes keep invalidating the snapshot, a walk would
+        // wait for the node at each of them; this leaves it half of the time.
+        _readAt = time.GetTimestamp();
+        var cost = hasWaited ? time.GetElapsedTime(began, _readAt) : TimeSpan.Zero;
+        _reuse = cost < MaxReuse ? cost : MaxReuse;
+        return _snapshot = snapshot;
+    }
+
+    private void Rebuild(Snapshot snapshot)
+    {
+        _identity = snapshot.Status.Details;
+        var current = snapshot.IsAnswering ? snapshot : Snapshot.None;
+        _tables = [.. MembershipTables.Of(current), .. ResourceTables.Of(current), .. ServiceTables.Of(current)];
+        var hash = new HashCode();
+        foreach (var table in _tables) table.AddStateTo(ref hash);
+        var state = hash.ToHashCode();
+        if (state != _state) _changes++;
+        _state = state;
+    }
+}

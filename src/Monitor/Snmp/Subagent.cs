@@ -1,0 +1,130 @@
+using System.Net.Sockets;
+
+namespace Ocf.Monitor;
+
+/// <summary>Serves OCF-MIB through snmpd, and turns changes into notifications (paper 4.6).</summary>
+internal sealed class Subagent
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(3);
+
+    /// <summary>A monitor that starts together with its node reports that start.</summary>
+    private static readonly TimeSpan RecentHistory = TimeSpan.FromMinutes(1);
+
+    private readonly MasterAddress _master;
+    private readonly IClusterObserver _observer;
+    private readonly TimeProvider _time;
+    private readonly TextWriter _log;
+    private readonly NotificationCursor _cursor;
+    private readonly NotificationQueue _queue;
+    private readonly OcfMib _mib;
+    private readonly Throttle _throttle;
+    private string _reported = "";
+
+    public Subagent(
+        MasterAddress master, IClusterObserver observer, string? stateDirectory, TimeProvider time, TextWriter log)
+    {
+        (_master, _observer, _time, _log) = (master, observer, time, log);
+        var since = (time.GetUtcNow() - RecentHistory).ToUnixTimeMilliseconds();
+        _cursor = new(stateDirectory, observer.LastSequence, since, log);
+        _queue = new(_cursor.Sequence, _cursor.Position, time);
+        _mib = new(observer, _queue, time);
+        _throttle = new(time);
+    }
+
+    public async Task RunAsync(CancellationToken stop)
+    {
+        _queue.Add(NotificationType.Started, "the monitor has started");
+        using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
+        var following = FollowAsync(stop);
+        var serving = KeepServingAsync(stop, abort.Token);
+        await await Task.WhenAny(following, serving);
+        _queue.Add(NotificationType.Stopped, "the monitor is stopping");
+        abort.CancelAfter(StopTimeout);
+        await Task.WhenAll(following, serving);
+    }
+
+    private async Task FollowAsync(CancellationToken stop)
+    {
+        try
+        {
+            var isHistory = _cursor.Position == 0;
+            await foreach (var entry in _observer.FollowAsync(_cursor.Position, stop))
+            {
+                isHistory &= entry.Change.At < _cursor.Since;
+                if (!isHistory) _queue.Add(entry);
+            }
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The next run goes on at the cursor.
+        }
+    }
+
+    private async Task KeepServingAsync(CancellationToken stop, CancellationToken abort)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            try
+            {
+                await ServeAsync(abort);
+            }
+            catch (Exception error) when (error is IOException or SocketException or InvalidDataException
+                                              or OperationCanceledException)
+            {
+                if (!stop.IsCancellationRequested) Report($"{_master.Explain(error)} (retrying every second)");
+                await Task.Delay(RetryInterval, _time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+    }
+
+    private async Task ServeAsync(CancellationToken abort)
+    {
+        using var timeout = new CancellationTokenSource(ResponseTimeout, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, abort);
+        var cancellation = either.Token;
+        using var socket = new Socket(_master.EndPoint.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+        if (socket.AddressFamily != AddressFamily.Unix) socket.NoDelay = true;
+        await socket.ConnectAsync(_master.EndPoint, cancellation);
+        await using var session = new AgentXSession(socket, () => _mib.ReadAsync(cancellation));
+        await session.OpenAsync(MibTable.Root, cancellation);
+        Report("serving OCF-MIB");
+        Notification? next;
+        do
+        {
+            timeout.CancelAfter(ResponseTimeout);
+            next = _queue.Peek(out var grown);
+            await (next is null ? IdleAsync(session, grown, cancellation) : SendAsync(session, next, cancellation));
+        }
+        while (next?.Type != NotificationType.Stopped);
+
+        await session.CloseAsync(cancellation);
+    }
+
+    private async Task SendAsync(AgentXSession session, Notification notification, CancellationToken cancellation)
+    {
+        await _throttle.WaitAsync(cancellation);
+        var variables = await _mib.VariablesAsync(notification, cancellation);
+        var wasSent = await session.NotifyAsync(notification.Type.Oid, variables, cancellation);
+        if (!wasSent) Report("it refuses notifications; see its log");
+        _queue.RemoveFirst(wasSent);
+        _cursor.Save(notification.Sequence, notification.Position);
+    }
+
+    private async Task IdleAsync(AgentXSession session, Task grown, CancellationToken cancellation)
+    {
+        using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var first = await Task.WhenAny(session.Ended, grown, Task.Delay(PingInterval, _time, timer.Token));
+        await timer.CancelAsync();
+        await first;
+        if (first != grown) await session.PingAsync(cancellation);
+    }
+
+    private void Report(string state)
+    {
+        if (state != _reported) _log.WriteLine($"snmp: master agent at {_master.Text}: {state}");
+        _reported = state;
+    }
+}

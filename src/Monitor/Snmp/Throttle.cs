@@ -1,0 +1,20 @@
+namespace Ocf.Monitor;
+
+/// <summary>A token bucket for notifications. Its burst fits the default UDP buffer of a receiver.</summary>
+internal sealed class Throttle(TimeProvider time)
+{
+    private const int Burst = 50, PerSecond = 100;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1) / PerSecond;
+
+    private readonly long _origin = time.GetTimestamp();
+    private TimeSpan _due = TimeSpan.MinValue;
+
+    public Task WaitAsync(CancellationToken cancellation)
+    {
+        var now = time.GetElapsedTime(_origin);
+        var earliest = now - (Burst * Interval);
+        _due = (_due > earliest ? _due : earliest) + Interval;
+        return _due > now ? Task.Delay(_due - now, time, cancellation) : Task.CompletedTask;
+    }
+}
