@@ -15,5 +15,7 @@ internal static class Faces
         routes.Map("/status", new StatusRoute(observer).ServeAsync);
         routes.Map("/events", new EventsRoute(observer, TimeProvider.System).ServeAsync, RouteKind.Stream);
         new LivePage(observer, TimeProvider.System).AddTo(routes, work);
+        var subagent = Subagent.From(parsed, observer, log);
+        if (subagent is not null) work.Add(subagent.RunAsync);
     }
 }

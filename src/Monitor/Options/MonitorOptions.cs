@@ -47,8 +47,14 @@ internal static class MonitorOptions
         Description = "Allow an address other than loopback without TLS or without a token",
     };
 
+    public static Option<string?> AgentX { get; } = new("--agentx")
+    {
+        Description = "Serve OCF-MIB and send traps through snmpd: /var/agentx/master, another socket, or tcp:IP:PORT",
+        HelpName = "ADDRESS",
+    };
+
     public static Command CreateCommand() => new("monitor", "Serve metrics, SNMP, alerts, health checks and a page")
     {
-        Socket, StateDirectory, Listen, Certificate, Key, TokenFile, Insecure,
+        Socket, StateDirectory, Listen, Certificate, Key, TokenFile, Insecure, AgentX,
     };
 }

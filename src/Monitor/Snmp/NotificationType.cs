@@ -29,7 +29,8 @@ internal sealed record NotificationType(
         new(9, "ocfViewInstalled", ChangeKind.ViewInstalled, "A new view. Node: its coordinator. Count: its members."),
         new(10, "ocfNodeJoined", ChangeKind.NodeJoined, "A node has joined the view."),
         new(11, "ocfNodeLeft", ChangeKind.NodeLeft, "A node has left the view. State: left if announced, else lost."),
-        new(12, "ocfNodeSuspected", ChangeKind.NodeSuspected, "A node has been silent for half a token."),
+        new(12, "ocfNodeSuspected", ChangeKind.NodeSuspected,
+            "A node has been silent for half a token. Count: the silence in milliseconds."),
         new(13, "ocfLinkUp", ChangeKind.LinkChanged, "The link to a node works. Subject: the network.", ["up"]),
         new(14, "ocfLinkDown", ChangeKind.LinkChanged,
             "The link to a node is impaired. Subject: the network. State: lossy or down."),
@@ -50,7 +51,7 @@ internal sealed record NotificationType(
         new(23, "ocfGroupChanged", ChangeKind.GroupChanged,
             "A process group has other members. Subject: the group. Count: its members."),
         new(24, "ocfTransactionAged", ChangeKind.TransactionAged,
-            "A transaction has been in doubt for a minute. Subject: its id. Count: its age in seconds."),
+            "A transaction is in doubt a minute after it began. Subject: its id. Count: its age in seconds."),
         new(25, "ocfConfigurationChanged", ChangeKind.ConfigurationChanged,
             "The local node has applied a configuration. Count: its revision."),
     ];

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Net.Sockets;
 
 namespace Ocf.Monitor;
@@ -5,6 +6,8 @@ namespace Ocf.Monitor;
 /// <summary>Serves OCF-MIB through snmpd, and turns changes into notifications (paper 4.6).</summary>
 internal sealed class Subagent
 {
+    private const string Serving = "serving OCF-MIB";
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMinutes(1);
@@ -21,7 +24,7 @@ internal sealed class Subagent
     private readonly NotificationQueue _queue;
     private readonly OcfMib _mib;
     private readonly Throttle _throttle;
-    private string _reported = "";
+    private volatile string _reported = "";
 
     public Subagent(
         MasterAddress master, IClusterObserver observer, string? stateDirectory, TimeProvider time, TextWriter log)
@@ -32,6 +35,17 @@ internal sealed class Subagent
         _queue = new(_cursor.Sequence, _cursor.Position, time);
         _mib = new(observer, _queue, time);
         _throttle = new(time);
+    }
+
+    /// <summary>The master has accepted the registration, and the last notification since.</summary>
+    public bool IsConnected => _reported == Serving;
+
+    /// <summary>Null without <c>--agentx</c>.</summary>
+    public static Subagent? From(ParseResult parsed, IClusterObserver observer, TextWriter log)
+    {
+        if (parsed.GetValue(MonitorOptions.AgentX) is not { } address) return null;
+        var master = MasterAddress.Parse(address, parsed.GetValue(MonitorOptions.Insecure));
+        return new(master, observer, parsed.GetValue(MonitorOptions.StateDirectory), TimeProvider.System, log);
     }
 
     public async Task RunAsync(CancellationToken stop)
@@ -90,7 +104,7 @@ internal sealed class Subagent
         await socket.ConnectAsync(_master.EndPoint, cancellation);
         await using var session = new AgentXSession(socket, () => _mib.ReadAsync(cancellation));
         await session.OpenAsync(MibTable.Root, cancellation);
-        Report("serving OCF-MIB");
+        Report(Serving);
         Notification? next;
         do
         {
@@ -108,7 +122,7 @@ internal sealed class Subagent
         await _throttle.WaitAsync(cancellation);
         var variables = await _mib.VariablesAsync(notification, cancellation);
         var wasSent = await session.NotifyAsync(notification.Type.Oid, variables, cancellation);
-        if (!wasSent) Report("it refuses notifications; see its log");
+        Report(wasSent ? Serving : "it refuses notifications; see its log");
         _queue.RemoveFirst(wasSent);
         _cursor.Save(notification.Sequence, notification.Position);
     }

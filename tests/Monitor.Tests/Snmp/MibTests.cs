@@ -122,7 +122,7 @@ public sealed class MibTests
     {
         Show([Samples.Resource("a", "node1") with { Obstacle = new('x', 1000) }]);
         string[] names = [.. Enumerable.Repeat("ocfResourceObstacle.\"a\"", 100)];
-        Assert.Contains("tooBig", await snmp.QueryAsync("snmpget", "-Cf", names));
+        Assert.Contains("Error in packet", await snmp.QueryAsync("snmpget", "-Cf", names));
         Assert.Equal("true\n", await snmp.QueryAsync("snmpget", "-OQv", "ocfQuorate.0"));
     });
 

@@ -63,7 +63,7 @@ internal static class MembershipTables
         .Key("Peer", row => row.Peer.Node, "The name of the node, or the address of the router.")
         .Key("Network", row => row.Network,
             "Empty for all networks together. Each of several networks also has a row while the peer is reachable.")
-        .Choice<NetworkCondition>("State", row => row.State, "Whether it carries heartbeats in both directions.")
+        .Choice<NetworkCondition>("State", row => row.State, "Down if no heartbeats arrive. One-way is lossy.")
         .Choice<PeerCondition>("PeerState", row => row.Peer.Condition, "A peer is suspect after half a token.")
         .Gauge("MissedHeartbeats", row => row.Missed, "How many of the last twenty were lost or late.")
         .Gauge("RoundTripMicroseconds", row => (long?)row.Peer.RoundTrip?.TotalMicroseconds,
@@ -72,9 +72,9 @@ internal static class MembershipTables
 
     private static IEnumerable<Link> LinksTo(PeerEvidence peer)
     {
-        var state = peer.IsOneWay || peer.Condition is not (PeerCondition.Alive or PeerCondition.Suspect)
+        var state = peer.Condition is not (PeerCondition.Alive or PeerCondition.Suspect)
             ? NetworkCondition.Down
-            : peer.IsLossy || peer.IsLossyThere ? NetworkCondition.Lossy : NetworkCondition.Up;
+            : peer.IsLossy || peer.IsLossyThere || peer.IsOneWay ? NetworkCondition.Lossy : NetworkCondition.Up;
         yield return new(peer, "", state, peer.Missed);
         foreach (var each in peer.Networks)
         {
