@@ -35,6 +35,7 @@ internal static class CommandLine
         ("constraint", ConstraintCommand.Create),
         ("property", PropertyCommand.Create),
         ("ticket", TicketCommand.Create),
+        ("alert", AlertCommand.Create),
         ("fence", FenceCommand.Create),
         ("quorum", QuorumCommand.Create),
         ("arbiter", ArbiterCommand.Create),

@@ -56,7 +56,8 @@ public static class CibReader
             Status = status.Nodes,
             Digest = ParameterDigest.Of,
         };
-        return (input, new CibTree(root, sets.Origins, Levels(configuration)));
+        var alerts = configuration?.Child("alerts")?.Children("alert").Select(each => CibAlert.Read(each, sets));
+        return (input, new CibTree(root, sets.Origins, Levels(configuration), [.. alerts ?? []]));
     }
 
     private static List<CibFencingLevel> Levels(CibElement? configuration) =>
@@ -90,7 +91,8 @@ public sealed record Cib(SchedulerInput Input, IReadOnlyList<CibRemark> Unsuppor
 /// <summary>What an import needs of a CIB beyond the input of the scheduler.</summary>
 /// <param name="Origins">See <see cref="AttributeReader.Origins"/>.</param>
 internal sealed record CibTree(
-    CibElement Root, IReadOnlyDictionary<object, CibElement> Origins, IReadOnlyList<CibFencingLevel> Levels);
+    CibElement Root, IReadOnlyDictionary<object, CibElement> Origins, IReadOnlyList<CibFencingLevel> Levels,
+    IReadOnlyList<CibAlert> Alerts);
 
 /// <summary>Devices that are all needed to fence the nodes with a name, a pattern or an attribute.</summary>
 internal sealed record CibFencingLevel(

@@ -15,7 +15,7 @@ public sealed class CibWriter
     }
 
     /// <summary>The nodes, resources, constraints and state of the description.</summary>
-    public static string Write(SchedulerInput input) => new CibWriter().Cib(input, null).ToString();
+    public static string Write(SchedulerInput input) => new CibWriter().Cib(input).ToString();
 
     /// <summary>A configuration with its fence devices. Addresses, votes and timing are no part of a CIB.</summary>
     public static string Write(ClusterConfiguration cluster)
@@ -26,10 +26,11 @@ public sealed class CibWriter
                 "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
                 ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
         var topology = cluster.Topology.Count == 0 ? null : new XElement("fencing-topology", levels);
-        return writer.Cib(ExportedCluster.Of(cluster), topology).ToString();
+        var alerts = cluster.Alerts.Count == 0 ? null : new XElement("alerts", cluster.Alerts.Select(writer.AlertOf));
+        return writer.Cib(ExportedCluster.Of(cluster), topology, alerts).ToString();
     }
 
-    private XElement Cib(SchedulerInput input, XElement? topology) => Element(
+    private XElement Cib(SchedulerInput input, params XElement?[] sections) => Element(
         "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
         ("have-quorum", input.HasQuorum),
         new XElement(
@@ -41,12 +42,33 @@ public sealed class CibWriter
                     Block("utilization", node.Utilization)))),
             new XElement("resources", input.Resources.Select(Resource)),
             Constraints(input),
-            topology),
+            sections),
         new XElement(
             "status",
             input.Status.Select(Node),
             input.Tickets.Count == 0 ? null : new XElement("tickets", input.Tickets.Select(each =>
                 Element("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby))))));
+
+    private XElement AlertOf(Alert alert) => Element(
+        "alert", ("id", alert.Id), ("path", alert.Path), OptionsOf(alert.Options),
+        new XElement("select", alert.Kinds.Select(kind => new XElement(
+            CibAlert.ElementOf(kind),
+            kind == AlertKind.Attributes ? alert.Attributes.Select(it => Element("attribute", ("name", it))) : null))),
+        alert.Recipients.Select(it => Element("recipient", new XAttribute("value", it.Value), OptionsOf(it.Options))));
+
+    private XElement?[] OptionsOf(AlertOptions options)
+    {
+        KeyValuePair<string, string>[] meta =
+        [
+            new("enabled", options.IsEnabled ? "true" : "false"), new("timestamp-format", options.TimestampFormat),
+            new("timeout", $"{(long)options.Timeout.TotalMilliseconds}ms"),
+        ];
+        return
+        [
+            Block("meta_attributes", [new("", 0, null, meta)]),
+            Block("instance_attributes", [new("", 0, null, options.Parameters)]),
+        ];
+    }
 
     private XElement Resource(ResourceDefinition resource) => Element(
         resource.Kind.ToString().ToLowerInvariant(), ("id", resource.Id), ("class", resource.Class),

@@ -30,6 +30,7 @@ public sealed class EverythingTests
         ["resources.process.limits"] = "only real nodes use it",
         ["resources.process.cgroup"] = "only real nodes use it",
         ["resources.on-fail.start=demote"] = "refused: only a monitor demotes",
+        ["alerts"] = "only the monitors of real nodes use it",
         ["plugins"] = "code from outside the product",
     };
 

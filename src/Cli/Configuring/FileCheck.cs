@@ -51,6 +51,9 @@ internal static class FileCheck
         var secrets = SecretCheck.Of(file.Cluster, path);
         foreach (var fault in secrets.Unusable.Concat(secrets.Exposed))
             terminal.Error.WriteLine($"{path}: warning: {fault}");
+        foreach (var alert in file.Cluster.Alerts.Where(each => each.Options.IsEnabled))
+            if (ProgramFile.WhyNotRunnable(alert.Path) is { } why)
+                terminal.Error.WriteLine($"{path}: warning: the agent of the alert {alert.Id}: {why}");
         if (file.Cluster.Quorum.Device?.Arbiter is { } arbiter && arbiter.Fingerprint.All(digit => digit == '0'))
             terminal.Error.WriteLine(
                 $"{path}: warning: the arbiter's vote is missing while 'fingerprint' is a placeholder; write the one "

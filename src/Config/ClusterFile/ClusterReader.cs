@@ -48,6 +48,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
         var (components, tickets) = (cluster.Take("components"), cluster.Take("tickets"));
+        var alerts = new AlertsText(values).Read(cluster.Take("alerts"));
         cluster.NotYet("dlm");
         cluster.Finish();
 
@@ -68,6 +69,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             Orders = constraints.Orders,
             Plugins = plugins,
             Topology = topology,
+            Alerts = alerts,
         };
         DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);

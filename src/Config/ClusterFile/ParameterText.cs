@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>params</c>: what is handed to an agent, in the order of the file.</summary>
+/// <summary>Reads and writes <c>params</c>: what is handed to an agent, in the order of the file.</summary>
 internal static class ParameterText
 {
     public static IReadOnlyList<KeyValuePair<string, string>> Read(ValueReader values, YamlNode? node)
@@ -11,9 +11,8 @@ internal static class ParameterText
         var parameters = new List<KeyValuePair<string, string>>();
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
-            // It becomes OCF_RESKEY_name in the environment of a shell script.
             var name = ParameterName.ForAgent(key.Value);
-            if (name.Length == 0 || !name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-'))
+            if (!IsName(key.Value))
                 values.Diagnostics.Error(
                     key.Place,
                     Codes.BadName,
@@ -37,4 +36,15 @@ internal static class ParameterText
 
         return parameters;
     }
+
+    public static MappingBuilder Write(IReadOnlyList<KeyValuePair<string, string>> parameters)
+    {
+        var text = new MappingBuilder();
+        foreach (var (key, value) in parameters) text.Add(key, value);
+        return text;
+    }
+
+    /// <summary>It becomes a variable in the environment of a shell script.</summary>
+    public static bool IsName(string key) => ParameterName.ForAgent(key) is not "" and var name
+        && name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
 }

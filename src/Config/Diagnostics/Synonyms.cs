@@ -12,6 +12,7 @@ internal static class Synonyms
         "no_quorum_policy" => Mean("no-quorum-policy"),
         "interval" => Mean("monitor"),
         "primitive" => Mean("agent"),
+        "instance_attributes" => Mean("params"),
         "duration" => Mean("for"),
         "split" => Mean("partition"),
         "reboot" => Mean("restart"),

@@ -52,7 +52,7 @@ public static class ClusterList
                    let key = each.Key.Value
                    // A file with errors may have a password anywhere. The token is a time.
                    let isMisplaced = Resources.ParameterName.IsPassword(key) && key != "token"
-                   let mayBeSecret = isParameter || isMisplaced || key is "params" or "exec"
+                   let mayBeSecret = isParameter || isMisplaced || key is "params" or "exec" or "recipients"
                    select each with { Value = In(each.Value, key, mayBeSecret) },
             ],
         };

@@ -36,6 +36,7 @@ internal sealed class ClusterWriter(
         if (constraints.Count > 0) text.Add("constraints", new YamlSequence(default, constraints));
         return text
             .Add("tickets", TicketsText.Write(_cluster.ArbitratedTickets))
+            .Add("alerts", AlertsText.Write(_cluster.Alerts))
             .AddUnlessEmpty("plugins", Plugins())
             .AddUnlessEmpty("components", Components())
             .Mapping;
@@ -145,7 +146,7 @@ internal sealed class ClusterWriter(
                 device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")
             .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
-            .AddUnlessEmpty("params", Parameters(device.Parameters));
+            .AddUnlessEmpty("params", ParameterText.Write(device.Parameters));
         return DeviceModelsWriter.Add(text, devices[device.Index])
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
             .AddUnlessEmpty("delay", Delays(device.Delays))
@@ -205,7 +206,7 @@ internal sealed class ClusterWriter(
     {
         meta.AddOptions(ResourceOptions.Meta, resource);
         text.Add("agent", resource.Agent)
-            .AddUnlessEmpty("params", Parameters(resource.Parameters))
+            .AddUnlessEmpty("params", ParameterText.Write(resource.Parameters))
             .AddOptions(ResourceOptions.Operations, resource)
             .AddUnlessEmpty("process", ProcessText.Write(resource.Process))
             .AddUnlessEmpty("watch", WatchText.Write(resource))
@@ -230,13 +231,6 @@ internal sealed class ClusterWriter(
     {
         var text = new MappingBuilder();
         foreach (var (name, amount) in amounts) text.Add(name, $"{amount}");
-        return text;
-    }
-
-    private static MappingBuilder Parameters(IReadOnlyList<KeyValuePair<string, string>> parameters)
-    {
-        var text = new MappingBuilder();
-        foreach (var (key, value) in parameters) text.Add(key, value);
         return text;
     }
 }

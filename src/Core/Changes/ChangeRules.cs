@@ -37,7 +37,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeElectorate(), .. JudgeLevel(), .. TicketChangeRules.Judge(_now, next, context.Level)];
+            .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(),
+            .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
@@ -88,6 +89,12 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         select new Objection(
             $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
             + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);
+
+    private IEnumerable<Objection> JudgeAlerts()
+    {
+        if (context.Level < Alert.Level && next.Alerts.Count > 0 && _now.Alerts.Count == 0)
+            yield return new Objection($"alerts need protocol level {Alert.Level}; first upgrade all nodes");
+    }
 
     private IEnumerable<Objection> JudgeNumbers()
     {

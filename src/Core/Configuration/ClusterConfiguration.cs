@@ -52,6 +52,9 @@ public sealed record ClusterConfiguration(
     /// <summary>The tickets that arbiters lease. Operators grant all others by hand.</summary>
     internal IReadOnlyList<ArbitratedTicket> ArbitratedTickets { get; init; } = [];
 
+    /// <summary>The agents that monitors call for events.</summary>
+    internal IReadOnlyList<Alert> Alerts { get; init; } = [];
+
     /// <summary>Which actions wait for those of another resource.</summary>
     public IReadOnlyList<OrderConstraint> Orders { get; init; } = [];
 

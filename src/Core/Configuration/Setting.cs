@@ -20,11 +20,15 @@ public readonly partial record struct Setting(
     public const int MaxText = 800;
 
     /// <summary>The value for a log or a screen, which never show a password.</summary>
-    public string Shown =>
+    public string Shown => IsSecretParameter || IsSecretOfAlert ? ParameterName.Redacted : Value;
+
+    private bool IsSecretParameter =>
         (Path.Contains(".params.", StringComparison.Ordinal) || Path.Contains(".exec.", StringComparison.Ordinal))
-        && (ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..]) || HasCredentials)
-            ? ParameterName.Redacted
-            : Value;
+        && (ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..]) || HasCredentials);
+
+    /// <summary>No name gives these away: <c>trap_options</c> holds passwords, and a webhook's URL is one.</summary>
+    private bool IsSecretOfAlert =>
+        Path.Split('.') is ["alerts", _, .., "params" or "recipients", var name] && !ParameterName.IsFromFile(name);
 
     /// <summary>As in <c>postgres://user:password@host</c>, or <c>host=db password=x</c>.</summary>
     private bool HasCredentials =>

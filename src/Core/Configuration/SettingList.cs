@@ -40,6 +40,7 @@ public sealed class SettingList
         foreach (var group in configuration.Groups) AddGroup(group);
         AddConstraints();
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
+        foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
         Hash = HashOf(isVital: true) << LesserBits | HashOf(isVital: false) >> (64 - LesserBits);
     }
@@ -297,6 +298,29 @@ public sealed class SettingList
         Vital($"{path}.expire", Text(ticket.Expire));
         Vital($"{path}.acquire-after", Text(ticket.AcquireAfter));
         Lesser($"{path}.renewal-freq", Text(ticket.RenewalFreq));
+    }
+
+    private void AddAlert(Alert alert)
+    {
+        var path = $"alerts.{alert.Id}";
+        Lesser($"{path}.path", alert.Path);
+        Lesser($"{path}.select", string.Join(' ', alert.Kinds.Select(Alert.WordOf)));
+        if (alert.Attributes.Count > 0) Lesser($"{path}.select-attributes", string.Join(' ', alert.Attributes));
+        AddAlertOptions(path, alert.Options, AlertOptions.Default);
+        foreach (var (index, (value, options)) in alert.Recipients.Index())
+        {
+            Lesser($"{path}.recipients.{Text(index + 1)}", value);
+            AddAlertOptions($"{path}.recipients.{Text(index + 1)}", options, alert.Options);
+        }
+    }
+
+    private void AddAlertOptions(string path, AlertOptions options, AlertOptions inherited)
+    {
+        var (isEnabled, timeout, format, parameters) = options;
+        if (!isEnabled) Lesser($"{path}.enabled", Text(false));
+        if (timeout != inherited.Timeout) Lesser($"{path}.timeout", Text(timeout));
+        if (format != inherited.TimestampFormat) Lesser($"{path}.timestamp-format", format);
+        foreach (var (name, value) in parameters) Lesser($"{path}.params.{name}", value);
     }
 
     private void AddResource(Resource resource)

@@ -63,6 +63,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <inheritdoc cref="ClientRequest.Caller"/>
     public string Caller { get; init; } = "";
 
+    /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.TrustsMonitor"/>.</summary>
+    internal bool IsMonitor { get; set; }
+
     /// <summary>The program may keep something in the cluster, such as a lock, that ends with its connection.</summary>
     public bool IsHolding => _hasUsed && _open.Count > 0;
 
@@ -105,10 +108,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         _open.Add(call);
         if (request.HasOwnRoom) _ownRooms[call] = new Room();
         _hasUsed |= request.Needs >= ClientAccess.Use;
-        return request with
-        {
-            Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer, Caller = Caller,
-        };
+        var isRestricted = access < ClientAccess.Administer && !(IsMonitor && request.TrustsMonitor);
+        return request with { Call = new ClientCall(session, call), IsRestricted = isRestricted, Caller = Caller };
     }
 
     /// <returns>What the program is to be told; null if it does not wait for that any more.</returns>

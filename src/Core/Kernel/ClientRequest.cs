@@ -25,6 +25,9 @@ public abstract record ClientRequest : Message
     /// <summary>Its user is no administrator. It does not travel either, so no program can choose it.</summary>
     public bool IsRestricted { get; init; }
 
+    /// <summary>It is not restricted for the monitor's user either, which needs some secrets for alerts.</summary>
+    internal virtual bool TrustsMonitor => false;
+
     /// <summary>The user and process that the kernel names; empty for the node itself. It does not travel.</summary>
     public string Caller { get; init; } = "";
 

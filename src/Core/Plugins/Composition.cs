@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Ocf.Alerts;
 using Ocf.Changes;
 using Ocf.Configuration;
 using Ocf.Events;
@@ -58,6 +59,7 @@ public static class Composition
         ResourceManager.Kind,
         LockManager.Kind,
         TransactionalStore.Kind,
+        AlertBroker.Kind,
         Reconfiguration.With(LifeSettings.AtLevel),
         MonitoringService.With(IsBuiltIn),
     ];

@@ -58,6 +58,7 @@ internal sealed class ClusterImport(
             Tickets = constraints.Tickets,
             Colocations = constraints.Colocations,
             Orders = constraints.Orders,
+            Alerts = new AlertImport(ledger).Make(tree.Alerts),
         };
     }
 

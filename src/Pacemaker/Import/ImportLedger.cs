@@ -56,12 +56,14 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <summary>A remark may end up in a report, so it shows no password.</summary>
     public static string Describe(string name, string value, CibElement? place)
     {
+        var isSecret = ParameterName.MayBeSecret(name)
+            || place?.Parent is { Name: "instance_attributes", Parent.Name: "alert" or "recipient" };
         while (place is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
             place = place.Parent;
         var owner = place is null or { Name: "cluster_property_set" }
             ? ""
             : $" of {place.Peek("uname") ?? place.Peek("id") ?? $"<{place.Name}>"}";
-        return (ParameterName.MayBeSecret(name) ? name : $"{name}={value.ReplaceLineEndings(" ")}") + owner;
+        return (isSecret ? name : $"{name}={value.ReplaceLineEndings(" ")}") + owner;
     }
 
     private void Add(string path, int line, ImportImpact impact, string what) =>
@@ -94,7 +96,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
         };
         if (element is { IsAsked: false, Parent: { } parent })
         {
-            if (element is { Name: "alerts" or "acls", Content: [] }) return;
+            if (element is { Name: "acls", Content: [] }) return;
             if (Leftovers.Judge($"<{parent.Name}>", element.Name, "", usual) is var (impact, why))
                 Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {why}");
             return;

@@ -36,7 +36,6 @@ internal static class Leftovers
     /// <summary>The first row that matches explains a remark, and ranks it.</summary>
     private static readonly (string Contexts, string Settings, ImportImpact Impact, string Why)[] Known =
     [
-        ("<configuration>", "alerts", Operation, "Ocf runs no alert agents; a client can read the cluster's events"),
         ("<configuration> property", "acls enable-acl", Operation, "grant rights to groups of users with 'access'"),
         ("property", "cluster-recheck-interval", Cosmetic, "rules and failures expire on time here"),
         ("property", "cluster-delay election-timeout *-integration-timeout *-finalization-timeout", Cosmetic,

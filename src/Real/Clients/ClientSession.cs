@@ -72,6 +72,9 @@ internal sealed class ClientSession(
                     if (ask.Request is SayInGroup say) ask = ask with { Request = say with { Process = _process } };
                 }
 
+                if (!MayAdminister && ask?.Request is ClientRequest { TrustsMonitor: true })
+                    calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping)
+                        .ConfigureAwait(false);
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 // Else a program could fill the queue by asking a little on each of ever new connections.

@@ -19,8 +19,13 @@ internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList
             let why = WhyUnusable(each.Value)
             where why is not null
             select $"the agent of {each.Owner}: {each.Name}: {why}";
+        // The monitor reports the files that it cannot use.
+        var ofAlerts =
+            from alert in cluster.Alerts
+            from each in alert.Options.Parameters.Concat(alert.Recipients.SelectMany(one => one.Options.Parameters))
+            select (Owner: alert.Id, Name: each.Key, each.Value);
         var exposed =
-            from each in parameters
+            from each in parameters.Concat(ofAlerts)
             where each.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(each.Name))
             group each by ParameterName.IsFromFile(each.Name) ? each.Value : Path.GetFullPath(clusterFile) into file
             where IsWorldReadable(file.Key)

@@ -34,6 +34,30 @@ public sealed class ExportTests
     }
 
     [Fact]
+    public async Task Alerts_pass_from_crm_text_through_a_cluster_file_to_a_cib()
+    {
+        const string text = """
+            node 1: ash
+            property stonith-enabled=false
+            alert mail "/bin/mail" attributes from=root meta timeout=5s select fencing attributes { site } \
+                to { admin meta timeout=9s attributes from=night } to "/var/log/x"
+            """;
+        var file = (await ProgramRun.Of(new StringReader(text), "import", "-")).Output;
+        var read = Scenarios.ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(file), "x").Value;
+        Assert.NotNull(read);
+        var again = ImportedCluster.Read(("x", CibWriter.Write(read.Cluster)), null).Cluster;
+        Assert.Equal(
+            [
+                "params.from=root", "path=/bin/mail", "recipients.1=admin", "recipients.1.params.from=night",
+                "recipients.1.timeout=9s", "recipients.2=/var/log/x", "select=fencing attributes",
+                "select-attributes=site", "timeout=5s",
+            ],
+            from setting in SettingList.Of(again).All
+            where setting.Path.StartsWith("alerts.mail.")
+            select $"{setting.Path["alerts.mail.".Length..]}={setting.Value}");
+    }
+
+    [Fact]
     public async Task A_cluster_file_that_loses_its_quorum_fences_and_promotes_nothing()
     {
         var run = await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "-f", "db1", "-f", "db2");

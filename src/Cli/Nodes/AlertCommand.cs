@@ -1,0 +1,45 @@
+using System.CommandLine;
+using Ocf.Alerts;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf alert</c>: checks the whole path from this node to the recipients.</summary>
+internal static class AlertCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var id = new Argument<string?>("ALERT")
+        {
+            Description = "Its id in the cluster file; without it all alerts",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var test = ClientCommand.CreateEndless(
+            "test", "Have the monitor of this node send a test alert, and show the results", [id],
+            (parsed, cluster, stop) => TestAsync(parsed.GetValue(id), cluster, terminal, stop));
+        return new Command("alert", "Test the alerts of the cluster file") { test };
+    }
+
+    /// <summary>The timeouts of the agents limit the wait, and so does the node if its monitor hangs.</summary>
+    private static async Task<int> TestAsync(string? id, Cluster cluster, Terminal terminal, CancellationToken stop)
+    {
+        if (id is not null && Scenarios.Names.Check(id, "name of an alert") is { } wrong)
+            throw new CommandFailure(ExitCode.Usage, wrong);
+        try
+        {
+            var (refusal, results) = (await cluster.CallAsync<AlertsAnswered>(new TestAlert(id ?? ""), stop)).Parts[0];
+            if (refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, refusal);
+            foreach (var (target, fault, output) in results)
+            {
+                terminal.Output.WriteLine($"{target}: {(fault == "" ? "the agent succeeded" : fault)}");
+                if (output != "") terminal.Output.WriteLine($"  it printed: {output}");
+            }
+
+            return results.All(each => each.Fault == "") ? ExitCode.Success : ExitCode.Unsatisfied;
+        }
+        catch (OperationCanceledException)
+        {
+            return ExitCode.Interrupted;
+        }
+    }
+}

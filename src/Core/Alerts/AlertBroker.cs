@@ -1,0 +1,165 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Alerts;
+
+/// <summary>
+/// Hands the configured alerts to one monitor on this node (paper 4.6), and warns while they are not delivered. The
+/// node runs no alert agent itself, so none can delay it. Nothing here needs quorum.
+/// </summary>
+internal sealed class AlertBroker(ComponentContext node) : IComponent, IReported
+{
+    public const string MonitorUser = "ocf-monitor";
+
+    private const int MaxTests = 16;
+
+    private readonly SortedList<ulong, ClientCall> _tests = [];
+    private IReadOnlyList<AlertResult> _results = [];
+    private ClientCall? _monitor;
+    private Instant _reportedAt;
+    private bool _isSupervising;
+    private ulong _lastTest;
+
+    public static ComponentKind Kind { get; } = new("alerts", "local", 46)
+    {
+        RunsOnRemoteNodes = true,
+        Create = node => new AlertBroker(node),
+        Messages =
+        [
+            DeliverAlerts.Wire, AlertsAssigned.Wire, TestAlert.Wire, AlertTestOrdered.Wire, ReportAlerts.Wire,
+            AlertsAnswered.Wire,
+        ],
+        Hears = [typeof(CallEnded), typeof(Reconfigured)],
+        Commands = [typeof(CallEnded)],
+    };
+
+    public static TimeSpan ReportInterval { get; } = TimeSpan.FromSeconds(2);
+
+    private static TimeSpan ReportTimeout { get; } = TimeSpan.FromSeconds(30);
+
+    public IEnumerable<string> Warnings =>
+        !Targets.Any() ? []
+        : Obstacle is { } why ? [$"delivers no alerts: {why}"]
+        : _results.Where(each => each.Fault != "").Select(each => $"cannot deliver alert {each.Target}: {each.Fault}");
+
+    private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.Of);
+
+    /// <summary>A silent monitor keeps its task, because it would go on sending when it wakes.</summary>
+    private string? Obstacle =>
+        _monitor is null ? "no monitor is connected; start the service ocf-monitor, or see its log"
+        : _isSupervising ? null
+        : "its monitor does not respond; restart the service ocf-monitor";
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case DeliverAlerts offer:
+                OnOffer(offer, input.Now, effects);
+                break;
+            case ReportAlerts report:
+                OnReport(report, input.Now, effects);
+                break;
+            case TestAlert test:
+                OnTest(test, effects);
+                break;
+            case Reconfigured:
+                Assign(effects);
+                break;
+            case CallEnded ended:
+                OnEnded(ended.Call, effects);
+                break;
+            case AlertReportDue:
+                OnReportDue(input.Now, effects);
+                break;
+        }
+    }
+
+    private static void Refuse(ClientCall call, string why, Effects effects) =>
+        effects.Answer(call, new AlertsAnswered(why, []));
+
+    private void OnOffer(DeliverAlerts offer, Instant now, Effects effects)
+    {
+        if (offer.IsRestricted)
+        {
+            Refuse(offer.Call, $"only the user {MonitorUser} and administrators may read the alerts", effects);
+        }
+        else if (_monitor is not null)
+        {
+            Refuse(offer.Call, "another monitor delivers the alerts of this node", effects);
+        }
+        else
+        {
+            (_monitor, _results) = (offer.Call, []);
+            Assign(effects);
+            Supervise(now, effects);
+        }
+    }
+
+    private void OnReport(ReportAlerts report, Instant now, Effects effects)
+    {
+        if (report.Call.Session != _monitor?.Session)
+        {
+            Refuse(report.Call, "this client does not deliver the alerts", effects);
+            return;
+        }
+
+        if (report.Test == 0) _results = report.Results;
+        else if (_tests.Remove(report.Test, out var call)) effects.Answer(call, new AlertsAnswered("", report.Results));
+        effects.Answer(report.Call, new AlertsAnswered("", []));
+        Supervise(now, effects);
+    }
+
+    private void OnTest(TestAlert test, Effects effects)
+    {
+        var refusal = !Targets.Any(each => test.Id == "" || each.Id == test.Id)
+            ? $"the cluster file has no enabled alert{(test.Id == "" ? "" : $" '{test.Id}'")}"
+            : _tests.Count == MaxTests ? "too many tests are under way; try again" : Obstacle;
+        if (refusal is not null)
+        {
+            Refuse(test.Call, refusal, effects);
+            return;
+        }
+
+        _tests[++_lastTest] = test.Call;
+        effects.Answer(_monitor.GetValueOrDefault(), new AlertTestOrdered(_lastTest, test.Id), isLast: false);
+    }
+
+    private void OnEnded(ClientCall call, Effects effects)
+    {
+        if (call != _monitor) return;
+        _monitor = null;
+        AbortTests("the monitor has ended during the test", effects);
+    }
+
+    private void AbortTests(string why, Effects effects)
+    {
+        foreach (var test in _tests.Values) Refuse(test, why, effects);
+        _tests.Clear();
+    }
+
+    private void OnReportDue(Instant now, Effects effects)
+    {
+        var rest = ReportTimeout - (now - _reportedAt);
+        _isSupervising = rest > TimeSpan.Zero;
+        if (_isSupervising) effects.After(rest, new AlertReportDue());
+        else AbortTests("the monitor does not respond", effects);
+    }
+
+    private void Supervise(Instant now, Effects effects)
+    {
+        _reportedAt = now;
+        if (!_isSupervising) OnReportDue(now, effects);
+    }
+
+    private void Assign(Effects effects)
+    {
+        if (_monitor is not { } call) return;
+        var (cluster, self) = (node.Configuration, node.Self);
+        var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, node.IsRemote, [.. Targets]);
+        effects.Answer(call, assigned, isLast: false);
+    }
+}
+
+/// <summary>The monitor should have reported by now.</summary>
+internal sealed record AlertReportDue : Alarm;

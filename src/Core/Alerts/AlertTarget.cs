@@ -1,0 +1,49 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Alerts;
+
+/// <summary>One recipient of one alert, with all that it inherits.</summary>
+/// <param name="Number">Its place among the recipients, from 1; zero for an alert without any.</param>
+/// <param name="Parameters">Each as <c>NAME=VALUE</c> or <c>NAME@file=PATH</c>.</param>
+[Wire]
+internal sealed partial record AlertTarget(
+    [Max(AlertTarget.MaxName)] string Id,
+    [Max(Alert.MaxRecipients)] int Number,
+    [Max(Alert.MaxBytes)] string Path,
+    [Max(Alert.MaxBytes)] string? Recipient,
+    [Max(4)] IReadOnlyList<AlertKind> Kinds,
+    [Max(Alert.MaxBytes, Alert.MaxBytes)] IReadOnlyList<string> Attributes,
+    TimeSpan Timeout,
+    [Max(Alert.MaxBytes)] string TimestampFormat,
+    [Max(Alert.MaxBytes, Alert.MaxBytes)] IReadOnlyList<string> Parameters)
+{
+    public const int MaxName = 100;
+
+    /// <summary>For logs and the status. The recipient itself may be a secret, such as the URL of a webhook.</summary>
+    public string Name => Number == 0 ? Id : $"{Id}#{Number.ToString(CultureInfo.InvariantCulture)}";
+
+    /// <summary>The bytes of its texts, each with its tag and length.</summary>
+    public int CountBytes() => Parameters.Concat(Attributes).Concat([Path, Recipient ?? "", TimestampFormat])
+        .Sum(text => Encoding.UTF8.GetByteCount(text) + 2);
+
+    /// <summary>The enabled ones. An alert without recipients is called once, without one.</summary>
+    public static IEnumerable<AlertTarget> Of(Alert alert) => alert switch
+    {
+        { Options.IsEnabled: false } => [],
+        { Recipients.Count: 0 } => [Create(alert, 0, null, alert.Options)],
+        _ => alert.Recipients.Index().Where(each => each.Item.Options.IsEnabled)
+            .Select(each => Create(alert, each.Index + 1, each.Item.Value, each.Item.Options)),
+    };
+
+    private static AlertTarget Create(Alert alert, int number, string? recipient, AlertOptions options) => new(
+        alert.Id, number, alert.Path, recipient, alert.Kinds, alert.Attributes, options.Timeout,
+        options.TimestampFormat,
+        [
+            .. options.Parameters.Concat(alert.Options.Parameters).DistinctBy(each => ParameterName.ForAgent(each.Key))
+                .Select(each => $"{each.Key}={each.Value}"),
+        ]);
+}

@@ -1,0 +1,53 @@
+namespace Ocf.Configuration;
+
+/// <summary>An alert agent that the monitor of each node calls for events (paper 4.6); names as in Pacemaker.</summary>
+/// <param name="Attributes">The node attributes that it is called for; all if there are none.</param>
+internal sealed record Alert(
+    string Id,
+    string Path,
+    IReadOnlyList<AlertKind> Kinds,
+    IReadOnlyList<string> Attributes,
+    AlertOptions Options,
+    IReadOnlyList<AlertRecipient> Recipients)
+{
+    /// <summary>An earlier release rejects a file with alerts.</summary>
+    public const int Level = 3;
+
+    /// <summary>Of all alerts together. An alert without recipients counts as one.</summary>
+    public const int MaxRecipients = 32;
+
+    /// <summary>The most bytes of the texts that one recipient needs, so that all fit one answer.</summary>
+    public const int MaxBytes = 16 << 10;
+
+    public static TimeSpan MaxTimeout { get; } = TimeSpan.FromHours(1);
+
+    public static IReadOnlyList<AlertKind> DefaultKinds { get; } =
+        [AlertKind.Nodes, AlertKind.Fencing, AlertKind.Resources];
+
+    public static string WordOf(AlertKind kind) => kind.ToString().ToLowerInvariant();
+
+    /// <summary>Whether a parameter of that name would hide a variable that describes the event.</summary>
+    public static bool IsReserved(string name) =>
+        name.StartsWith("CRM_alert_", StringComparison.Ordinal)
+        || name.StartsWith("CRM_notify_", StringComparison.Ordinal);
+}
+
+/// <summary>What an alert can select.</summary>
+internal enum AlertKind
+{
+    Nodes,
+    Fencing,
+    Resources,
+    Attributes,
+}
+
+/// <summary>An address, a file or whatever else the agent understands.</summary>
+/// <param name="Options">Those of its alert unless it overrides them, but only its own parameters.</param>
+internal sealed record AlertRecipient(string Value, AlertOptions Options);
+
+/// <summary>What an alert sets, and a recipient may override.</summary>
+internal sealed record AlertOptions(
+    bool IsEnabled, TimeSpan Timeout, string TimestampFormat, IReadOnlyList<KeyValuePair<string, string>> Parameters)
+{
+    public static AlertOptions Default { get; } = new(true, TimeSpan.FromSeconds(30), "%H:%M:%S.%06N", []);
+}

@@ -1,0 +1,35 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>An <c>&lt;alert&gt;</c> of a CIB.</summary>
+/// <param name="Kinds">Empty without a selection.</param>
+internal sealed record CibAlert(
+    CibAlertSettings Settings,
+    IReadOnlyList<AlertKind> Kinds,
+    IReadOnlyList<string> Attributes,
+    IReadOnlyList<CibAlertSettings> Recipients)
+{
+    public static CibAlert Read(CibElement alert, AttributeReader sets)
+    {
+        var selection = alert.Child("select");
+        var attributes = selection?.Child(ElementOf(AlertKind.Attributes))?.Children("attribute") ?? [];
+        return new CibAlert(
+            SettingsOf(alert, "path"),
+            [.. Enum.GetValues<AlertKind>().Where(kind => selection?.Child(ElementOf(kind)) is not null)],
+            [.. attributes.Select(each => each.Without("id").Text("name"))],
+            [.. alert.Children("recipient").Select(each => SettingsOf(each, "value"))]);
+
+        CibAlertSettings SettingsOf(CibElement element, string key) => new(
+            element.Without("id", "description"), element.Text(key), sets.Blocks(element, "meta_attributes"),
+            sets.Blocks(element, "instance_attributes"));
+    }
+
+    public static string ElementOf(AlertKind kind) => $"select_{Alert.WordOf(kind)}";
+}
+
+/// <summary>What an alert and a recipient both have.</summary>
+/// <param name="Value">The path of the alert, or the recipient.</param>
+internal sealed record CibAlertSettings(
+    CibElement Element, string Value, IReadOnlyList<AttributeBlock> Meta, IReadOnlyList<AttributeBlock> Parameters);

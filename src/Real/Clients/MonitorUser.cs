@@ -1,0 +1,25 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using Ocf.Alerts;
+
+namespace Ocf.Real;
+
+/// <summary>The user of the monitor's service. It is not cached, because a package may add it later.</summary>
+internal static partial class MonitorUser
+{
+    private static readonly Lock Gate = new();
+
+    /// <summary>May wait for a directory service, so never on the node's thread.</summary>
+    public static bool IsPeerOf(Socket peer)
+    {
+        const int numberAt = 16; // struct passwd: name, password, number.
+        var user = PeerAccess.UserOf(peer).Id;
+        lock (Gate)
+            return FindUser(AlertBroker.MonitorUser) is not 0 and var found
+                && (uint)Marshal.ReadInt32(found, numberAt) == user;
+    }
+
+    /// <summary>Zero if there is no such user. Good until the next call.</summary>
+    [LibraryImport("libc", EntryPoint = "getpwnam", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial nint FindUser(string name);
+}
