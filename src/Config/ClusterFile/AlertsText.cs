@@ -93,7 +93,8 @@ internal sealed class AlertsText(ValueReader values)
     private AlertRecipient ReadRecipient(YamlNode node, AlertOptions inherited)
     {
         if (values.Mapping(node as YamlMapping, "a recipient") is not { } given)
-            return new(ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });
+            return new(
+                ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });
         var (value, options) = (ReadText(given.Require("value"), "'value'"), ReadOptions(given, inherited));
         given.Finish();
         return new(value?.Value ?? "", options);

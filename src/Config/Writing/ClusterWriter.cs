@@ -85,7 +85,7 @@ internal sealed class ClusterWriter(
             .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
             .AddUnless(!hasPort, "port", $"{node.Port}")
             .AddUnlessEmpty("utilization", Amounts(node.Utilization))
-            .AddUnlessEmpty("attributes", Parameters(node.Attributes))
+            .AddUnlessEmpty("attributes", ParameterText.Write(node.Attributes))
             .AddUnlessEmpty("clock", clock);
     }
 

@@ -1,0 +1,133 @@
+using System.ComponentModel;
+using Ocf.Alerts;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>One event for one recipient.</summary>
+/// <param name="Sequence">Consecutive for that recipient; zero for a test.</param>
+/// <param name="Position">Of its change in the feed.</param>
+internal sealed record PendingAlert(
+    long Sequence, long Position, DateTimeOffset Time, IReadOnlyDictionary<string, object> Variables);
+
+/// <summary>Calls alert agents with the environment that Pacemaker documents.</summary>
+/// <param name="tools">The folder of the commands that agents call.</param>
+internal sealed class AlertAgent(string tools, string? socket, TimeProvider time)
+{
+    /// <summary>That of Pacemaker which the stand-ins for its tools claim too.</summary>
+    private const string Version = "2.1.5";
+
+    private const int MaxFileBytes = 64 << 10;
+    private const int MaxShown = 300;
+
+    /// <summary>A shorter value would match unrelated text.</summary>
+    private const int MinRedacted = 4;
+
+    /// <summary>The mail agent asks for the cluster's name. The full stand-in needs an administrator.</summary>
+    private const string CrmAttribute = """
+        #!/bin/sh
+        case " $* " in
+            *" -v"* | *" --update"* | *" -D "* | *" --delete "*) ;;
+            *[n\ =]"cluster-name "*)
+                case " $* " in
+                    *" -q "* | *" -Gq "* | *" -qG "* | *" --quiet "*) echo "$OCF_CLUSTER_NAME" ;;
+                    *) echo "scope=crm_config  name=cluster-name value=$OCF_CLUSTER_NAME" ;;
+                esac
+                exit 0 ;;
+        esac
+        echo "crm_attribute: an alert agent can only query cluster-name" >&2
+        exit 3
+
+        """;
+
+    public void InstallTools()
+    {
+        var path = Path.Combine(Directory.CreateDirectory(tools).FullName, "crm_attribute");
+        if (!File.Exists(path) || File.ReadAllText(path) != CrmAttribute) File.WriteAllText(path, CrmAttribute);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+    }
+
+    public async Task<AlertResult> CallAsync(
+        AlertsAssigned node, AlertTarget target, PendingAlert alert, CancellationToken kill)
+    {
+        using var timeout = new CancellationTokenSource(target.Timeout, time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(kill, timeout.Token);
+        try
+        {
+            var parameters = await Task.Run(() => ReadParameters(target), end.Token).WaitAsync(end.Token);
+            var environment = EnvironmentOf(node, target, alert, parameters);
+            string[] date =
+            [
+                "/bin/date", $"--date=@{alert.Time.ToUnixTimeSeconds()}.{alert.Time:fff}", $"+{target.TimestampFormat}",
+            ];
+            var timestamp = await AgentProcess.RunAsync(date, environment, time, end.Token);
+            Set(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
+            var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, end.Token);
+            var url = target.Recipient is { } recipient && recipient.Contains("://") ? recipient : "";
+            return new(target.Name, FaultOf(code, target.Path), Redact(output, [url, .. parameters.Values]));
+        }
+        catch (OperationCanceledException) when (!kill.IsCancellationRequested)
+        {
+            return new(target.Name, $"the agent was killed after {target.Timeout.TotalSeconds} s");
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or Win32Exception)
+        {
+            return new(target.Name, fault.Message);
+        }
+    }
+
+    private static string FaultOf(int code, string path) => code switch
+    {
+        0 => "",
+        126 or 127 => $"{path} or a command in it is missing, or not executable by {Environment.UserName}",
+        _ => $"the agent exited with {code}",
+    };
+
+    private static Dictionary<string, string> ReadParameters(AlertTarget target) =>
+        target.Parameters.Select(each => each.Split('=', 2)).ToDictionary(
+            pair => ParameterName.ForAgent(pair[0]),
+            pair => ParameterName.IsFromFile(pair[0]) ? ReadSecret(pair[1]) : pair[1]);
+
+    /// <summary>Pipes and devices have no length, and a read of them may never end.</summary>
+    private static string ReadSecret(string path) =>
+        (File.ResolveLinkTarget(path, true) ?? new FileInfo(path)) is FileInfo { Length: > 0 and <= MaxFileBytes }
+            ? File.ReadAllText(path).TrimEnd('\r', '\n')
+            : throw new IOException($"{path} must be a regular file of 1 to {MaxFileBytes} bytes");
+
+    /// <summary>Word by word, because an agent splits a parameter that holds options.</summary>
+    private static string Redact(string output, IEnumerable<string> secrets)
+    {
+        var words = secrets.SelectMany(each => each.Split()).Where(each => each.Length >= MinRedacted);
+        foreach (var word in words.Distinct().OrderByDescending(each => each.Length))
+            output = output.Replace(word, "***", StringComparison.Ordinal);
+        return string.Concat(output.Take(MaxShown).Select(each => char.IsControl(each) ? ' ' : each)).Trim();
+    }
+
+    /// <summary>Scripts for <c>ocf:pacemaker:ClusterMon</c> read the older prefix.</summary>
+    private static void Set(Dictionary<string, string> environment, string name, object value) =>
+        environment[$"CRM_alert_{name}"] = environment[$"CRM_notify_{name}"] = $"{value}";
+
+    private Dictionary<string, string> EnvironmentOf(
+        AlertsAssigned node, AlertTarget target, PendingAlert alert, Dictionary<string, string> parameters)
+    {
+        var environment = new Dictionary<string, string>(parameters) { ["OCF_CLUSTER_NAME"] = node.Cluster };
+        environment["PATH"] = $"{tools}:"
+            + parameters.GetValueOrDefault("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        environment.TryAdd("LC_ALL", "C.UTF-8");
+        // The SNMP agent's default is in a folder of Pacemaker's user.
+        environment.TryAdd("trap_snmp_persistent_dir", Path.Combine(tools, "snmp"));
+        if (socket is not null) environment.TryAdd("OCF_SOCKET", Path.GetFullPath(socket));
+        foreach (var name in (string[])["HOME", "TZ", "OCF_SOCKET"])
+            if (Environment.GetEnvironmentVariable(name) is { } value)
+                environment.TryAdd(name, value);
+        // Pacemaker's MIB allows no empty text, and the SNMP agent has a default for a missing one.
+        foreach (var (name, value) in alert.Variables.Where(each => each.Value is not "")) Set(environment, name, value);
+        if (target.Recipient is { } recipient) Set(environment, "recipient", recipient);
+        Set(environment, "version", Version);
+        Set(environment, "node_sequence", alert.Sequence);
+        Set(environment, "timestamp_epoch", alert.Time.ToUnixTimeSeconds());
+        Set(environment, "timestamp_usec", $"{alert.Time:ffffff}");
+        return environment;
+    }
+}

@@ -1,0 +1,127 @@
+using System.Security.Cryptography;
+using System.Text;
+using Ocf.Alerts;
+
+namespace Ocf.Monitor;
+
+/// <summary>Keeps a queue for each recipient that the node has assigned, also while that node is down.</summary>
+/// <param name="stateDirectory">Null: a restart numbers the alerts anew, and misses those in between.</param>
+internal sealed class AlertDelivery(
+    IClusterObserver observer, string? stateDirectory, string? socket, TimeProvider time, TextWriter log)
+    : IAsyncDisposable
+{
+    private readonly TaskCompletionSource _failure = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private string? _folder = stateDirectory is null ? null : Path.GetFullPath(Path.Combine(stateDirectory, "alerts"));
+
+    // The first assignment counts from the start of the monitor, so that the start of its node is reported.
+    private (long Position, DateTimeOffset Time)? _start = (observer.LastSequence, time.GetUtcNow());
+
+    // Both are replaced as a whole, because other threads read them.
+    private Dictionary<string, Recipient> _recipients = [];
+    private IReadOnlyList<AlertCount> _removed = [];
+
+    /// <summary>The node has assigned its alerts to this monitor.</summary>
+    public bool IsDelivering { get; private set; }
+
+    public IReadOnlyList<AlertCount> Counts => Sum(Queues.Select(each => each.Count).Concat(_removed));
+
+    public IReadOnlyList<AlertResult> Health => [.. Queues.Select(each => each.Health)];
+
+    /// <summary>Ends only with a bug in a queue.</summary>
+    public Task Failure => _failure.Task;
+
+    private IEnumerable<AlertQueue> Queues => _recipients.Values.Select(each => each.Queue);
+
+    private string Folder => _folder ??= Directory.CreateTempSubdirectory("ocf-alerts-").FullName;
+
+    /// <param name="assigned">Null if another monitor delivers: what that sends must never be sent from here.</param>
+    public async Task AssignAsync(AlertsAssigned? assigned)
+    {
+        var (former, next) = (_recipients, new Dictionary<string, Recipient>());
+        if (assigned is { Targets.Count: > 0 })
+        {
+            var agent = new AlertAgent(Path.Combine(Folder, "tools"), socket, time);
+            TryFiles(agent.InstallTools);
+            foreach (var target in assigned.Targets)
+            {
+                var key = KeyOf(target);
+                while (next.ContainsKey(key)) key += "+";
+                var queue = (next[key] = former.GetValueOrDefault(key) ?? Start(key, assigned, target, agent)).Queue;
+                (queue.Node, queue.Target) = (assigned, target);
+            }
+        }
+
+        var removed = former.Values.Except(next.Values).ToList();
+        await Task.WhenAll(removed.Select(each => each.StopAsync()));
+        var counts = removed.ConvertAll(each => each.Queue.Count);
+        foreach (var count in counts.Where(each => each.Queued > 0))
+            log.WriteLine($"alert {count.Alert}: {count.Queued} alerts of a removed recipient are dropped");
+        _removed = Sum(_removed.Concat(counts.Select(it => it with { Dropped = it.Dropped + it.Queued, Queued = 0 })));
+        (_recipients, _start, IsDelivering) = (next, null, assigned is not null);
+        TryFiles(DeleteUnusedCursors);
+    }
+
+    /// <param name="id">Empty for all alerts.</param>
+    public Task<AlertResult[]> TestAsync(string id, CancellationToken kill) => Task.WhenAll(
+        Queues.Where(each => id == "" || each.Target.Id == id).Select(each => each.TestAsync(time.GetUtcNow(), kill)));
+
+    public async ValueTask DisposeAsync()
+    {
+        await Task.WhenAll(_recipients.Values.Select(each => each.StopAsync()));
+        if (stateDirectory is null && _folder is not null) TryFiles(() => Directory.Delete(Folder, recursive: true));
+    }
+
+    /// <summary>A recipient keeps its queue when others are added before it. Its value may be secret.</summary>
+    private static string KeyOf(AlertTarget target) =>
+        $"{target.Id}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{target.Recipient}")), 0, 8)}";
+
+    private static AlertCount[] Sum(IEnumerable<AlertCount> counts) =>
+    [
+        .. counts.GroupBy(each => each.Alert).Select(same => new AlertCount(
+            same.Key, same.Sum(each => each.Delivered), same.Sum(each => each.Failed), same.Sum(each => each.Dropped),
+            same.Sum(each => each.Queued))),
+    ];
+
+    private Recipient Start(string key, AlertsAssigned node, AlertTarget target, AlertAgent agent)
+    {
+        var (position, since) = _start ?? (observer.LastSequence, time.GetUtcNow());
+        var cursor = new FeedCursor(Path.Combine(Folder, key), position, since, log);
+        log.WriteLine($"alert {target.Name}: the next number is {cursor.Sequence + 1}"
+            + (stateDirectory is null ? "; without --state-dir, events during a restart are missed" : ""));
+        var (queue, stop) = (new AlertQueue(node, target, cursor, agent, log), new CancellationTokenSource());
+        return new Recipient(queue, stop, RunAsync(queue, stop.Token));
+    }
+
+    private async Task RunAsync(AlertQueue queue, CancellationToken stop)
+    {
+        var running = queue.RunAsync(observer, time, stop);
+        await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (running.Exception is { } bug) _failure.TrySetException(bug);
+    }
+
+    /// <summary>A recipient that is enabled again would get all that has happened meanwhile.</summary>
+    private void DeleteUnusedCursors()
+    {
+        foreach (var path in Directory.Exists(_folder) ? Directory.GetFiles(_folder) : [])
+            if (!_recipients.ContainsKey(Path.GetFileName(path)))
+                File.Delete(path);
+    }
+
+    /// <summary>A full disk is when alerts are needed most.</summary>
+    private void TryFiles(Action change)
+    {
+        try
+        {
+            change();
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            log.WriteLine($"alerts: {fault.Message}");
+        }
+    }
+
+    private sealed record Recipient(AlertQueue Queue, CancellationTokenSource Stop, Task Running)
+    {
+        public Task StopAsync() => Task.WhenAll(Stop.CancelAsync(), Running);
+    }
+}

@@ -1,0 +1,150 @@
+using System.Threading.Channels;
+using Ocf.Alerts;
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>
+/// The alerts of one recipient, in order. Each recipient reads the feed by itself, so none waits for another. The feed
+/// outlives the monitor, so the cursor is all that a restart needs to rebuild the queue with the same numbers.
+/// </summary>
+internal sealed class AlertQueue
+{
+    public const int Capacity = 1000;
+
+    /// <summary>At a stop the running agent may finish, because the next run would repeat its alert.</summary>
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly Lock _gate = new();
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly Channel<PendingAlert> _waiting;
+    private readonly FeedCursor _cursor;
+    private readonly AlertAgent _agent;
+    private readonly TextWriter _log;
+
+    // The last change that was read, and the last number that was given.
+    private (long Sequence, long Position) _read;
+    private long _delivered, _failed, _dropped;
+    private int _unfinished;
+    private bool _overflows;
+    private string _fault = "";
+
+    public AlertQueue(AlertsAssigned node, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
+    {
+        (Node, Target, _cursor, _agent, _log) = (node, target, cursor, agent, log);
+        _read = (cursor.Sequence, cursor.Position);
+        _waiting = Channel.CreateBounded<PendingAlert>(
+            new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest }, OnDropped);
+    }
+
+    public AlertsAssigned Node { get; set; }
+
+    /// <summary>Waiting alerts get the new settings too, so that a fix reaches them.</summary>
+    public AlertTarget Target { get; set; }
+
+    public AlertCount Count => new(Target.Id, _delivered, _failed, _dropped, _unfinished);
+
+    public AlertResult Health =>
+        new(Target.Name, _fault == "" && _overflows ? "the agent is too slow, and alerts were dropped" : _fault);
+
+    public async Task RunAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
+    {
+        using var kill = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
+        await using var stopping = stop.Register(() => kill.CancelAfter(StopTimeout));
+        await Together.RunAsync(stop, end => ReadAsync(observer, time, end), end => SendAsync(end, kill.Token));
+    }
+
+    /// <summary>A test overtakes the queue, but waits for the running agent.</summary>
+    public Task<AlertResult> TestAsync(DateTimeOffset now, CancellationToken kill) =>
+        CallAsync(new PendingAlert(0, 0, now, AlertVariables.OfOwnNode(Node, "test")), kill);
+
+    private async Task ReadAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
+    {
+        string? coordinator = null;
+        await foreach (var entry in observer.FollowAsync(_read.Position, stop))
+        {
+            var (change, isNews) = (entry.Change, _cursor.IsNews(entry, time.GetUtcNow()));
+            var variables = isNews ? AlertVariables.Of(change, Node, Target) : null;
+            if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
+            if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
+            {
+                // Every member sees it, and one reports it. In doubt a duplicate is better than none.
+                if (coordinator is null or "") coordinator = (await observer.GetAsync(stop)).Status.Coordinator;
+                if (coordinator != "" && coordinator != Node.Node) variables = null;
+            }
+
+            lock (_gate)
+            {
+                _read.Position = entry.Sequence;
+                if (isNews && change.Kind == ChangeKind.Gap) SkipNumber(change.Text);
+                if (variables is not null)
+                {
+                    _unfinished++;
+                    _waiting.Writer.TryWrite(new PendingAlert(++_read.Sequence, entry.Sequence, entry.Time, variables));
+                }
+                else if (_unfinished == 0)
+                {
+                    _cursor.Save(_read.Sequence, _read.Position);
+                }
+            }
+        }
+    }
+
+    private async Task SendAsync(CancellationToken stop, CancellationToken kill)
+    {
+        var syncing = Task.CompletedTask;
+        while (true)
+        {
+            var alert = await _waiting.Reader.ReadAsync(stop);
+            await CallAsync(alert, kill);
+            lock (_gate)
+            {
+                var (sequence, position) = --_unfinished == 0 ? _read : (alert.Sequence, alert.Position);
+                _cursor.Save(sequence, position);
+                if (_overflows && _unfinished == 0) Log($"the queue is empty again; {_dropped} alerts dropped so far");
+                _overflows &= _unfinished > 0;
+            }
+
+            // A node is often fenced just after its last alerts. Its disk may hang, so the next alert does not wait.
+            if (syncing.IsCompleted) syncing = Task.Run(_cursor.Sync, CancellationToken.None);
+        }
+    }
+
+    private async Task<AlertResult> CallAsync(PendingAlert alert, CancellationToken kill)
+    {
+        await _turn.WaitAsync(kill);
+        try
+        {
+            var result = await _agent.CallAsync(Node, Target, alert, kill);
+            _fault = result.Fault;
+            if (result.Fault != "") Log($"number {alert.Sequence} has failed: {result.Fault}");
+            if (result.Output != "") Log($"for number {alert.Sequence} the agent printed: {result.Output}");
+            if (result.Fault == "") _delivered++;
+            else _failed++;
+            return result;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>How many of the missing changes were alerts is unknown, so they count as one.</summary>
+    private void SkipNumber(string why)
+    {
+        _dropped++;
+        Log($"number {++_read.Sequence} is skipped: {why}");
+    }
+
+    private void OnDropped(PendingAlert alert)
+    {
+        if (!_overflows) Log($"{Capacity} alerts wait, so the oldest are dropped, from number {alert.Sequence} on");
+        (_overflows, _dropped, _unfinished) = (true, _dropped + 1, _unfinished - 1);
+    }
+
+    private void Log(string text) => _log.WriteLine($"alert {Target.Name}: {text}");
+}
+
+/// <summary>What has become of the events of one alert since the monitor has started.</summary>
+/// <param name="Queued">With those whose agent runs.</param>
+internal sealed record AlertCount(string Alert, long Delivered, long Failed, long Dropped, int Queued);

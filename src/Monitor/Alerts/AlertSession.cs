@@ -1,0 +1,104 @@
+using Ocf.Alerts;
+using Ocf.Client;
+using Ocf.Hosting;
+
+namespace Ocf.Monitor;
+
+/// <summary>Gets the alerts and the tests from the node, and reports how their delivery goes.</summary>
+internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, TextWriter log)
+{
+    private const ulong OfferCall = 1;
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>After a restart of the node, the monitor that has delivered so far comes first.</summary>
+    private static readonly TimeSpan StandbyDelay = TimeSpan.FromSeconds(5);
+
+    private readonly SemaphoreSlim _sending = new(1);
+    private ulong _lastCall = OfferCall;
+    private string _refusal = "";
+
+    public async Task RunAsync(CancellationToken stop)
+    {
+        await using (delivery) await Together.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
+    }
+
+    private async Task ConnectAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            try
+            {
+                using var node = await cluster.WaitForNodeAsync(stop);
+                if (_refusal != "") await Task.Delay(StandbyDelay, stop);
+                await node.AskAsync(new DeliverAlerts(), stop, OfferCall);
+                await Together.RunAsync(stop, end => ReceiveAsync(node, end), end => ReportAsync(node, end));
+            }
+            catch (RequestRefusedException refused)
+            {
+                OnRefused(refused.Message);
+            }
+
+            await Task.Delay(RetryInterval, stop);
+        }
+    }
+
+    private async Task ReceiveAsync(Connection node, CancellationToken stop)
+    {
+        while (await node.ReadAnyAsync(stop) is { } told)
+        {
+            if (told is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
+            if (told.Call != OfferCall) continue;
+            switch (Connection.Accept(told)?.Answer)
+            {
+                case AlertsAssigned assigned:
+                    _refusal = "";
+                    await delivery.AssignAsync(assigned);
+                    break;
+                case AlertTestOrdered test:
+                    _ = TestAsync(node, test, stop);
+                    break;
+                case AlertsAnswered { Refusal: var why }:
+                    // At first the node may not have noticed that the previous run of this monitor has ended.
+                    if (why == _refusal || delivery.IsDelivering) await delivery.AssignAsync(null);
+                    OnRefused(why);
+                    return;
+                default:
+                    return;
+            }
+        }
+    }
+
+    private async Task ReportAsync(Connection node, CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(AlertBroker.ReportInterval);
+        while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(0, delivery.Health), stop);
+    }
+
+    /// <summary>The status agrees with the results by the time they are shown.</summary>
+    private async Task TestAsync(Connection node, AlertTestOrdered test, CancellationToken stop)
+    {
+        var results = await delivery.TestAsync(test.Id, stop);
+        await SendAsync(node, new(0, delivery.Health), stop);
+        await SendAsync(node, new(test.Test, results), stop);
+    }
+
+    private async Task SendAsync(Connection node, ReportAlerts report, CancellationToken stop)
+    {
+        await _sending.WaitAsync(stop);
+        try
+        {
+            await node.AskAsync(report, stop, ++_lastCall);
+        }
+        finally
+        {
+            _sending.Release();
+        }
+    }
+
+    private void OnRefused(string why)
+    {
+        if (why != _refusal) log.WriteLine($"this monitor sends no alerts: {why}");
+        _refusal = why;
+    }
+}

@@ -1,0 +1,102 @@
+using System.Text.Unicode;
+using Ocf.Alerts;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Monitoring;
+using Variables = System.Collections.Generic.Dictionary<string, object>;
+
+namespace Ocf.Monitor;
+
+/// <summary>A change in Pacemaker's terms: the variables of an alert, without their prefix.</summary>
+internal static class AlertVariables
+{
+    /// <summary>The SNMP agent would send no trap with a longer one.</summary>
+    private const int MaxSummaryBytes = 256;
+
+    /// <summary>By the exit code of a resource agent.</summary>
+    private static readonly string[] Results =
+    [
+        "ok", "error", "invalid parameter", "unimplemented feature", "insufficient privileges", "not installed",
+        "not configured", "not running", "promoted", "promoted (failed)",
+    ];
+
+    /// <summary>Null if the change is no alert for that recipient from this node.</summary>
+    public static Variables? Of(Change change, AlertsAssigned node, AlertTarget target)
+    {
+        var (kind, variables) = change switch
+        {
+            { Operation: { Action: AgentAction.Monitor, Interval.Ticks: 0 }, State: "ok" } => default,
+            { Kind: ChangeKind.OperationEnded, Operation: { } ended } => (AlertKind.Resources, OfAction(change, ended)),
+            _ when OwnState(change) is { } state => (AlertKind.Nodes, OfOwnNode(node, state)),
+            _ when node.IsRemote => default,
+            { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "member")),
+            { Kind: ChangeKind.NodeLeft } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "lost")),
+            { Kind: ChangeKind.FenceConfirmed or ChangeKind.FenceFailed } => (AlertKind.Fencing, OfFencing(change)),
+            { Kind: ChangeKind.AttributeChanged } when target.Attributes.Count == 0
+                || target.Attributes.Contains(change.Subject) => (AlertKind.Attributes, OfAttribute(change)),
+            _ => default((AlertKind, Variables?)),
+        };
+        return target.Kinds.Contains(kind) ? variables : null;
+    }
+
+    public static Variables OfOwnNode(AlertsAssigned node, string state) => OfNode(node.Node, node.NodeNumber, state);
+
+    /// <summary>Pacemaker has no such alerts. Agents discard an unknown kind, but print any state of a node.</summary>
+    private static string? OwnState(Change change) => (change.Kind, change.Subject) switch
+    {
+        (ChangeKind.QuorumLost, "") => "quorum-lost",
+        (ChangeKind.QuorumGained, "") => "quorate",
+        (ChangeKind.QuorumLost, var zone) => $"quorum-lost:{zone}",
+        (ChangeKind.QuorumGained, var zone) => $"quorate:{zone}",
+        (ChangeKind.DaemonStopped, _) => "stopped",
+        (ChangeKind.NodeUnresponsive, _) => "unresponsive",
+        (ChangeKind.NodeResponsive, _) => "responsive",
+        (ChangeKind.Gap, _) => "alerts-missed",
+        _ => null,
+    };
+
+    /// <summary>The id is the one that <c>crm_node</c> shows.</summary>
+    private static Variables OfNode(string name, int? number, string state) =>
+        new() { ["kind"] = "node", ["node"] = name, ["nodeid"] = number + 1 ?? 0, ["desc"] = state };
+
+    private static Variables OfAttribute(Change change) => new()
+    {
+        ["kind"] = "attribute", ["node"] = change.Node, ["nodeid"] = change.NodeNumber + 1 ?? 0,
+        ["attribute_name"] = change.Subject, ["attribute_value"] = change.Value ?? "",
+    };
+
+    private static Variables OfFencing(Change change)
+    {
+        var (line, isConfirmed) = (change.Fencing, change.Kind == ChangeKind.FenceConfirmed);
+        var origin = Part(" by ", line?.Executor) + Part(" for ", line?.Coordinator) + Part(" with ", change.Subject);
+        // The summary becomes the subject of a mail, so it is one line.
+        var result = isConfirmed ? "OK" : "Error" + Part(": ", line?.Text.ReplaceLineEndings(" "));
+        var summary = $"Operation off of {change.Node}{origin}: {result}";
+        Utf8.FromUtf16(summary, stackalloc byte[MaxSummaryBytes], out var fitting, out _);
+        return new()
+        {
+            ["kind"] = "fencing", ["node"] = change.Node, ["task"] = "off", ["rc"] = isConfirmed ? 0 : 1,
+            ["desc"] = summary[..fitting],
+        };
+
+        static string Part(string before, string? text) => string.IsNullOrEmpty(text) ? "" : before + text;
+    }
+
+    private static Variables OfAction(Change change, OperationResult action)
+    {
+        var (status, code, result) = (action.Outcome, action.ExitCode) switch
+        {
+            (AgentOutcome.TimedOut, _) => (2, 1, "Timed Out"),
+            (not AgentOutcome.Exited, _) => (4, 1, "Error"),
+            (_, 190 or 191) => (0, action.ExitCode, "degraded"),
+            (_, var exit) => (0, exit, Results.ElementAtOrDefault(exit) ?? "unknown"),
+        };
+        return new()
+        {
+            ["kind"] = "resource", ["node"] = change.Node, ["rsc"] = change.Subject, ["task"] = action.Action.Word(),
+            ["interval"] = (long)action.Interval.TotalMilliseconds, ["target_rc"] = action.ExpectedExitCode,
+            ["status"] = status, ["rc"] = code, ["desc"] = result,
+            ["exec_time"] = (long)action.Duration.TotalMilliseconds,
+        };
+    }
+}
