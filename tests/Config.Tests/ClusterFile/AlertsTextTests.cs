@@ -45,7 +45,7 @@ public sealed class AlertsTextTests
     [InlineData("[nodes]", "[node]", "Did you mean 'nodes'")]
     [InlineData("[nodes]", "[]", "enabled: false")]
     [InlineData("select:", "select-attributes:", "add 'attributes' to 'select'")]
-    [InlineData("9s", "2h", "at most 1h")]
+    [InlineData("9s", "2h", "at most 3600s")]
     [InlineData("url:", "CRM_alert_kind:", "reserved")]
     [InlineData("value: b", "value: \"b\\0\"", "zero character")]
     [InlineData("value: b", "value: b, path: /bin/other", "'path'")]
