@@ -9,7 +9,8 @@ internal static class Faces
     public static void Add(ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> work, TextWriter log)
     {
         var cluster = new Cluster(parsed.GetValue(MonitorOptions.Socket));
-        var observer = new ClusterObserver(cluster, parsed.GetValue(MonitorOptions.StateDirectory), log);
+        var stateDirectory = parsed.GetValue(MonitorOptions.StateDirectory);
+        var observer = new ClusterObserver(cluster, stateDirectory, log);
         work.Add(observer.RunAsync);
         HealthRoutes.Map(routes, observer);
         routes.Map("/status", new StatusRoute(observer).ServeAsync);
@@ -17,5 +18,8 @@ internal static class Faces
         new LivePage(observer, TimeProvider.System).AddTo(routes, work);
         var subagent = Subagent.From(parsed, observer, log);
         if (subagent is not null) work.Add(subagent.RunAsync);
+        var alerts = new AlertDelivery(
+            observer, stateDirectory, parsed.GetValue(MonitorOptions.Socket), TimeProvider.System, log);
+        work.Add(new AlertSession(cluster, alerts, log).RunAsync);
     }
 }

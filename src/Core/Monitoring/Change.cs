@@ -110,7 +110,7 @@ internal enum ChangeKind
     /// <summary>A transaction is in doubt a minute after it began. Count: its age in seconds.</summary>
     TransactionAged,
 
-    /// <summary>Of a node attribute. State: set or removed. Only administrators receive it.</summary>
+    /// <summary>Of a node attribute. State: set or removed. Only for administrators and the monitor.</summary>
     AttributeChanged,
 
     /// <summary>Count: the revision that the observing node has applied.</summary>

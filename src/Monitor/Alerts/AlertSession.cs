@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Alerts;
 using Ocf.Client;
 using Ocf.Hosting;
@@ -10,6 +11,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     private const ulong OfferCall = 1;
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>After a restart of the node, the monitor that has delivered so far comes first.</summary>
     private static readonly TimeSpan StandbyDelay = TimeSpan.FromSeconds(5);
@@ -20,7 +22,12 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
 
     public async Task RunAsync(CancellationToken stop)
     {
-        await using (delivery) await Together.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
+        await using var queues = delivery;
+        await Together.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
+        // At a shutdown the last alerts of the node would otherwise wait for the next boot.
+        var waited = Stopwatch.StartNew();
+        while (waited.Elapsed < DrainTimeout && queues.Counts.Any(it => it.Queued > 0))
+            await Task.Delay(RetryInterval, CancellationToken.None);
     }
 
     private async Task ConnectAsync(CancellationToken stop)

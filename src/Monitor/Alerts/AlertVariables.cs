@@ -25,7 +25,6 @@ internal static class AlertVariables
     {
         var (kind, variables) = change switch
         {
-            { Operation: { Action: AgentAction.Monitor, Interval.Ticks: 0 }, State: "ok" } => default,
             { Kind: ChangeKind.OperationEnded, Operation: { } ended } => (AlertKind.Resources, OfAction(change, ended)),
             _ when OwnState(change) is { } state => (AlertKind.Nodes, OfOwnNode(node, state)),
             _ when node.IsRemote => default,
