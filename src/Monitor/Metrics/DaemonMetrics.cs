@@ -1,0 +1,39 @@
+using static Ocf.Monitor.Metric;
+
+namespace Ocf.Monitor;
+
+/// <summary>The local daemon, its store and its clients.</summary>
+internal static class DaemonMetrics
+{
+    public static IReadOnlyList<Family> All { get; } =
+    [
+        new Metric("ocf_daemon_info", ["cluster_name", "node", "version"], "1 for the local node.",
+            s => [new(1, s.Status.Details.Cluster, s.Status.Details.Node, s.Status.Details.Version)]),
+        Number("ocf_daemon_start_time_seconds", "When the daemon started, and its counters with it.",
+            s => s.Inventory?.StartedAt / 1000.0),
+        Number("ocf_config_revision", "The applied revision of the configuration.", s => s.Status.Details.Revision),
+        Number("ocf_warnings", "The warnings in the status of this node.", s => s.Status.Warnings.Count()),
+        new Metric("ocf_events_total", ["kind"], "Events that this node saw, such as node-left and fence-confirmed.",
+            s => (s.Inventory?.Events ?? []).Select(each => new Sample(each.Count, each.Kind.Name()))),
+        new LatencyMetric("ocf_journal_sync_duration_seconds", "A histogram of the waits for a durable journal.",
+            s => s.Inventory?.Sync),
+        Number("ocf_state_used_bytes", "The size of the replicated state.", s => s.Counters?.StateBytes),
+        Number("ocf_state_limit_bytes", "The limit of the replicated state.", s => s.Counters?.StateLimitBytes),
+        Number("ocf_state_entries", "The entries of the replicated state.", s => s.Counters?.StateEntries),
+        Number("ocf_state_revision", "The revision of the replicated state.", s => s.Counters?.StateRevision),
+        Number("ocf_state_sessions", "The client sessions in the replicated state.", s => s.Counters?.ClientSessions),
+        Number("ocf_locks", "The locks that local clients hold or wait for.", s => s.Counters?.Locks),
+        new Metric("ocf_locks_granted", ["lockspace"], "The locks that local clients hold.",
+            s => (s.Inventory?.Lockspaces ?? []).Select(each => new Sample(each.Granted, each.Name))),
+        new Metric("ocf_locks_waiting", ["lockspace"], "The requests and conversions of local clients that wait.",
+            s => (s.Inventory?.Lockspaces ?? []).Select(each => new Sample(each.Waiting, each.Name))),
+        Number("ocf_lock_names_mastered", "The lock names that this node masters.", s => s.Counters?.MasteredNames),
+        Number("ocf_lock_grants_total", "Grants to local clients.", s => s.Counters?.LockGrants),
+        Number("ocf_lock_deadlocks_total", "Deadlocks that this node has ended.", s => s.Counters?.Deadlocks),
+        Number("ocf_transactions_open", "The open transactions of local clients.", s => s.Counters?.Transactions),
+        Number("ocf_transaction_commits_total", "Commits of local clients.", s => s.Counters?.Commits),
+        Number("ocf_transactions_in_doubt", "The transactions in doubt in the cluster.", s => s.Counters?.InDoubt),
+        Number("ocf_transaction_in_doubt_age_seconds", "The age of the oldest transaction in doubt.",
+            s => s.Counters?.OldestInDoubtSeconds),
+    ];
+}

@@ -1,0 +1,157 @@
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Resources;
+using static Ocf.Monitor.Metric;
+
+namespace Ocf.Monitor;
+
+/// <summary>The names, labels and values that ha_cluster_exporter gives a Pacemaker 2.1 cluster.</summary>
+internal static class ExporterMetrics
+{
+    private static readonly string[] Collectors = ["corosync", "pacemaker"];
+
+    public static IReadOnlyList<Metric> All { get; } =
+    [
+        new("ha_cluster_pacemaker_nodes", ["node", "status", "type"], "Whether the node has that status.",
+            s => s.Status.Nodes.SelectMany(node => Statuses(node, s.Status.Coordinator))),
+        new("ha_cluster_pacemaker_resources",
+            ["agent", "clone", "group", "managed", "node", "resource", "role", "status"],
+            "Whether the instance or fence device has that status.",
+            s => Rows(s).SelectMany(row => row.Statuses())),
+        new("ha_cluster_pacemaker_fail_count", ["node", "resource"], "The fail count.", s =>
+            from resource in s.Status.Resources
+            from instance in resource.Instances
+            select new Sample(Unbounded(instance.FailCount), instance.Node, resource.Id)),
+        new("ha_cluster_pacemaker_migration_threshold", ["node", "resource"], "The fail count at which it leaves.", s =>
+            from resource in s.Status.Resources
+            from instance in resource.Instances
+            select new Sample(
+                resource.MigrationThreshold is > 0 and var most ? most : Score.Infinity, instance.Node, resource.Id)),
+        new("ha_cluster_pacemaker_location_constraints", ["constraint", "node", "resource", "role"],
+            "The score of a location constraint, ban or move.", s =>
+            from each in s.Status.Details.Bans.Concat(s.Status.Details.Moves)
+            select new Sample(Unbounded(each.Score), each.Id, each.Node, each.Resource, RoleOf(each))),
+        Number("ha_cluster_pacemaker_config_last_change", "When the configuration was changed, in Unix time.",
+            s => s.Status.Details.ChangedAt is > 0 and var at ? at : null),
+        Flag("ha_cluster_pacemaker_stonith_enabled", "Whether fencing is enabled.", s => s.Inventory?.IsFencingEnabled),
+        Flag("ha_cluster_pacemaker_maintenance_mode_enabled", "Whether the whole cluster is in maintenance.",
+            s => s.Inventory?.IsInMaintenance),
+        Flag("ha_cluster_corosync_quorate", "Whether this partition has quorum.", s => s.Status.Details.IsQuorate),
+        new("ha_cluster_corosync_quorum_votes", ["type"], "The votes that are expected, present and needed.", Votes),
+        new("ha_cluster_corosync_member_votes", ["local", "node", "node_id"], "The votes of each member.", s =>
+            from voter in s.Quorum?.Nodes ?? []
+            join node in s.Status.Nodes on voter.Name equals node.Name
+            where voter.IsMember
+            select new Sample(voter.Votes, Word(node.Name == s.Status.Details.Node), node.Name, $"{node.Number}")),
+        new("ha_cluster_corosync_rings", ["node_id", "number", "ring_id"], "Whether a network has no impaired link.",
+            s =>
+            from node in s.Status.Nodes
+            where node.Name == s.Status.Details.Node
+            from ring in Rings(s).Index()
+            select new Sample(ring.Item, $"{node.Number}", $"{ring.Index}", s.Status.ViewName)),
+        Number("ha_cluster_corosync_ring_errors", "The networks with an impaired link.",
+            s => Rings(s) is [_, ..] rings ? rings.Count(isHealthy => !isHealthy) : null),
+        new("ha_cluster_sbd_devices", ["device", "status"], "1 for each checked poison-pill device.", s =>
+            from device in s.Status.Details.Devices
+            where device.Agent is FencingDevice.PoisonPillAgent or "fence_sbd"
+            where RedundancyMetrics.IsUp(device) is not null
+            select new Sample(1, device.Id, device.Problem == "" ? "healthy" : "unhealthy")),
+    ];
+
+    public static IReadOnlyList<Metric> OfScrape(TimeSpan duration) =>
+    [
+        new("ha_cluster_scrape_success", ["collector"], "Whether the local node answers.",
+            s => Collectors.Select(name => new Sample(s.IsAnswering, name))),
+        new("ha_cluster_scrape_duration_seconds", ["collector"], "The time to ask the node and render its answer.",
+            _ => Collectors.Select(name => new Sample(duration.TotalSeconds, name))),
+    ];
+
+    private static string Word(bool flag) => flag ? "true" : "false";
+
+    private static double Unbounded(int score) =>
+        Math.Abs(score) < Score.Infinity ? score : score * double.PositiveInfinity;
+
+    private static string RoleOf(LocationSummary location) =>
+        location.IsPromotedOnly ? "promoted"
+        : location.Id.StartsWith("cli-", StringComparison.Ordinal) ? "started"
+        : "";
+
+    private static IEnumerable<Sample> Statuses(NodeSummary node, string coordinator)
+    {
+        (string Name, bool Holds)[] statuses =
+        [
+            ("online", node.IsMember), ("standby", node.IsStandby), ("standby_onfail", false),
+            ("maintenance", node.IsInMaintenance), ("pending", node.IsPending), ("unclean", node.IsUnclean),
+            ("shutdown", false), ("expected_up", node.Condition != NodeCondition.Offline),
+            ("dc", node.Name == coordinator),
+        ];
+        var type = node.IsRemote ? "remote" : "member";
+        return statuses.Select(each => new Sample(each.Holds, node.Name, each.Name, type));
+    }
+
+    private static IEnumerable<Sample> Votes(Snapshot snapshot) =>
+        MembershipMetrics.ExpectedVotes(snapshot) is not { } expected ? [] :
+        [
+            new(expected, "expected_votes"), new(expected, "highest_expected"),
+            new(MembershipMetrics.PresentVotes(snapshot), "total_votes"),
+            new(IsTwoNode(snapshot) ? 1 : Math.Floor(expected / 2) + 1, "quorum"),
+        ];
+
+    private static bool IsTwoNode(Snapshot snapshot) =>
+        snapshot.Inventory?.Components.Any(each => each is { Role: "quorum", Name: "two-node" }) == true;
+
+    /// <summary>Whether each network is healthy. A node that hears none of its peers cannot tell.</summary>
+    private static bool[] Rings(Snapshot snapshot) =>
+    [
+        .. from link in PeerLink.AllOf(snapshot)
+           where link.IsImpaired is not null
+           group link by link.Network into ring
+           select ring.All(link => link.IsImpaired == false),
+    ];
+
+    /// <summary>One further row stands for the missing instances of a clone, so that dashboards count them.</summary>
+    private static IEnumerable<Row> Rows(Snapshot snapshot)
+    {
+        var rows = ResourceRow.AllOf(snapshot.Status).ToLookup(row => row.Resource.Id);
+        foreach (var (resource, target) in ResourceMetrics.WithTargets(snapshot))
+        {
+            var own = rows[resource.Id];
+            foreach (var row in own) yield return Row.Of(row);
+            if (own.Count() < target?.Instances && own.First().Node != "" && snapshot.Status.IsComplete)
+                yield return Row.Of(new ResourceRow(snapshot.Status, resource with { Instances = [] }, null));
+        }
+
+        foreach (var device in snapshot.Status.Details.Devices)
+            if (device.Agent != FencingDevice.WatchdogAgent)
+                yield return Row.Of(device);
+    }
+
+    private sealed record Row(string[] Labels, bool IsActive, bool IsFailed, bool IsBlocked)
+    {
+        public static Row Of(ResourceRow row) => new(
+            [
+                row.Resource.Agent, row.Resource.InClone?.Id ?? "", row.Group, Word(row.IsManaged), row.Node,
+                row.Resource.Id, RoleOf(row),
+            ],
+            row.Node != "", row.IsFailed, row.IsBlocked);
+
+        /// <summary>Pacemaker's fence devices are resources. Ours run on no particular node.</summary>
+        public static Row Of(DeviceSummary device) => new(
+            [$"stonith:{device.Agent}", "", "", "true", "", device.Id, "started"],
+            RedundancyMetrics.IsUp(device) == true, device.Problem != "", false);
+
+        public Sample[] Statuses() =>
+        [
+            new(IsActive, [.. Labels, "active"]), new(IsFailed, [.. Labels, "failed"]),
+            new(IsBlocked, [.. Labels, "blocked"]), new(false, [.. Labels, "orphaned"]),
+            new(false, [.. Labels, "failure_ignored"]),
+        ];
+
+        private static string RoleOf(ResourceRow row) => row.State switch
+        {
+            ResourceState.Started when row.Resource.InClone is { IsPromotable: true } => "unpromoted",
+            ResourceState.Expected or ResourceState.Departing or ResourceState.Departed => "migrating",
+            var state => state.ToString().ToLowerInvariant(),
+        };
+    }
+}

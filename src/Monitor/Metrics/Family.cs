@@ -1,0 +1,80 @@
+using Ocf.Monitoring;
+using Prometheus;
+
+namespace Ocf.Monitor;
+
+/// <summary>The value of one series. One whose value is unknown is left out.</summary>
+internal readonly record struct Sample(double? Value, params string[] Labels)
+{
+    public Sample(bool? flag, params string[] labels)
+        : this(flag is { } known ? Convert.ToDouble(known) : (double?)null, labels)
+    {
+    }
+}
+
+/// <summary>A metric, and how its series follow from a snapshot.</summary>
+internal abstract record Family(string Name, string[] Labels, string Help)
+{
+    /// <summary>
+    /// The registry is new each time, so that no series outlives what it describes, and holds one family only, so that
+    /// it is garbage before the next one is built.
+    /// </summary>
+    public Task WriteAsync(Snapshot snapshot, Stream output)
+    {
+        var registry = Metrics.NewCustomRegistry();
+        Collect(snapshot, Metrics.WithCustomRegistry(registry));
+        return registry.CollectAndExportAsTextAsync(output);
+    }
+
+    protected abstract void Collect(Snapshot snapshot, MetricFactory factory);
+}
+
+/// <summary>A counter if its name ends in <c>_total</c>, else a gauge.</summary>
+internal sealed record Metric(string Name, string[] Labels, string Help, Func<Snapshot, IEnumerable<Sample>> Read)
+    : Family(Name, Labels, Help)
+{
+    public static Metric Number(string name, string help, Func<Snapshot, double?> read) =>
+        new(name, [], help, snapshot => [new(read(snapshot))]);
+
+    public static Metric Flag(string name, string help, Func<Snapshot, bool?> read) =>
+        new(name, [], help, snapshot => [new(read(snapshot))]);
+
+    protected override void Collect(Snapshot snapshot, MetricFactory factory)
+    {
+        var isCounter = Name.EndsWith("_total", StringComparison.Ordinal);
+        Counter? counter = null;
+        Gauge? gauge = null;
+        foreach (var sample in Read(snapshot))
+        {
+            if (sample.Value is not { } value) continue;
+            if (isCounter) (counter ??= factory.CreateCounter(Name, Help, Labels)).Labels(sample.Labels).IncTo(value);
+            else (gauge ??= factory.CreateGauge(Name, Help, Labels)).Labels(sample.Labels).Set(value);
+        }
+    }
+}
+
+/// <summary>A histogram of durations that the node has counted.</summary>
+internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, LatencySummary?> Read)
+    : Family(Name, [], Help)
+{
+    /// <summary>
+    /// The library takes observations, not totals. So each bucket is filled at the same fraction of its width: the one
+    /// at which the sum is that of the node.
+    /// </summary>
+    protected override void Collect(Snapshot snapshot, MetricFactory factory)
+    {
+        if (Read(snapshot) is not { Buckets.Count: > 0 } latency) return;
+        var sum = latency.Sum.TotalSeconds;
+        double[] bounds = [.. latency.Buckets.Select(each => each.UpTo.TotalSeconds)];
+        double[] edges = [0, .. bounds, bounds[^1] + sum];
+        long[] totals = [0, .. latency.Buckets.Select(each => each.Count), latency.Count];
+        var buckets = Enumerable.Range(0, edges.Length - 1)
+            .Select(i => (Low: edges[i], High: edges[i + 1], Count: totals[i + 1] - totals[i]))
+            .Where(each => each.Count > 0).ToList();
+        var least = buckets.Sum(each => each.Low * each.Count);
+        var fraction = (sum - least) / (buckets.Sum(each => each.High * each.Count) - least);
+        var histogram = factory.CreateHistogram(Name, Help, new HistogramConfiguration { Buckets = bounds });
+        foreach (var (low, high, count) in buckets)
+            histogram.Observe(Math.Clamp(double.Lerp(low, high, fraction), Math.BitIncrement(low), high), count);
+    }
+}

@@ -1,0 +1,69 @@
+using System.IO.Compression;
+using Ocf.Client;
+using Prometheus;
+
+namespace Ocf.Monitor;
+
+/// <summary>Answers scrapes. All scrapes of one reading of the node share its text.</summary>
+/// <param name="own">Metrics of the monitor, which are served also while the node does not answer.</param>
+internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Family> own, TimeProvider clock)
+{
+    private readonly SemaphoreSlim _rendering = new(1);
+    private (ClusterStatus? Reading, ReadOnlyMemory<byte> Text) _last;
+
+    public static IReadOnlyList<Family> OfNode { get; } =
+    [
+        .. MembershipMetrics.All, .. ResourceMetrics.All, .. RedundancyMetrics.All, .. DaemonMetrics.All,
+        .. ExporterMetrics.All,
+    ];
+
+    public async Task HandleAsync(HttpContext context)
+    {
+        var response = context.Response;
+        response.ContentType = PrometheusConstants.TextContentTypeWithVersionAndEncoding;
+        if (!context.Request.GetTypedHeaders().AcceptEncoding.Any(each => each.Value == "gzip" && each.Quality != 0))
+        {
+            await WriteAsync(response.Body, context.RequestAborted);
+            return;
+        }
+
+        response.Headers.ContentEncoding = "gzip";
+        await using var packed = new GZipStream(response.Body, CompressionLevel.Fastest, leaveOpen: true);
+        await WriteAsync(packed, context.RequestAborted);
+    }
+
+    private async Task WriteAsync(Stream output, CancellationToken cancellation)
+    {
+        var began = clock.GetTimestamp();
+        var snapshot = await observer.GetAsync(cancellation);
+        var text = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : default;
+        Family[] fresh = [.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))];
+        await output.WriteAsync(await RenderAsync(fresh, snapshot, 0), cancellation);
+        // The server copies all of a write before it waits for a slow reader.
+        for (var at = 0; at < text.Length; at += HttpLimits.BufferBytes)
+            await output.WriteAsync(text[at..Math.Min(at + HttpLimits.BufferBytes, text.Length)], cancellation);
+    }
+
+    private async Task<ReadOnlyMemory<byte>> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
+    {
+        await _rendering.WaitAsync(cancellation);
+        try
+        {
+            if (!ReferenceEquals(_last.Reading, snapshot.Status))
+                _last = (snapshot.Status, await RenderAsync(OfNode, snapshot, _last.Text.Length / 16 * 17));
+            return _last.Text;
+        }
+        finally
+        {
+            _rendering.Release();
+        }
+    }
+
+    private static async Task<ReadOnlyMemory<byte>> RenderAsync(
+        IReadOnlyList<Family> families, Snapshot snapshot, int expectedBytes)
+    {
+        using var text = new MemoryStream(expectedBytes);
+        foreach (var family in families) await family.WriteAsync(snapshot, text);
+        return text.GetBuffer().AsMemory(0, (int)text.Length);
+    }
+}

@@ -1,0 +1,33 @@
+using Ocf.Nodes;
+
+namespace Ocf.Monitor;
+
+/// <summary>The path between the local node and a peer on one network.</summary>
+/// <param name="Network">Empty if there is only one, or if no peer is heard.</param>
+/// <param name="IsImpaired">Null while the peer is heard on no network, as is the loss.</param>
+internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? IsImpaired, double? LossRatio)
+{
+    private const double Beats = BeatHistory.KeptBeats;
+
+    private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
+        snapshot.Peers.SelectMany(peer => peer.Networks).Select(each => each.Network).Distinct().DefaultIfEmpty("");
+
+    public static IEnumerable<PeerLink> AllOf(Snapshot snapshot) =>
+        from network in NetworksOf(snapshot)
+        from peer in snapshot.Peers
+        where !peer.IsRouter
+        select Of(peer, network);
+
+    public static bool IsHeard(PeerEvidence peer) => peer.Condition is PeerCondition.Alive or PeerCondition.Suspect;
+
+    private static PeerLink Of(PeerEvidence peer, string name)
+    {
+        if (!IsHeard(peer)) return new(peer.Node, name, false, null, null);
+        var isImpaired = peer.IsLossy || peer.IsLossyThere || peer.IsOneWay;
+        return peer.Networks.FirstOrDefault(each => each.Network == name) is { } network
+            ? new(
+                peer.Node, name, network.Condition != NetworkCondition.Down,
+                isImpaired || network.Complaint is not null, network.Missed / Beats)
+            : new(peer.Node, name, true, isImpaired, peer.Missed / Beats);
+    }
+}

@@ -1,0 +1,70 @@
+using System.Text.Json;
+using Ocf.Monitoring;
+using Ocf.Resources;
+using static Ocf.Monitor.Metric;
+
+namespace Ocf.Monitor;
+
+/// <summary>Resources and their failures.</summary>
+internal static class ResourceMetrics
+{
+    private static readonly Dictionary<ResourceState, string> States = Enum.GetValues<ResourceState>()
+        .ToDictionary(state => state, state => JsonNamingPolicy.KebabCaseLower.ConvertName(state.ToString()));
+
+    public static IReadOnlyList<Metric> All { get; } =
+    [
+        Flag("ocf_status_complete", "Whether all members have reported what they run. If not, nothing is counted.",
+            s => s.Status.IsComplete),
+        Flag("ocf_maintenance", "Whether the whole cluster is in maintenance.", s => s.Inventory?.IsInMaintenance),
+        new("ocf_resource_managed", ["resource"], "Whether the cluster starts and stops the resource.",
+            s => s.Status.Resources.Select(each => new Sample(each.IsManaged, each.Id))),
+        new("ocf_resource_state", ["resource", "node", "state"],
+            "1 for each instance that is not stopped: started, promoted, stopping, failed, stop-failed and so on.", s =>
+            from resource in s.Status.Resources
+            from instance in resource.Instances
+            where instance.State != ResourceState.Stopped
+            select new Sample(1, resource.Id, instance.Node, States[instance.State])),
+        new("ocf_resource_degraded", ["resource", "node"], "1 for each instance that runs, but not as it should.", s =>
+            from resource in s.Status.Resources
+            from instance in resource.Instances
+            where instance.IsDegraded
+            select new Sample(1, resource.Id, instance.Node)),
+        new("ocf_resource_failures", ["resource", "node"], "The fail count, where the resource runs or has failed.",
+            s =>
+            from resource in s.Status.Resources
+            from instance in resource.Instances
+            select new Sample(instance.FailCount, resource.Id, instance.Node)),
+        new("ocf_resource_running_instances", ["resource"], "The instances that are known to run, in any role.",
+            s => Counted(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
+        new("ocf_resource_wanted_instances", ["resource"], "The instances that should run; 0 if it is disabled.", s =>
+            from each in WithTargets(s)
+            select new Sample(WantedInstances(each.Resource, each.Target), each.Resource.Id)),
+        new("ocf_clone_promoted_instances", ["clone"], "The promoted instances of a promotable clone.", s =>
+            from resource in Counted(s)
+            where resource.InClone is { IsPromotable: true }
+            group resource by resource.InClone?.Id into members
+            select new Sample(CountPromoted(members), members.Key)),
+        new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
+            from each in WithTargets(s)
+            where each.Resource.InClone is { IsPromotable: true }
+            group each.Resource.IsDisabled ? 0 : each.Target?.Promoted by each.Resource.InClone?.Id into wanted
+            select new Sample(wanted.Min(), wanted.Key)),
+    ];
+
+    private static int? WantedInstances(ResourceSummary resource, CloneTarget? target) =>
+        resource.IsDisabled ? 0 : resource.InClone is { IsUnique: false } ? target?.Instances : 1;
+
+    private static IReadOnlyList<ResourceSummary> Counted(Snapshot snapshot) =>
+        snapshot.Status.IsComplete ? snapshot.Status.Resources : [];
+
+    /// <summary>The members of a cloned group on one node are one instance.</summary>
+    private static int CountPromoted(IEnumerable<ResourceSummary> members) => (
+        from member in members
+        from instance in member.Instances
+        where instance.State == ResourceState.Promoted
+        select (member.Group, instance.Node)).Distinct().Count();
+
+    public static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithTargets(Snapshot snapshot) =>
+        snapshot.Status.Resources.LeftJoin(
+            snapshot.Inventory?.Clones ?? [], each => each.Group, each => each.Group, (each, target) => (each, target));
+}
