@@ -21,5 +21,6 @@ internal static class Faces
         var alerts = new AlertDelivery(
             observer, stateDirectory, parsed.GetValue(MonitorOptions.Socket), TimeProvider.System, log);
         work.Add(new AlertSession(cluster, alerts, log).RunAsync);
+        routes.Map("/metrics", new MetricsRoute(observer, MonitorMetrics.Of(observer), cluster.Time).HandleAsync);
     }
 }

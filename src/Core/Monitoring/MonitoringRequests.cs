@@ -40,11 +40,14 @@ internal sealed partial record GetInventory : HostedRequest;
 /// <summary>One of the answers to a <see cref="GetInventory"/>.</summary>
 /// <param name="Inventory">In the first part.</param>
 /// <param name="Actions">Oldest first: the last 1,000, and the last start or promotion of each resource.</param>
+/// <param name="Preferences">The positive scores of the configuration that name a node; bans are in the status.</param>
 [Wire(44, 3), Since(3)]
 internal sealed partial record InventoryPart(
-    Inventory? Inventory, [Max(InventoryPart.MaxActions)] IReadOnlyList<ActionSummary> Actions) : ClientAnswer
+    Inventory? Inventory, [Max(InventoryPart.MaxActions)] IReadOnlyList<ActionSummary> Actions,
+    [Max(InventoryPart.MaxPreferences)] IReadOnlyList<Resources.LocationSummary> Preferences) : ClientAnswer
 {
     public const int MaxActions = 200;
+    public const int MaxPreferences = 400;
 
     internal override bool IsObservation => true;
 }

@@ -29,7 +29,7 @@ internal static class ExporterMetrics
                 resource.MigrationThreshold is > 0 and var most ? most : Score.Infinity, instance.Node, resource.Id)),
         new("ha_cluster_pacemaker_location_constraints", ["constraint", "node", "resource", "role"],
             "The score of a location constraint, ban or move.", s =>
-            from each in s.Status.Details.Bans.Concat(s.Status.Details.Moves)
+            from each in s.Status.Details.Bans.Concat(s.Status.Details.Moves).Concat(s.Preferences)
             select new Sample(Unbounded(each.Score), each.Id, each.Node, each.Resource, RoleOf(each))),
         Number("ha_cluster_pacemaker_config_last_change", "When the configuration was changed, in Unix time.",
             s => s.Status.Details.ChangedAt is > 0 and var at ? at : null),

@@ -37,6 +37,9 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>The last actions in the whole cluster, oldest first.</summary>
     public IReadOnlyList<ActionSummary> Actions { get; init; } = [];
 
+    /// <summary>The positive scores of the configuration that name a node.</summary>
+    public IReadOnlyList<LocationSummary> Preferences { get; init; } = [];
+
     /// <summary>By resource: why it is where it is, or why it does not run. Absent if that is unknown.</summary>
     public IReadOnlyDictionary<string, string> Reasons { get; init; } = new Dictionary<string, string>();
 

@@ -37,6 +37,7 @@ internal static class SnapshotReader
                 Quorum = (await quorum).Parts is [var report] ? report : null,
                 Inventory = (await inventory).Parts is [var first, ..] ? first.Inventory : null,
                 Actions = actions,
+                Preferences = [.. (await inventory).Parts.SelectMany(part => part.Preferences)],
                 Reasons = ReasonsOf(status, actions),
                 Survival = (await survival).Parts,
                 Counters = NodeCounters.Of(status.Details),

@@ -16,14 +16,14 @@ public sealed class ExporterMetricsTests
                     [new("node1", ResourceState.Failed, 1, ""), new("node2", ResourceState.Stopped, 1_000_000, "")],
             },
             Samples.Resource("idle", "node1") with { Instances = [], IsDisabled = true },
-            SnapshotEdits.Database(ResourceState.Promoted))
+            SampleFaults.Database(ResourceState.Promoted))
         .EditDevice(device => device with { Agent = "fence_poison_pill" })
         .EditDetails(details => details with
         {
             ChangedAt = 1_798_545_600,
             Bans = [new("cli-ban-site-on-node2", "site", "node2", Score.MinusInfinity)],
-            Moves = [new("l", "db-clone", "node1", 100, IsPromotedOnly: true), new("l2", "site", "node1", 100)],
-        });
+            Moves = [new("l2", "site", "node1", 100)],
+        }) with { Preferences = [new("l", "db-clone", "node1", 100, IsPromotedOnly: true)] };
 
     [Fact]
     public async Task The_series_are_those_of_the_exporter_for_the_same_cluster()

@@ -23,7 +23,7 @@ public sealed class MetricsTests
         var snapshot = Healthy.HavingRisk()
             .Having(
                 Samples.Resource("a\"} 1\n\\ é\ud800", "node1") with { Instances = [degraded] },
-                SnapshotEdits.Database(ResourceState.Promoted))
+                SampleFaults.Database(ResourceState.Promoted))
             .EditQuorum(q => q with { Zones = [new("z", true, 0)], Witness = new(true, "hunter2", true, true, "") })
             .EditDevice(device => device with { Agent = "fence_sbd", Problem = "hunter2" })
             .EditDetails(d => d with { ChangedAt = 1, Bans = [new("ban", "db", "node3", Score.MinusInfinity)] });

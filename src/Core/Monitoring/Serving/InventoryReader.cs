@@ -1,7 +1,9 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
+using Ocf.Resources;
 
 namespace Ocf.Monitoring;
 
@@ -30,10 +32,15 @@ internal sealed class InventoryReader(
             cluster.Properties.MaintenanceMode, [.. clones.OfType<CloneTarget>().Take(Inventory.MaxClones)]);
         return
         [
-            new(inventory, []),
-            .. recorder.Actions.All.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some)),
+            new(inventory, [], []),
+            new(null, [], [.. PreferencesOf(cluster).Take(InventoryPart.MaxPreferences)]),
+            .. recorder.Actions.All.Chunk(InventoryPart.MaxActions).Select(some => new InventoryPart(null, some, [])),
         ];
     }
+
+    private static IEnumerable<LocationSummary> PreferencesOf(ClusterConfiguration cluster) =>
+        cluster.Groups.SelectMany(group => ConfiguredLocations.Of(cluster, group, sign: 1))
+            .Concat(ConfiguredLocations.Of(cluster, sign: 1));
 
     private static T[] Rows<T>(IEnumerable<T> all) => [.. all.Take(Inventory.MaxRows)];
 

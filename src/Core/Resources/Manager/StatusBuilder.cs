@@ -162,16 +162,12 @@ public sealed class StatusBuilder
                 var (id, name) = (group.Id, _cluster.NameOf(node));
                 if (banned.Contains(node))
                     yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, EndOf(id, node));
-                if (group.Scores[node.Index] < 0)
-                    yield return new($"location-{id}-{name}", id, name, group.Scores[node.Index]);
             }
+
+            foreach (var ban in ConfiguredLocations.Of(_cluster, group, sign: -1)) yield return ban;
         }
 
-        foreach (var each in _cluster.Locations)
-            if (each is { Node: { } name, Score: < 0 })
-                yield return new(
-                    $"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score,
-                    IsPromotedOnly: each.Role == Scheduling.Role.Promoted);
+        foreach (var ban in ConfiguredLocations.Of(_cluster, sign: -1)) yield return ban;
     }
 
     private IEnumerable<LocationSummary> PromotionBans(IEnumerable<AttributeValue> attributes) =>

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Tests;
 
 /// <summary>Variations of a sample.</summary>
-internal static class SnapshotEdits
+internal static class SampleFaults
 {
     public static ResourceSummary Database(ResourceState first) => new(
         "db", "db", false, true, "", [new("node1", first, 0, ""), new("node2", ResourceState.Started, 0, "")],

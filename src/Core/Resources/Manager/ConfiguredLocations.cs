@@ -1,0 +1,25 @@
+using Ocf.Configuration;
+
+namespace Ocf.Resources;
+
+/// <summary>The scores of the configuration that name a node: preferences with the sign 1, and bans with -1.</summary>
+internal static class ConfiguredLocations
+{
+    public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, ResourceGroup group, int sign)
+    {
+        foreach (var node in cluster.AllNodes)
+        {
+            var (name, score) = (cluster.NameOf(node), group.Scores[node.Index]);
+            if (Math.Sign(score) == sign) yield return new($"location-{group.Id}-{name}", group.Id, name, score);
+        }
+    }
+
+    public static IEnumerable<LocationSummary> Of(ClusterConfiguration cluster, int sign)
+    {
+        foreach (var each in cluster.Locations)
+            if (each.Node is { } name && Math.Sign(each.Score) == sign)
+                yield return new(
+                    $"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score,
+                    IsPromotedOnly: each.Role == Scheduling.Role.Promoted);
+    }
+}
