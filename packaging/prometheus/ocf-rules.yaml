@@ -21,6 +21,21 @@ groups:
           summary: The daemon at {{ $labels.instance }} does not answer its monitor.
           description: Read the logs of the daemon and the monitor.
 
+      - alert: OcfSnmpDisconnected
+        expr: ocf_snmp_connected == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The monitor at {{ $labels.instance }} cannot reach snmpd, and sends no traps.
+          description: Read the log of the monitor.
+
+      - alert: OcfAlertsLost
+        expr: increase(ocf_alerts_total{outcome!="delivered"}[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Alerts of {{ $labels.alert }} at {{ $labels.instance }} were lost ({{ $labels.outcome }}).
+          description: Run `ocf alert test {{ $labels.alert }}` there.
+
       - alert: OcfQuorumLost
         expr: ocf_quorate == 0
         for: 1m

@@ -21,6 +21,7 @@ internal static class Faces
         var alerts = new AlertDelivery(
             observer, stateDirectory, parsed.GetValue(MonitorOptions.Socket), TimeProvider.System, log);
         work.Add(new AlertSession(cluster, alerts, log).RunAsync);
-        routes.Map("/metrics", new MetricsRoute(observer, MonitorMetrics.Of(observer), cluster.Time).HandleAsync);
+        var own = MonitorMetrics.Of(observer, () => new(subagent?.IsConnected, alerts.IsDelivering, alerts.Counts));
+        routes.Map("/metrics", new MetricsRoute(observer, own, TimeProvider.System).HandleAsync);
     }
 }

@@ -2,13 +2,27 @@ using static Ocf.Monitor.Metric;
 
 namespace Ocf.Monitor;
 
+/// <summary>How the other faces of the monitor are doing.</summary>
+internal sealed record Deliveries(bool? IsSnmpConnected, bool IsAlerting, IReadOnlyList<AlertCount> Alerts);
+
 /// <summary>What the monitor knows without its node.</summary>
 internal static class MonitorMetrics
 {
-    public static IReadOnlyList<Family> Of(IClusterObserver observer) =>
+    public static IReadOnlyList<Family> Of(IClusterObserver observer, Func<Deliveries> deliveries) =>
     [
         Flag("ocf_up", "Whether the local node answers. If not, all that it reports is absent.", s => s.IsAnswering),
         Number("ocf_event_sequence", "The sequence number of the newest event.", _ => observer.LastSequence),
+        Flag("ocf_snmp_connected", "Whether the monitor has a session with snmpd; absent without --agentx.",
+            _ => deliveries().IsSnmpConnected),
+        Flag("ocf_alerts_up", "Whether the node has assigned its alerts to the monitor.", _ => deliveries().IsAlerting),
+        new Metric("ocf_alerts_total", ["alert", "outcome"], "Calls of alert agents: delivered, failed or dropped.",
+            _ => deliveries().Alerts.SelectMany(each => new Sample[]
+            {
+                new(each.Delivered, each.Alert, "delivered"), new(each.Failed, each.Alert, "failed"),
+                new(each.Dropped, each.Alert, "dropped"),
+            })),
+        new Metric("ocf_alerts_queued", ["alert"], "The alerts that wait for their agent.",
+            _ => deliveries().Alerts.Select(each => new Sample(each.Queued, each.Alert))),
         Number("process_resident_memory_bytes", "The memory of the monitor.", _ => Environment.WorkingSet),
         Number("process_cpu_seconds_total", "The processor time of the monitor.",
             _ => Environment.CpuUsage.TotalTime.TotalSeconds),

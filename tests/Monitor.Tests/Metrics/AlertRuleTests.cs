@@ -13,12 +13,15 @@ public sealed class AlertRuleTests
     private const int Begins = 2, Ends = 35, Minutes = 47;
     private const string Local = "instance='a:1'";
 
-    /// <summary>The snapshot by the minute of the fault (null: no scrape), and the only alert that may fire.</summary>
-    private static readonly (string Alert, string Labels, Func<Snapshot, int, Snapshot?> Fault)[] Cases =
+    /// <summary>The only alert that may fire, and by minute the snapshot, the deliveries, or no scrape.</summary>
+    private static readonly (string Alert, string Labels, Func<Snapshot, int, object?> Fault)[] Cases =
     [
         ("OcfMonitorDown", Local, (_, _) => null),
         ("OcfDaemonDown", Local, (s, _) => s with { Problem = "timeout" }),
-        ("OcfQuorumLost", Local, (s, _) => Stopped(s).LosingLastNode(true).EditDetails(WithoutQuorum)),
+        ("OcfSnmpDisconnected", Local, (_, _) => Scrape.Delivering with { IsSnmpConnected = false }),
+        ("OcfAlertsLost", $"{Local},alert='mail',outcome='failed'",
+            (_, _) => Scrape.Delivering with { Alerts = [new("mail", 3, 1, 0, 0)] }),
+        ("OcfQuorumLost", Local, (s, _) => Stopped(s).LosingLastNode(true).WithDetails(WithoutQuorum)),
         ("OcfStatusIncomplete", Local, (s, _) => Stopped(s).EditLastNode(node => node with { HasReported = false })),
         ("OcfNodeUnclean", "node='node3',state='unclean'", (s, _) => s.LosingLastNode(true)),
         ("OcfNodeOffline", "node='node3',state='offline'", (s, _) => s.LosingLastNode()),
@@ -99,14 +102,18 @@ public sealed class AlertRuleTests
 
     private static StatusDetails WithoutQuorum(StatusDetails details) => details with { IsQuorate = false };
 
-    private static async Task<object[]> SeriesAsync(Func<Snapshot, int, Snapshot?> fault)
+    private static async Task<object[]> SeriesAsync(Func<Snapshot, int, object?> fault)
     {
         var scrapes = new List<Dictionary<string, double>>();
         var healthy = await Scrape.OfAsync(Samples.Snapshot());
         for (var minute = 0; minute < Minutes; minute++)
         {
-            if (minute is < Begins or >= Ends) scrapes.Add(healthy);
-            else scrapes.Add(fault(Samples.Snapshot(), minute) is { } faulty ? await Scrape.OfAsync(faulty) : []);
+            scrapes.Add(minute is < Begins or >= Ends ? healthy : fault(Samples.Snapshot(), minute) switch
+            {
+                Snapshot faulty => await Scrape.OfAsync(faulty),
+                Deliveries faulty => await Scrape.OfAsync(Samples.Snapshot(), faulty),
+                _ => [],
+            });
             scrapes[^1]["up"] = Math.Sign(scrapes[^1].Count);
         }
 

@@ -18,7 +18,7 @@ public sealed class ExporterMetricsTests
             Samples.Resource("idle", "node1") with { Instances = [], IsDisabled = true },
             SampleFaults.Database(ResourceState.Promoted))
         .EditDevice(device => device with { Agent = "fence_poison_pill" })
-        .EditDetails(details => details with
+        .WithDetails(details => details with
         {
             ChangedAt = 1_798_545_600,
             Bans = [new("cli-ban-site-on-node2", "site", "node2", Score.MinusInfinity)],

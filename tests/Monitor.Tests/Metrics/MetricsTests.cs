@@ -10,7 +10,10 @@ public sealed class MetricsTests
     private static readonly Snapshot Healthy = Samples.Snapshot();
 
     private static readonly Family[] Own =
-        [.. MonitorMetrics.Of(new FakeObserver(Healthy)), .. ExporterMetrics.OfScrape(TimeSpan.Zero)];
+    [
+        .. MonitorMetrics.Of(new FakeObserver(Healthy), () => Scrape.Delivering),
+        .. ExporterMetrics.OfScrape(TimeSpan.Zero),
+    ];
 
     private static readonly Family[] All = [.. Own, .. MetricsRoute.OfNode];
 
@@ -26,7 +29,7 @@ public sealed class MetricsTests
                 SampleFaults.Database(ResourceState.Promoted))
             .EditQuorum(q => q with { Zones = [new("z", true, 0)], Witness = new(true, "hunter2", true, true, "") })
             .EditDevice(device => device with { Agent = "fence_sbd", Problem = "hunter2" })
-            .EditDetails(d => d with { ChangedAt = 1, Bans = [new("ban", "db", "node3", Score.MinusInfinity)] });
+            .WithDetails(d => d with { ChangedAt = 1, Bans = [new("ban", "db", "node3", Score.MinusInfinity)] });
         snapshot = snapshot with { Peers = [snapshot.Peers[0], snapshot.Peers[1] with { IsRouter = true }] };
         var routes = new Routes();
         routes.Map("/metrics", Scrape.RouteOf(new FakeObserver(snapshot)).HandleAsync);

@@ -54,11 +54,8 @@ internal static class SampleFaults
     public static Snapshot EditLastNode(this Snapshot s, Func<NodeSummary, NodeSummary> edit) =>
         s with { Status = s.Status with { Nodes = [.. s.Status.Nodes.SkipLast(1), edit(s.Status.Nodes[^1])] } };
 
-    public static Snapshot EditDetails(this Snapshot s, Func<StatusDetails, StatusDetails> edit) =>
-        s with { Status = s.Status with { Details = edit(s.Status.Details) } };
-
     public static Snapshot EditDevice(this Snapshot s, Func<DeviceSummary, DeviceSummary> edit) =>
-        s.EditDetails(details => details with { Devices = [edit(details.Devices[0])] });
+        s.WithDetails(details => details with { Devices = [edit(details.Devices[0])] });
 
     public static Snapshot EditInventory(this Snapshot s, Func<Inventory, Inventory> edit) =>
         s with { Inventory = edit(Assert.IsType<Inventory>(s.Inventory)) };

@@ -13,11 +13,13 @@ internal static class Scrape
 
     public static string Rules => Path.Combine(Root, "packaging/prometheus/ocf-rules.yaml");
 
+    public static Deliveries Delivering { get; } = new(true, true, [new("mail", 3, 0, 0, 0)]);
+
     public static string Beside(string name, [CallerFilePath] string file = "") =>
         Path.Join(Path.GetDirectoryName(file), name);
 
-    public static MetricsRoute RouteOf(FakeObserver observer) =>
-        new(observer, MonitorMetrics.Of(observer), TimeProvider.System);
+    public static MetricsRoute RouteOf(FakeObserver observer, Deliveries? deliveries = null) =>
+        new(observer, MonitorMetrics.Of(observer, () => deliveries ?? Delivering), TimeProvider.System);
 
     public static async Task<string> TextAsync(MetricsRoute route)
     {
@@ -26,8 +28,8 @@ internal static class Scrape
         return Encoding.UTF8.GetString(body.ToArray());
     }
 
-    public static async Task<Dictionary<string, double>> OfAsync(Snapshot snapshot) =>
-        Parse(await TextAsync(RouteOf(new FakeObserver(snapshot))));
+    public static async Task<Dictionary<string, double>> OfAsync(Snapshot snapshot, Deliveries? deliveries = null) =>
+        Parse(await TextAsync(RouteOf(new FakeObserver(snapshot), deliveries)));
 
     /// <summary>By series, written with single quotes. A series that occurs twice is an error.</summary>
     public static Dictionary<string, double> Parse(string text) => text.Split('\n')
