@@ -34,7 +34,7 @@ internal sealed record MasterAddress(string Text, EndPoint EndPoint)
     public string Explain(Exception error) => error switch
     {
         SocketException { SocketErrorCode: SocketError.AccessDenied } when EndPoint is UnixDomainSocketEndPoint =>
-            "permission denied; put 'agentXPerms 0660 0755 root GROUP' in snmpd.conf, with a group of the user "
+            "permission denied; put 'agentXPerms 0660 0755 Debian-snmp GROUP' in snmpd.conf, with a group of "
             + $"'{Environment.UserName}', restart snmpd, and run 'chmod 755 {Path.GetDirectoryName($"{EndPoint}")}'",
         SocketException { SocketErrorCode: SocketError.ConnectionRefused or SocketError.AddressNotAvailable } =>
             $"nothing listens there; start snmpd with 'master agentx' and 'agentXSocket {Text}' in snmpd.conf",

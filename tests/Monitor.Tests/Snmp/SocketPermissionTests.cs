@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 public sealed class SocketPermissionTests
 {
     [Theory]
-    [InlineData("--clear-groups", "permission denied; put 'agentXPerms 0660 0755 root GROUP' in snmpd.conf")]
+    [InlineData("--clear-groups", "permission denied; put 'agentXPerms 0660 0755 Debian-snmp GROUP' in snmpd.conf")]
     [InlineData("--groups=nogroup", "serving OCF-MIB")]
     public async Task The_monitor_needs_the_group_of_the_socket(string groups, string message)
     {
