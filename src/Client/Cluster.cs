@@ -178,8 +178,8 @@ public sealed class Cluster(string? socket = null)
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<IReadOnlyList<Resources.NodeSurvival>> GetSurvivalAsync(
         TimeSpan timeout, CancellationToken cancellation = default) =>
-        (await this.CallAsync<Resources.NodeSurvival>(new Resources.GetSurvival(timeout), cancellation)
-            .ConfigureAwait(false)).Parts;
+        (await this.CallAsync<Resources.SurvivalTold>(new Resources.GetSurvival(timeout), cancellation)
+            .ConfigureAwait(false)).Parts.Select(part => part.Survival).ToList();
 
     /// <summary>The membership now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -7,6 +8,9 @@ namespace Ocf.Cli;
 internal static class StatusCommand
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>A large cluster takes longer after a change. It goes on computing, for the next status.</summary>
+    private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
     public static Command Create(Terminal terminal)
     {
@@ -37,7 +41,7 @@ internal static class StatusCommand
         {
             try
             {
-                var status = await LocalNode.StatusAsync(socket, stop);
+                var status = await ReadAsync(socket, format, stop);
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
                 var timeless = TextOf(status with { Details = details }, default);
@@ -66,11 +70,31 @@ internal static class StatusCommand
     /// <summary>.NET ignores a broken pipe, so a watch would outlive a reader such as <c>grep -m1</c>.</summary>
     private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], 1, 0) > 0;
 
+    private static async Task<ClusterStatus> ReadAsync(string? socket, string format, CancellationToken stop)
+    {
+        var status = await LocalNode.StatusAsync(socket, stop);
+        if (format is not ("text" or "json") || status.IsOfEarlierRelease) return status;
+        try
+        {
+            return status with
+            {
+                Survival = await LocalNode.CallAsync(
+                    socket, (node, limit) => node.GetSurvivalAsync(SurvivalTimeout, limit), stop),
+            };
+        }
+        catch (CommandFailure failure)
+        {
+            var members = status.Nodes.Where(node => node.IsMember);
+            return status with { Survival = [.. members.Select(at => NodeSurvival.Unknown(at.Name, failure.Message))] };
+        }
+    }
+
     private static int Run(string? socket, string format, Terminal terminal)
     {
         try
         {
-            return Write(LocalNode.Status(socket), format, DateTimeOffset.UtcNow, terminal);
+            var status = ReadAsync(socket, format, default).GetAwaiter().GetResult();
+            return Write(status, format, DateTimeOffset.UtcNow, terminal);
         }
         catch (CommandFailure failure) when (format == "oneline")
         {

@@ -8,6 +8,8 @@ namespace Ocf.Cli;
 /// <summary>The status in the sections of <c>crm_mon</c>, under its titles: eyes and scripts carry over.</summary>
 internal sealed class StatusText(TextWriter writer)
 {
+    private const int MaxNamedLosses = 10;
+
     /// <summary>What a component tells of itself, in a word.</summary>
     public static string Of(StatusValue value) => value switch
     {
@@ -33,6 +35,7 @@ internal sealed class StatusText(TextWriter writer)
         WriteNodes(status);
         WriteResources(rows);
         WriteWaits(status);
+        WriteSurvival(status.Survival);
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);
@@ -110,6 +113,27 @@ internal sealed class StatusText(TextWriter writer)
             Item($"{wait.Subject}: {wait.Reason}{(wait.Remedies.Count == 0 ? " (needs no command)" : "")}");
             foreach (var (condition, command) in wait.Remedies)
                 writer.WriteLine($"      {(condition == "" ? "run" : condition)}: {command}");
+        }
+    }
+
+    private void WriteSurvival(IReadOnlyList<NodeSurvival> all)
+    {
+        if (all.Count == 0) return;
+        writer.WriteLine();
+        Title("If One Node Fails");
+        foreach (var same in all.OrderByDescending(each => each.Verdict).GroupBy(each => each with { Node = "" }))
+        {
+            var nodes = string.Join(", ", same.Select(each => each.Node));
+            if (same.Key.Verdict == SurvivalVerdict.Survives) Item($"{nodes}: no service is lost");
+            if (same.Key.Verdict == SurvivalVerdict.Unknown) Item($"{nodes}: unknown ({same.Key.WhyUnknown})");
+            foreach (var outage in same.Key.Outages)
+            {
+                var lost = outage.Down.Concat(outage.WithoutPrimary.Select(id => $"the primary of {id}"))
+                    .Take(MaxNamedLosses).ToList();
+                if (outage.Services - lost.Count is > 0 and var more) lost.Add(Words.Count(more, "more service"));
+                Item($"{nodes}: WOULD LOSE {string.Join(", ", lost)}: {outage.Reason}");
+                writer.WriteLine($"      remedy: {outage.Remedy}");
+            }
         }
     }
 

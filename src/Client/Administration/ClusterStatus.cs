@@ -18,6 +18,9 @@ public sealed record ClusterStatus(
     /// <summary>The node that answers, its view, fencing, bans and components.</summary>
     public StatusDetails Details { get; init; } = StatusDetails.Empty;
 
+    /// <summary>Empty unless the result of <see cref="Cluster.GetSurvivalAsync"/> was added.</summary>
+    internal IReadOnlyList<NodeSurvival> Survival { get; init; } = [];
+
     /// <summary>
     /// The node runs release 0.1.0. It reports no agents, does not tell unclean nodes from those that are off, and the
     /// details have only its name, members and quorum.

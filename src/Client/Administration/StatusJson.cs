@@ -50,6 +50,7 @@ internal static class StatusJson
         });
         WriteTroubles(json, status);
         WriteWaits(json, status.Details.Waits);
+        WriteSurvival(json, status.Survival);
         WriteLocations(json, "bans", status.Details.Bans);
         WriteLocations(json, "moves", status.Details.Moves);
         json.WriteStartObject("components");
@@ -81,6 +82,30 @@ internal static class StatusJson
                 json.WriteString("command", remedy.Command);
             });
         });
+
+    private static void WriteSurvival(Utf8JsonWriter json, IReadOnlyList<NodeSurvival> all) =>
+        Array(json, "survival", all, node =>
+        {
+            json.WriteString("node", node.Node);
+            json.WriteString("verdict", node.Verdict.ToString().ToLowerInvariant());
+            if (node.WhyUnknown != "") json.WriteString("reason", node.WhyUnknown);
+            Array(json, "outages", node.Outages, outage =>
+            {
+                json.WriteString("cause", outage.CauseName);
+                json.WriteString("reason", outage.Reason);
+                json.WriteString("remedy", outage.Remedy);
+                json.WriteNumber("services", outage.Services);
+                WriteStrings(json, "down", outage.Down);
+                WriteStrings(json, "withoutPrimary", outage.WithoutPrimary);
+            });
+        });
+
+    private static void WriteStrings(Utf8JsonWriter json, string name, IEnumerable<string> all)
+    {
+        json.WriteStartArray(name);
+        foreach (var each in all) json.WriteStringValue(each);
+        json.WriteEndArray();
+    }
 
     private static void WriteTime(Utf8JsonWriter json, string name, long seconds)
     {
@@ -127,9 +152,7 @@ internal static class StatusJson
             if (device.AnsweredSecondsAgo is { } ago) json.WriteNumber("answeredSecondsAgo", ago);
             json.WriteString("problem", device.Problem);
         });
-        json.WriteStartArray("warnings");
-        foreach (var warning in status.Warnings) json.WriteStringValue(warning);
-        json.WriteEndArray();
+        WriteStrings(json, "warnings", status.Warnings);
     }
 
     private static void Array<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)

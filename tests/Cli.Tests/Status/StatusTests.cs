@@ -22,6 +22,7 @@ public sealed class StatusTests
         ])
     {
         Details = Details,
+        Survival = [new("alice", SurvivalVerdict.Survives, "", []), new("bob", SurvivalVerdict.Survives, "", [])],
     };
 
     private static readonly InstanceSummary Failure = new(
@@ -30,6 +31,14 @@ public sealed class StatusTests
 
     private static readonly ClusterStatus Troubled = Healthy with
     {
+        Survival =
+        [
+            new("alice", SurvivalVerdict.Outage, "",
+            [
+                new(OutageCause.Standby, "carol is in standby", "run 'ocf node unstandby carol'", 4, ["web"], ["db"]),
+            ]),
+            NodeSurvival.Unknown("carol", "it is still being computed; ask again"),
+        ],
         Nodes =
         [
             Online("alice", 0), Offline("bob", 1) with { IsUnclean = true },

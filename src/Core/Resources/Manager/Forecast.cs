@@ -16,8 +16,14 @@ namespace Ocf.Resources;
 internal sealed class Forecast(Situation initial)
 {
     private readonly ClusterConfiguration _configuration = initial.Configuration;
-    private readonly ForecastSteps _steps = new(initial);
     private Situation _now = initial with { Table = Foresight.Settled(initial) };
+
+    // Null unless the steps are to be listed.
+    private ForecastSteps? _steps;
+    private IReadOnlyList<PlacementScore>? _scores;
+
+    /// <summary>The known faults of a running cluster. With them, a fencing or a start can fail.</summary>
+    public Readiness? Readiness { get; init; }
 
     public void Join(NodeSet nodes)
     {
@@ -33,8 +39,9 @@ internal sealed class Forecast(Situation initial)
     public void Lose(NodeSet nodes)
     {
         var (members, missed) = (_now.Members - nodes, _configuration.AllNodes - (_now.Members - nodes));
+        var hadMembers = _now.Members.Overlaps(nodes);
         _now = _now with { Members = members, Reported = members, Leaving = _now.Leaving - nodes, Missed = missed };
-        _now = _now with { Table = Foresight.Settled(_now) };
+        if (hadMembers) _now = _now with { Table = Foresight.Settled(_now) };
     }
 
     /// <summary>Supposes that an action has ended so. A node that is no member reports nothing.</summary>
@@ -50,12 +57,19 @@ internal sealed class Forecast(Situation initial)
     /// <param name="hasQuorum">Null if the votes of the members decide.</param>
     public Schedule Run(bool? hasQuorum = null)
     {
+        _steps = new ForecastSteps(initial);
+        return _steps.ToSchedule(Rounds(hasQuorum).Last(), _scores ?? []);
+    }
+
+    /// <summary>Runs with at most one plan for each element. The last one is the situation at rest.</summary>
+    public IEnumerable<Situation> Rounds(bool? hasQuorum = null)
+    {
         Probe();
-        IReadOnlyList<PlacementScore>? scores = null;
         // Each round but the last one takes nodes out.
         while (true)
         {
             var isQuorate = hasQuorum ?? _now.Quorum.WouldLast(_configuration, _now.Members);
+            if (Readiness is not null && ResetByWatchdog(isQuorate, Readiness) is { IsEmpty: false } reset) Lose(reset);
             if (!_now.Members.Overlaps(_configuration.MemberNodes)
                 || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
             {
@@ -63,25 +77,30 @@ internal sealed class Forecast(Situation initial)
                 break;
             }
 
-            var (model, plan) = (SchedulerModel.Of(_configuration), Planner.Make(_now));
-            var gone = isQuorate ? WithDevices(plan.Fence) : NodeSet.Empty;
-            if (gone.IsEmpty) scores ??= Scheduler.Plan(SchedulerStatus.Describe(model, _now, plan)).Scores;
+            if (!isQuorate) ExpireTickets();
+            var (model, plan) = (SchedulerModel.Of(_configuration), new Plan(0));
+            if (_now.Quorate) FencingNeed.Find(_now, plan);
+            var gone = isQuorate ? Fenceable(plan.Fence) : NodeSet.Empty;
+            if (gone.IsEmpty && _steps is not null)
+                _scores ??= Scheduler.Plan(SchedulerStatus.Describe(model, _now, plan)).Scores;
             // The coordinator goes on while the fence devices work.
-            _steps.NotifyOfLost(_now, plan.NotKnownOff);
-            _now = Foresight.Play(_now, _steps.Add);
-            _steps.Fence(gone, node => FencingNeed.Describe(_now, NodeSet.Of(node)));
+            _steps?.NotifyOfLost(_now, plan.NotKnownOff);
+            foreach (var next in Foresight.Rounds(
+                _now, (before, ordered) => _steps?.Add(before, ordered), step => Readiness?.Refuses(step) == true))
+                yield return _now = next;
+            _steps?.Fence(gone, node => FencingNeed.Describe(_now, NodeSet.Of(node)));
             if (gone.IsEmpty)
             {
                 gone = Drained(_now.Leaving);
                 if (gone.IsEmpty) break;
-                _steps.Shutdown(gone);
+                _steps?.Shutdown(gone);
             }
 
             Lose(gone);
             _now = _now with { KnownOff = _now.KnownOff | gone };
         }
 
-        return _steps.ToSchedule(_now, scores ?? []);
+        yield return _now;
     }
 
     /// <summary>What an executor reports after that result. A failed monitor counts at once.</summary>
@@ -130,7 +149,7 @@ internal sealed class Forecast(Situation initial)
             if (_now.Table[node, member.Index] is not { State: ResourceState.Unknown } status) continue;
             _now.Table.Set(node, member.Index, status with { State = ResourceState.Stopped });
             if (!_configuration.UnprobedBy(group).Contains(node))
-                _steps.Add(new PlannedAction(member.Index, node, AgentAction.Monitor), "its state is unknown");
+                _steps?.Add(new PlannedAction(member.Index, node, AgentAction.Monitor), "its state is unknown");
         }
     }
 
@@ -139,6 +158,27 @@ internal sealed class Forecast(Situation initial)
         foreach (var node in nodes)
             if (!_configuration.LevelsOf(node).Any())
                 nodes -= node;
+        return nodes;
+    }
+
+    private NodeSet Fenceable(NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            if (Readiness?.WorkingLevels(node, _now.Members).Any() == false)
+                nodes -= node;
+        return WithDevices(nodes);
+    }
+
+    /// <summary>The members that get no lease (<see cref="SelfFencing"/>), and cannot read a poison pill.</summary>
+    private NodeSet ResetByWatchdog(bool isQuorate, Readiness readiness)
+    {
+        var nodes = NodeSet.Empty;
+        if (isQuorate && (!_configuration.Quorum.TwoNode || _now.Members.Contains(_configuration.MemberNodes)))
+            return nodes;
+        foreach (var node in _now.Members)
+            if (_configuration.WatchdogOf(node) is { } device
+                && !(device.IsPoisonPill && readiness.UsersOf(device, _now.Members).Contains(node)))
+                nodes += node;
         return nodes;
     }
 
@@ -164,9 +204,27 @@ internal sealed class Forecast(Situation initial)
             }
         }
 
+        ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
-        _steps.Fence(WithDevices(_now.Members), _ => reason);
+        _steps?.Fence(WithDevices(_now.Members), _ => reason);
         Lose(WithDevices(_now.Members));
+    }
+
+    /// <summary>Only a quorum renews the lease of an arbitrated ticket. See <see cref="TicketExpiry"/>.</summary>
+    private void ExpireTickets()
+    {
+        _now = _now with { Tickets = [.. _now.Tickets.Where(each => _configuration.FindArbitrated(each.Id) is null)] };
+        foreach (var (ticket, bound, isPromotedOnly) in TicketBinding.Of(_configuration))
+        foreach (var node in isPromotedOnly
+            ? _now.Table.In(bound.Index, ResourceState.Promoted)
+            : _now.Table.RunningOn(bound.Index))
+        foreach (var each in Enumerable.Reverse(TicketBinding.WithDependents(bound, _configuration)))
+        {
+            var (state, reason) = (_now.Table[node, each.Index].State, $"the ticket {ticket} expires");
+            if (state == ResourceState.Promoted) Do(new(each.Index, node, AgentAction.Demote), reason);
+            if (state.IsRunning() && !(isPromotedOnly && each.IsPromotable))
+                Do(new(each.Index, node, AgentAction.Stop), reason);
+        }
     }
 
     private NoQuorumPolicy PolicyFor(ResourceGroup group, NodeId node)
@@ -180,7 +238,7 @@ internal sealed class Forecast(Situation initial)
     private void Do(PlannedAction action, string reason)
     {
         var (resource, node, kind) = action;
-        _steps.Add(action, reason);
+        _steps?.Add(action, reason);
         _now.Table.Set(node, resource, Foresight.AfterSuccess(_now.Table[node, resource], kind));
     }
 }

@@ -97,7 +97,12 @@ internal static class Foresight
 
     /// <summary>Returns the situation at rest, in the same table.</summary>
     /// <param name="onOrdered">Gets each plan with actions, before these are taken for done.</param>
-    internal static Situation Play(Situation next, Action<Situation, Plan> onOrdered)
+    internal static Situation Play(Situation next, Action<Situation, Plan> onOrdered) => Rounds(next, onOrdered).Last();
+
+    /// <summary>The same, with at most one plan for each element.</summary>
+    /// <param name="isRefused">The steps that their node would not take.</param>
+    internal static IEnumerable<Situation> Rounds(
+        Situation next, Action<Situation, Plan> onOrdered, Predicate<PlannedAction>? isRefused = null)
     {
         Invariant.That(next.Members.Contains(next.Reported));
         var (places, plan) = (next.LastTargets.ToArray(), new Plan(next.Configuration.Groups.Count));
@@ -119,6 +124,7 @@ internal static class Foresight
             }
 
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
+            if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
             if (plan.Actions.Count == 0) break;
             onOrdered(next, plan);
             var done = plan.Actions.ToArray();
@@ -129,9 +135,10 @@ internal static class Foresight
             }
 
             isOnSchedule = plan.Scheduled?.TryGoOn(done) == true;
+            yield return next;
         }
 
-        return next;
+        yield return next;
     }
 
     /// <summary>

@@ -16,6 +16,9 @@ internal sealed class LastSchedule(SchedulerModel model)
 
     public StepsAhead Steps { get; } = new(model);
 
+    /// <summary>How many schedules have been made.</summary>
+    public long Count { get; private set; }
+
     /// <summary>Where the scheduler wants the resource active.</summary>
     public NodeSet ActiveOn(int resource) => _active[resource];
 
@@ -40,6 +43,7 @@ internal sealed class LastSchedule(SchedulerModel model)
     private void Take(Schedule schedule)
     {
         Invariant.That(schedule.Resources.Count >= _active.Length);
+        Count++;
         Array.Clear(_active);
         for (var i = 0; i < schedule.Resources.Count; i++)
         {

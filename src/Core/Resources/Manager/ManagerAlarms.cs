@@ -46,3 +46,12 @@ public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>A node has had symptoms, or none, for long enough, if that is still their last change.</summary>
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
+
+/// <summary>Time for the next plan of the <see cref="SurvivalSurvey"/>.</summary>
+internal sealed record SurveyDue : Alarm;
+
+/// <summary>A <see cref="GetSurvival"/> may have timed out.</summary>
+internal sealed record SurvivalOverdue : Alarm;
+
+/// <summary>Time to ask the coordinator again, if the question with that number is still the last one.</summary>
+internal sealed record SurvivalPollDue(long Number) : Alarm;

@@ -98,7 +98,7 @@ public static class Refusals
     }
 
     /// <summary>Null if nothing that is said of the node keeps the group from it.</summary>
-    private static string? WhatIsSaid(
+    internal static string? WhatIsSaid(
         in Situation situation, ResourceGroup group, NodeId node, IReadOnlyList<(string Name, string Value)> facts)
     {
         var configuration = situation.Configuration;

@@ -30,17 +30,18 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
-            QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire,
+            QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
+            SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
         [
-            typeof(ElectorateEstablished), typeof(WitnessReached),
+            typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(DetachRecorded), typeof(TicketLeasesChanged),
+            typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged),
         ],
         Raises =
         [
@@ -64,6 +65,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly ReportIntake _reports;
     private readonly QuorumLoss _quorumLoss;
     private readonly LeaveOrders _leaveOrders;
+    private readonly Readiness _readiness;
+    private readonly SurvivalSurvey _survey;
+    private readonly SurvivalCalls _survival;
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
@@ -76,6 +80,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
         _leaveOrders = new LeaveOrders(_view, _coordinator);
+        _readiness = new Readiness(_view);
+        _survey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
+        _survival = new SurvivalCalls(_view);
     }
 
     public bool IsCoordinator => _view.IsCoordinator;
@@ -237,11 +244,32 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
         }
 
-        AfterStep(input.Now, effects);
+        AfterStep(input, effects);
     }
 
-    private void AfterStep(Instant now, Effects effects)
+    private void StepSurvival(in Input input, Effects effects)
     {
+        switch (input.Event)
+        {
+            case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue or QuorumDecided:
+                _survival.Step(input, effects);
+                break;
+            case SurvivalWanted wanted:
+                _survey.OnWanted(input.Now, input.From, wanted, effects);
+                break;
+            case SurveyDue:
+                _survey.OnDue(effects);
+                break;
+            default:
+                _readiness.Step(input, effects);
+                break;
+        }
+    }
+
+    private void AfterStep(in Input input, Effects effects)
+    {
+        var now = input.Now;
+        StepSurvival(input, effects);
         if (IsLeaving
             && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveOrders.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
@@ -277,6 +305,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _coordinator.OnReconfigured(former, changed, effects);
         _picture.OnReconfigured(effects);
         _commands.OnReconfigured(effects);
+        _readiness.OnReconfigured();
         // Properties such as no-quorum-policy say what the same view may do now.
         if (_view is { IsOutdated: false, Decided: { } decided }) OnQuorumDecided(decided, effects);
         Invariant.That(!KnowsAll);

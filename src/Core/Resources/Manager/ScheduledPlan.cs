@@ -36,6 +36,9 @@ internal sealed class ScheduledPlan
         Invariant.That(plan.Targets.Length == _model.Groups.Length);
     }
 
+    /// <inheritdoc cref="LastSchedule.Count"/>
+    public long Schedules => _schedule.Count;
+
     /// <summary>Fills the plan anew. Nothing of the last one remains but its schedule, if that still holds.</summary>
     public void Begin(in Situation situation)
     {

@@ -125,13 +125,13 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
                 if (each.Scores[node.Index] >= 0 && Refusals.WhatIsWritten(cluster, each, node) is null)
                     foreach (var remedy in ForNode(each, node, now))
                         yield return remedy;
-            foreach (var needed in NeededBy(each))
+            foreach (var needed in NeededBy(each, cluster))
                 if (now.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !chain.Contains(needed))
                     chain.Add(needed);
         }
     }
 
-    private IEnumerable<ResourceGroup> NeededBy(ResourceGroup group) =>
+    public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster) =>
         cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
             .Select(each => each.Primary)
             .Concat(cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory && group.Has(each.Then))

@@ -33,3 +33,6 @@ public sealed partial record DeviceTested(
 
 /// <summary>Time to ask the devices whose turn it is.</summary>
 public sealed record DevicesDue(ViewId View, int Round) : Alarm;
+
+/// <summary>Raised on every member for each check, whichever member has made it.</summary>
+internal sealed record DeviceCheckEnded(string Device, NodeId By, bool Works) : Event;

@@ -38,6 +38,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
             _problems[device.Index, by.Index] = problem;
             if (DoubtersOf(device) != before || _earlier[device.Index].Contains(by))
                 effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device), by));
+            effects.Raise(new DeviceCheckEnded(id, by, problem == ""));
             _earlier[device.Index] -= by;
             if (problem == "") _answered[device.Index] = now;
         }

@@ -33,7 +33,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         Create = node => new DeviceWatch(node.Self, node.Configuration),
         Messages = [DeviceSeen.Wire, TestDevices.Wire, DeviceTested.Wire],
         Hears = [typeof(ViewInstalled), typeof(Reconfigured)],
-        Raises = [typeof(DeviceDoubted)],
+        Raises = [typeof(DeviceDoubted), typeof(DeviceCheckEnded)],
         Commands = [typeof(TestDevices)],
     };
 

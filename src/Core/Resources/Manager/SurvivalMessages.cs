@@ -13,22 +13,27 @@ namespace Ocf.Resources;
 [Wire(7, 62), Since(3)]
 public sealed partial record GetSurvival(TimeSpan Timeout) : ClientRequest;
 
+/// <summary>The answer for one node.</summary>
+[Wire(7, 63), Since(3)]
+public sealed partial record SurvivalTold(NodeSurvival Survival) : ClientAnswer
+{
+    internal override bool IsObservation => true;
+}
+
 /// <summary>What would stay down if one node failed now, and did not come back.</summary>
 /// <param name="WhyUnknown">A clause for people; empty unless the verdict is unknown.</param>
 /// <param name="Outages">Empty unless the verdict is an outage. No service is in two of them.</param>
-[Wire(7, 63), Since(3)]
+[Wire]
 public sealed partial record NodeSurvival(
     [Max(MemberTold.MaxName)] string Node,
     SurvivalVerdict Verdict,
     [Max(Outage.MaxText)] string WhyUnknown,
-    [Max(NodeSurvival.MaxOutages)] IReadOnlyList<Outage> Outages) : ClientAnswer
+    [Max(NodeSurvival.MaxOutages)] IReadOnlyList<Outage> Outages)
 {
     internal const int MaxOutages = 24;
 
     /// <summary>How many services would stay down or without a primary.</summary>
     public int Services => Outages.Sum(each => each.Services);
-
-    internal override bool IsObservation => true;
 
     public static NodeSurvival Unknown(string node, string why) => new(node, SurvivalVerdict.Unknown, why, []);
 }
@@ -90,4 +95,42 @@ public enum OutageCause
     /// <summary>The service is unmanaged, or the cluster or a node is in maintenance.</summary>
     Maintenance,
     Ticket,
+}
+
+/// <summary>A member asks the coordinator for the next result that it lacks.</summary>
+/// <param name="Number">Grows with each question, and is repeated in the report.</param>
+/// <param name="Survey">The survey of which the sender has the first <paramref name="Known"/> results.</param>
+[Wire(7, 58), Since(SurvivalWanted.Level)]
+internal sealed partial record SurvivalWanted(ViewId View, long Number, long Survey, [Max(NodeSet.Capacity)] int Known)
+    : Message
+{
+    public const int Level = 3;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>Which survey is valid now, with at most one result, so that an unchanged one costs a few bytes.</summary>
+/// <param name="WhyUnknown">Unless it is empty, no survey can be made now.</param>
+/// <param name="Next">Absent if the member has all that is computed.</param>
+[Wire(7, 59), Since(SurvivalWanted.Level)]
+internal sealed partial record SurvivalReport(
+    ViewId View, long Number, long Survey, [Max(Outage.MaxText)] string WhyUnknown, NodeSurvival? Next) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The coordinator wants a <see cref="ReadinessReport"/> now, and after each change in this view.</summary>
+[Wire(7, 51), Since(SurvivalWanted.Level)]
+internal sealed partial record ReadinessWanted(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>Why the sender would refuse to start resources.</summary>
+/// <param name="LacksLease">Its watchdog is not being fed.</param>
+/// <param name="LacksStorage">It is not unfenced.</param>
+[Wire(7, 52), Since(SurvivalWanted.Level)]
+internal sealed partial record ReadinessReport(ViewId View, bool LacksLease, bool LacksStorage) : Message
+{
+    public override Channel Channel => Channel.Reliable;
 }

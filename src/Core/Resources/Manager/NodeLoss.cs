@@ -1,0 +1,93 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Which of the services that run now a <see cref="Forecast"/> of one node's failure leaves down.</summary>
+/// <param name="now">At rest, as its coordinator knows it.</param>
+internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, Readiness readiness)
+{
+    private const int ExplainedPerStep = 50;
+
+    /// <summary>Further outages are merged by cause, which leaves room for each cause.</summary>
+    private const int MaxDistinct = NodeSurvival.MaxOutages - ((int)OutageCause.Ticket + 1);
+
+    private ClusterConfiguration Cluster => now.Configuration;
+
+    /// <summary>Yields null after each piece of work that takes about as long as a plan, and then the result.</summary>
+    public IEnumerable<NodeSurvival?> Foresee()
+    {
+        var forecast = new Forecast(now with { MayRun = MayRun() }) { Readiness = readiness };
+        forecast.Lose(NodeSet.Of(node));
+        var after = now;
+        foreach (var next in forecast.Rounds())
+        {
+            after = next;
+            yield return null;
+        }
+
+        bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
+        var (causes, losses) = (new OutageCauses(after, node, isLost, readiness), new List<Loss>());
+        var common = causes.OfAll(now.Members - node);
+        foreach (var group in Cluster.Groups.Where(each => isLost[each.Index]))
+        {
+            var isDown = IsDown(group, after);
+            losses.Add(new Loss(group.Id, isDown, common ?? causes.Of(group, isDown)));
+            if (common is null && losses.Count % ExplainedPerStep == 0) yield return null;
+        }
+
+        var name = Cluster.NameOf(node);
+        yield return losses.Count > 0 ? new NodeSurvival(name, SurvivalVerdict.Outage, "", [.. Summarize(losses)])
+            : UncheckedDevice() is { } id ? NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check")
+            : new NodeSurvival(name, SurvivalVerdict.Survives, "", []);
+    }
+
+    private static IEnumerable<Outage> Summarize(List<Loss> losses)
+    {
+        var distinct = losses.Select(each => each.Why).Distinct().Take(MaxDistinct).ToList();
+        var room = Outage.MaxNamed;
+        foreach (var same in losses.GroupBy(each => distinct.Contains(each.Why) ? each.Why : Merged(each.Why)))
+        {
+            var (named, (cause, reason, remedy)) = (same.Take(room).ToList(), same.Key);
+            room -= named.Count;
+            if (same.Count() == 1)
+                remedy = remedy.Replace(Diagnosis.Service, same.First().Id, StringComparison.Ordinal);
+            yield return new Outage(
+                cause, reason, remedy, same.Count(), [.. from each in named where each.IsDown select each.Id],
+                [.. from each in named where !each.IsDown select each.Id]);
+        }
+
+        static Diagnosis Merged(Diagnosis why) =>
+            new(why.Cause, "there are more reasons than can be listed", $"see 'ocf why {Diagnosis.Service}'");
+    }
+
+    private static bool Has(in Situation situation, Resource resource, bool isPromoted)
+    {
+        var (table, detached, index) = (situation.Table, situation.Detached, resource.Index);
+        foreach (var away in situation.Away & detached.Described)
+            if (detached.StateOf(away, resource.Id) is var state && state.IsRunning()
+                && (!isPromoted || state == ResourceState.Promoted))
+                return true;
+        return !(isPromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index)).IsEmpty;
+    }
+
+    private bool IsDown(ResourceGroup group, Situation after) =>
+        group.Members.Any(each => Has(now, each, isPromoted: false) && !Has(after, each, isPromoted: false));
+
+    /// <summary>Any instance of a unique clone may take the role over.</summary>
+    private bool LosesPrimary(ResourceGroup group, Situation after) => Has(now, group.Members[0], isPromoted: true)
+        && !group.SiblingsIn(Cluster.Groups).Append(group).Any(each => Has(after, each.Members[0], isPromoted: true));
+
+    /// <summary>What <see cref="LostNodes"/> would know. A new coordinator knows nothing.</summary>
+    private NodeSet[]? MayRun() => node == coordinator ? null : now.MayRun?
+        .Select((nodes, i) => now.Table[node, i].State == ResourceState.Stopped ? nodes - node : nodes).ToArray();
+
+    private string? UncheckedDevice()
+    {
+        var awaited = readiness.WorkingLevels(node, now.Members)
+            .Select(level => level.Devices.FirstOrDefault(readiness.AwaitsCheck)?.Id).ToList();
+        return Cluster.Properties.FencingEnabled && !awaited.Contains(null) ? awaited.FirstOrDefault() : null;
+    }
+
+    private sealed record Loss(string Id, bool IsDown, Diagnosis Why);
+}

@@ -1,0 +1,189 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Why a service would be lost. It omits the service's id, so that equal ones can be merged.</summary>
+internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy)
+{
+    /// <summary>Stands for that id in a remedy.</summary>
+    public const string Service = "RESOURCE";
+}
+
+/// <summary>
+/// Explains the losses that a forecast has found, and decides none. Of several causes it names the first that a
+/// recovery would meet, and of several nodes one that a command would make available.
+/// </summary>
+/// <param name="after">At rest after the failure.</param>
+/// <param name="isLost">By group.</param>
+internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost, Readiness readiness)
+{
+    private const string Service = Diagnosis.Service;
+
+    private readonly NodeSet _standbyByFailure = after.StandbyByFailure;
+
+    private ClusterConfiguration Cluster => after.Configuration;
+
+    private NodeSet Absent => Cluster.AllNodes - after.Members - failed;
+
+    /// <summary>What prevents every recovery; null if nothing does.</summary>
+    public Diagnosis? OfAll(NodeSet survivors)
+    {
+        var (properties, hasQuorum) = (Cluster.Properties, after.Quorum.WouldLast(Cluster, survivors));
+        var actsAnyway = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
+            && survivors.Overlaps(Cluster.MemberNodes);
+        if (!hasQuorum && !actsAnyway) return OfQuorum(survivors);
+        if (properties.MaintenanceMode)
+            return new(
+                OutageCause.Maintenance, "the cluster is in maintenance mode",
+                "run 'ocf property set maintenance-mode=false'");
+        return properties.FencingEnabled && !after.KnownOff.Contains(failed) ? OfFencing(survivors) : null;
+    }
+
+    /// <param name="isDown">False if it only lacks a primary.</param>
+    public Diagnosis Of(ResourceGroup group, bool isDown)
+    {
+        if (!after.IsManaged[group.Index])
+            return new(OutageCause.Maintenance, "it is unmanaged", group.IsUnderMaintenance
+                ? $"run 'ocf resource update {Service} meta maintenance=false'"
+                : $"run 'ocf resource manage {Service}'");
+        if (ScopeRules.IsLost(group, after))
+            return new(
+                OutageCause.ZoneQuorum, $"the zone {group.QuorumScope} would lose its quorum",
+                "start the absent nodes of that zone, or add one");
+        foreach (var each in Cluster.Tickets)
+            if (group.Has(each.Resource) && !after.Tickets.Any(held => held.Id == each.Ticket && !held.Standby)
+                && (!isDown || each.Role != Scheduling.Role.Promoted))
+                return new(
+                    OutageCause.Ticket, $"this cluster does not hold the ticket {each.Ticket}",
+                    $"if no other site holds it, run 'ocf ticket grant {each.Ticket}'");
+        if (Waits.NeededBy(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
+            return new(OutageCause.Dependency, $"it depends on {needed.Id}", $"keep {needed.Id} available");
+        return (isDown ? null : OfReplicas(group)) ?? OfPlacement(group);
+    }
+
+    private Diagnosis OfQuorum(NodeSet survivors)
+    {
+        var absent = Cluster.MemberNodes - survivors - failed;
+        var remedy = absent.IsEmpty ? "add a node or an arbiter" : $"start {Names(absent)}";
+        if (!survivors.Overlaps(Cluster.MemberNodes))
+            return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
+        return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldLast(Cluster, survivors)
+            ? new(
+                OutageCause.Quorum, "the others would need the arbiter or quorum disk, and cannot get its vote",
+                "repair it; 'ocf quorum' shows its state")
+            : new(OutageCause.Quorum, "the others would have no quorum", remedy);
+    }
+
+    private Diagnosis OfFencing(NodeSet survivors)
+    {
+        var (name, executors) = (Cluster.NameOf(failed), survivors & Cluster.MemberNodes);
+        var broken = Cluster.LevelsOf(failed).SelectMany(level => level.Devices)
+            .Where(each => readiness.UsersOf(each, executors) != executors).Select(each => each.Id).Distinct().ToList();
+        return broken.Count == 0
+            ? new(OutageCause.Fencing, $"no fence device can confirm that {name} is off", $"add one for {name}")
+            : new(
+                OutageCause.Fencing,
+                $"{name} could not be fenced, because the other members cannot rely on {string.Join(", ", broken)}",
+                "repair the device, then run 'ocf fence device test' on each member");
+    }
+
+    /// <summary>Two groups that need each other do not explain each other.</summary>
+    private bool IsCauseFor(ResourceGroup needed, ResourceGroup group) =>
+        (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
+        && !Waits.NeededBy(needed, Cluster).Any(each => each.Index == group.Index);
+
+    private Diagnosis? OfReplicas(ResourceGroup group)
+    {
+        foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
+        foreach (var node in after.Table.RunningOn(resource))
+            if (after.PromotionScores?[resource, node.Index] >= 0)
+                return null;
+        return new(
+            OutageCause.NoReplica, "no other instance has a promotion score that lets it take over",
+            "bring a replica up to date, or lift its promotion ban");
+    }
+
+    private Diagnosis OfPlacement(ResourceGroup group)
+    {
+        var allowed = NodeSet.Empty;
+        foreach (var node in Cluster.AllNodes - failed)
+            if (group.Scores[node.Index] >= 0 && Refusals.WhatIsWritten(Cluster, group, node) is null)
+                allowed += node;
+        foreach (var node in allowed & after.Members)
+            if ((OfCommands(group, node) ?? OfFaults(group, node)) is { } found)
+                return found;
+        var orStart = allowed.Overlaps(Absent) ? $"start {Names(allowed & Absent)}, or " : "";
+        if (InstanceLimits.FullFor(group, after).Overlaps(allowed))
+            return new(
+                OutageCause.Capacity, "the other nodes have as many instances as one node may",
+                $"{orStart}raise clone-node-max or replicas-per-host");
+        var refusals = after.Members.Select(node => (Node: node, Text: allowed.Contains(node)
+            ? Refusals.WhatIsSaid(after, group, node, after.Facts?[node.Index] ?? [])
+            : group.Scores[node.Index] < 0 ? "is forbidden by its score"
+            : Refusals.WhatIsWritten(Cluster, group, node)));
+        if (refusals.All(each => each.Text is not null))
+            return new(
+                OutageCause.Constraint,
+                "no other member may run it"
+                + string.Concat(refusals.Take(3).Select(each => $"; {Cluster.NameOf(each.Node)} {each.Text}")),
+                $"{orStart}allow it on another node");
+        return Cluster.Properties.PlacementStrategy != PlacementStrategy.Default
+            && refusals.Any(each => each.Text is null && !HasRoom(group, each.Node))
+                ? new(OutageCause.Capacity, "no other node has room for it", $"{orStart}add capacity")
+                : new(
+                    OutageCause.Constraint, "its constraints cannot be met on the other nodes",
+                    $"{orStart}relax them; see 'ocf why {Service}'");
+    }
+
+    private bool HasRoom(ResourceGroup group, NodeId node) => Cluster.Resources
+        .Where(each => after.Table[node, each.Index].State.IsRunning() || group.Has(each.Id))
+        .SelectMany(each => each.Utilization).GroupBy(each => each.Key, each => (long)each.Value)
+        .All(need => need.Sum()
+            <= Cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == need.Key).Value);
+
+    private Diagnosis? OfCommands(ResourceGroup group, NodeId node)
+    {
+        var name = Cluster.NameOf(node);
+        if (after.Banned[group.Index].Contains(node))
+            return new(OutageCause.Ban, $"it is banned from {name}", $"run 'ocf resource unmove {Service}'");
+        if (after.Locked.Contains(node))
+            return new(OutageCause.Standby, $"{name} is locked", $"run 'ocf node unlock {name}'");
+        if (after.Standby.Contains(node))
+            return new(OutageCause.Standby, $"{name} is in standby", $"run 'ocf node unstandby {name}'");
+        return after.Maintenance.Contains(node)
+            ? new(OutageCause.Maintenance, $"{name} is in maintenance", $"run 'ocf node unmaintenance {name}'")
+            : null;
+    }
+
+    private Diagnosis? OfFaults(ResourceGroup group, NodeId node)
+    {
+        var name = Cluster.NameOf(node);
+        foreach (var (index, id) in group.Members.Select(each => (each.Index, each.Id)))
+        {
+            var status = after.Table[node, index];
+            if (status is { Ban: not ResourceBan.None, Failed.ExitCode: AgentVerdict.NotInstalled })
+                return new(
+                    OutageCause.MissingAgent, $"the agent of {id}, or a program that it needs, is missing on {name}",
+                    $"install it, then run 'ocf resource refresh {id}'");
+            if ((after.Table.BannedOn(index) | (after.FailedBefore?[index] ?? default)).Contains(node)
+                || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
+                return Failure(id, $"{id} has failed on {name}");
+            if (readiness.Refuses(new PlannedAction(index, node, AgentAction.Start)))
+                return new(
+                    OutageCause.Fencing,
+                    $"{name} {(readiness.WithoutLease.Contains(node) ? "cannot use its watchdog" : "is not unfenced")}",
+                    $"see the warnings of 'ocf status' on {name}");
+        }
+
+        if (!_standbyByFailure.Contains(node)) return null;
+        var culprit = Cluster.Resources.First(each => after.Table[node, each.Index].Demands == OnFail.Standby).Id;
+        return Failure(culprit, $"{name} is in standby after a failure of {culprit}");
+
+        static Diagnosis Failure(string id, string reason) =>
+            new(OutageCause.Failures, reason, $"fix the cause, then run 'ocf resource cleanup {id}'");
+    }
+
+    private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(Cluster.NameOf));
+}

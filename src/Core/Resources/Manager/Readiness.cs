@@ -1,0 +1,111 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What a recovery needs and the planner takes for granted: fence devices that work, and members that accept a start.
+/// Members report only once a client has asked, so a cluster that is not monitored sends nothing.
+/// </summary>
+internal sealed class Readiness(ManagerView view)
+{
+    // By id. Failed: the members whose last check failed. Unproven: those without a good check since a new failure.
+    private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
+        new(StringComparer.Ordinal);
+
+    private ReadinessReport _own = new(ViewId.None, false, false);
+    private (ViewId View, NodeSet Reported, Instant AskAgainAt) _round;
+
+    /// <summary>Grows with each change.</summary>
+    public long Version { get; private set; }
+
+    public NodeSet WithoutLease { get; private set; }
+
+    public NodeSet WithoutStorage { get; private set; }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case DeviceCheckEnded check:
+                OnChecked(check);
+                break;
+            case LeaseChanged lease:
+                Report(_own with { LacksLease = !lease.IsHeld }, effects);
+                break;
+            case StorageChanged storage:
+                Report(_own with { LacksStorage = storage.Access != StorageAccess.Open }, effects);
+                break;
+            case ReadinessWanted wanted when view.IsFromCoordinator(input.From, wanted.View):
+                Report(_own with { View = wanted.View }, effects);
+                break;
+            case ReadinessReport report when view.IsReportFor(input.From, report.View):
+                _round.Reported += input.From;
+                WithoutLease = report.LacksLease ? WithoutLease + input.From : WithoutLease - input.From;
+                WithoutStorage = report.LacksStorage ? WithoutStorage + input.From : WithoutStorage - input.From;
+                Version++;
+                break;
+        }
+    }
+
+    /// <summary>Asks the members that have not reported in this view; true if there are none.</summary>
+    public bool TryGather(Instant now, Effects effects)
+    {
+        if (_round.View != view.Id) _round = (view.Id, NodeSet.Empty, now);
+        var missing = view.Members - _round.Reported;
+        if (missing.IsEmpty || now < _round.AskAgainAt) return missing.IsEmpty;
+        _round.AskAgainAt = now + view.Configuration.Timing.Token;
+        effects.Send(missing, new ReadinessWanted(view.Id));
+        return false;
+    }
+
+    public void OnReconfigured()
+    {
+        foreach (var id in _devices.Keys.Except(view.Configuration.Fencing.Select(each => each.Id)).ToList())
+            _devices.Remove(id);
+    }
+
+    /// <summary>Whether the node would refuse that step, as <see cref="LocalResources.MayStart"/> does.</summary>
+    public bool Refuses(PlannedAction step) => step.Action.MayActivate() && (WithoutLease.Contains(step.Node)
+        || (WithoutStorage.Contains(step.Node) && view.Configuration.Resources[step.Resource].RequiresUnfencing));
+
+    /// <summary>Those of the nodes that can use the device, as far as its checks show.</summary>
+    public NodeSet UsersOf(FencingDevice device, NodeSet nodes) =>
+        nodes - _devices.GetValueOrDefault(device.Id).Unproven;
+
+    /// <summary>The levels of which one of the members can use all devices. A dead node sends no crash dump.</summary>
+    public IEnumerable<FencingLevel> WorkingLevels(NodeId target, NodeSet members) =>
+        from level in view.Configuration.LevelsOf(target)
+        let executors = (members & view.Configuration.MemberNodes) - target
+        where view.Configuration.WhyNoReset(level) is null && !level.Devices.Any(device => device.IsKdump)
+            && !level.Devices.Aggregate(executors, (able, device) => UsersOf(device, able)).IsEmpty
+        select level;
+
+    /// <summary>Whether its first check is still to come. Members check only devices that fence a peer.</summary>
+    public bool AwaitsCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id)
+        && (view.Members & view.Configuration.MemberNodes) is { Count: > 1 } members
+        && device.Targets.Overlaps(members);
+
+    /// <summary>
+    /// Members take turns, so a dead device keeps old good checks for many minutes. A new failure voids them all.
+    /// </summary>
+    private void OnChecked(DeviceCheckEnded check)
+    {
+        var isKnown = _devices.TryGetValue(check.Device, out var before);
+        var failed = check.Works ? before.Failed - check.By : before.Failed + check.By;
+        var unproven = failed.IsEmpty ? NodeSet.Empty
+            : check.Works ? before.Unproven - check.By
+            : failed == before.Failed ? before.Unproven
+            : NodeSet.FirstNodes(NodeSet.Capacity);
+        _devices[check.Device] = (failed, unproven);
+        if (!isKnown || unproven != before.Unproven) Version++;
+    }
+
+    private void Report(ReadinessReport own, Effects effects)
+    {
+        _own = own;
+        if (own.View == view.Current?.Id) effects.Send(view.Coordinator, own);
+    }
+}

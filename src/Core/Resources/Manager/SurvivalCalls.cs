@@ -1,0 +1,95 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Answers <see cref="GetSurvival"/> from a copy of the coordinator's survey, so all members agree. The coordinator
+/// confirms the copy after each request has come. One question is under way at a time, however many clients wait.
+/// </summary>
+internal sealed class SurvivalCalls(ManagerView view)
+{
+    /// <summary>If more requests wait, the oldest is answered as if it had timed out.</summary>
+    private const int MaxWaiting = 1000;
+
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinPollInterval = TimeSpan.FromMilliseconds(5);
+
+    private readonly Queue<(ClientCall Call, long AskedBefore, Instant Due)> _waiting = new();
+    private readonly List<NodeSurvival> _results = [];
+    private SurvivalReport _last = new(ViewId.None, 0, 0, "", null);
+    private long _asked;
+    private Instant? _busyUntil;
+
+    private string? WhyNoSurvey => view switch
+    {
+        { Current: null } => "this node is not a member yet",
+        { IsQuorate: false } => "this partition has no quorum",
+        { Current.Level: < SurvivalWanted.Level } => "not all nodes have been upgraded",
+        _ => null,
+    };
+
+    private bool IsComplete => _last.WhyUnknown != "" || _results.Count == view.Members.Count;
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (_last.View != view.Id)
+        {
+            (_last, _busyUntil) = (new(view.Id, 0, 0, "", null), null);
+            _results.Clear();
+        }
+
+        switch (input.Event)
+        {
+            case GetSurvival { Timeout: var wanted } request:
+                var timeout = wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
+                    : wanted < MaxTimeout ? wanted : MaxTimeout;
+                _waiting.Enqueue((request.Call, _asked, input.Now + timeout));
+                effects.After(timeout, new SurvivalOverdue());
+                break;
+            case SurvivalReport report when report.Number == _asked && view.IsFromCoordinator(input.From, report.View):
+                OnReport(report, effects);
+                break;
+            case SurvivalPollDue due when due.Number == _asked:
+                _busyUntil = null;
+                break;
+        }
+
+        AnswerDue(input.Now, effects);
+        if (_waiting.Count == 0 || (_busyUntil is { } until && input.Now < until)) return;
+        _busyUntil = input.Now + view.Configuration.Timing.Token;
+        effects.Send(view.Coordinator, new SurvivalWanted(view.Id, ++_asked, _last.Survey, _results.Count));
+    }
+
+    private void OnReport(SurvivalReport report, Effects effects)
+    {
+        if (report.Survey != _last.Survey || report.WhyUnknown != "") _results.Clear();
+        if (report.Next is { } next) _results.Add(next);
+        _last = report;
+        if (report.Next is not null || IsComplete) _busyUntil = null;
+        else effects.After(MinPollInterval + SurvivalSurvey.PauseIn(view.Configuration), new SurvivalPollDue(_asked));
+    }
+
+    private void AnswerDue(Instant now, Effects effects)
+    {
+        for (var left = _waiting.Count; left > 0; left--)
+        {
+            var next = _waiting.Dequeue();
+            var isConfirmed = _last.Number > next.AskedBefore;
+            if (WhyNoSurvey is { } why) Answer(next.Call, 0, why, effects);
+            else if (isConfirmed && IsComplete) Answer(next.Call, _results.Count, _last.WhyUnknown, effects);
+            else if (now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
+            else if (isConfirmed) Answer(next.Call, _results.Count, "it is still being computed; ask again", effects);
+            else Answer(next.Call, 0, "the coordinator has not answered in time", effects);
+        }
+    }
+
+    private void Answer(ClientCall call, int known, string whyNoMore, Effects effects)
+    {
+        var names = (view.Members + view.Self).Select(view.Configuration.NameOf);
+        for (var i = 0; i < names.Length; i++)
+            effects.Answer(
+                call, new SurvivalTold(i < known ? _results[i] : NodeSurvival.Unknown(names[i], whyNoMore)),
+                isLast: i == names.Length - 1);
+    }
+}

@@ -1,0 +1,89 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The coordinator's forecast of the failure of each node (paper 4.6). It begins on request, takes one plan per step
+/// with a pause after each, and is valid until one of its inputs changes.
+/// </summary>
+internal sealed class SurvivalSurvey(
+    ManagerView view, Coordinator coordinator, OperatorDecisions decisions, Readiness readiness)
+{
+    /// <summary>Several times what a plan takes for each pair of a node and a resource.</summary>
+    private const long PauseTicks = 2 * TimeSpan.TicksPerMicrosecond;
+
+    private readonly List<NodeSurvival> _results = [];
+    private IEnumerator<NodeSurvival?>? _work;
+    private Inputs? _inputs;
+    private long _number;
+    private bool _isArmed;
+
+    /// <summary>Null unless the cluster is at rest.</summary>
+    private Inputs? Present => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
+        ? new Inputs(
+            view.Id, view.Quorum, plan, plan.Schedules, decisions.State, coordinator.Confined.Nodes, readiness.Version)
+        : null;
+
+    public static TimeSpan PauseIn(ClusterConfiguration cluster) =>
+        new(PauseTicks * cluster.AllNodes.Count * (cluster.Resources.Count + 1));
+
+    public void OnWanted(Instant now, NodeId from, SurvivalWanted wanted, Effects effects)
+    {
+        DropOutdated();
+        var why = !view.IsReportFor(from, wanted.View) ? "the membership is changing"
+            : Present is null ? WhyNotAtRest()
+            : "";
+        if (why == "" && _inputs is null && readiness.TryGather(now, effects))
+        {
+            (_inputs, _work) = (Present, Survey(coordinator.Observe(coordinator.Reports)).GetEnumerator());
+            Arm(effects);
+        }
+
+        var next = why == "" ? _results.ElementAtOrDefault(wanted.Survey == _number ? wanted.Known : 0) : null;
+        effects.Send(from, new SurvivalReport(wanted.View, wanted.Number, _number, why, next));
+    }
+
+    public void OnDue(Effects effects)
+    {
+        _isArmed = false;
+        DropOutdated();
+        if (_work?.MoveNext() != true) _work = null;
+        else if (_work.Current is { } result) _results.Add(result);
+        if (_work is not null) Arm(effects);
+    }
+
+    private IEnumerable<NodeSurvival?> Survey(Situation now) =>
+        now.Members.Select(node => new NodeLoss(now, node, view.Self, readiness)).SelectMany(loss => loss.Foresee());
+
+    /// <summary>The work reads the coordinator's own tables, so it must not go on once they have changed.</summary>
+    private void DropOutdated()
+    {
+        if (_inputs is null || _inputs == Present) return;
+        (_inputs, _work) = (null, null);
+        _results.Clear();
+        _number++;
+    }
+
+    private void Arm(Effects effects)
+    {
+        if (!_isArmed) effects.After(PauseIn(view.Configuration), new SurveyDue());
+        _isArmed = true;
+    }
+
+    private string WhyNotAtRest()
+    {
+        var (cluster, plan) = (view.Configuration, coordinator.Plan);
+        if ((plan.Fence | (plan.NotKnownOff - plan.Spared)) is { IsEmpty: false } lost)
+            return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
+        return Array.FindIndex(plan.Obstacles, each => each.IsPassing) is >= 0 and var group
+            ? $"{cluster.Groups[group].Id} is not at rest: {plan.Obstacles[group].Describe(cluster)}"
+            : "the cluster is changing";
+    }
+
+    /// <param name="Schedules">Stands for all that the scheduler reads.</param>
+    private sealed record Inputs(
+        ViewId View, QuorumForecast Quorum, ScheduledPlan Plan, long Schedules, OperatorState Decisions,
+        NodeSet Confined, long Readiness);
+}
