@@ -33,7 +33,7 @@ internal sealed class StatusRoute(IClusterObserver observer)
         {
             if (ReferenceEquals(_written, snapshot.Status)) return _json;
             using var stream = new MemoryStream();
-            StatusJson.Write(snapshot.Status, snapshot.TakenAt, stream);
+            StatusJson.Write(snapshot.Status with { Survival = snapshot.Survival }, snapshot.TakenAt, stream);
             _written = snapshot.Status;
             return _json = stream.GetBuffer().AsMemory(0, (int)stream.Length);
         }

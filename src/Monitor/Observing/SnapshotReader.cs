@@ -21,7 +21,7 @@ internal static class SnapshotReader
         {
             // Only these two wait for other nodes. The rest is asked afterwards, so that it is of the same moment.
             var asked = cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, cancellation);
-            var survival = AskAsync<NodeSurvival>(new GetSurvival(SurvivalTimeout));
+            var survival = AskAsync<SurvivalTold>(new GetSurvival(SurvivalTimeout));
             await Task.WhenAll(asked, survival);
             var status = await asked;
             var peers = AskAsync<LivenessTold>(new GetLiveness());
@@ -39,7 +39,7 @@ internal static class SnapshotReader
                 Actions = actions,
                 Preferences = [.. (await inventory).Parts.SelectMany(part => part.Preferences)],
                 Reasons = ReasonsOf(status, actions),
-                Survival = (await survival).Parts,
+                Survival = [.. (await survival).Parts.Select(part => part.Survival)],
                 Counters = NodeCounters.Of(status.Details),
             };
         }

@@ -5,6 +5,7 @@ using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using OutageCause = Ocf.Resources.OutageCause;
 using static Ocf.Tests.StatusSamples;
 
 namespace Ocf.Tests;

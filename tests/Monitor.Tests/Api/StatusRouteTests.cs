@@ -11,7 +11,8 @@ public sealed class StatusRouteTests : ServedApi
         {
             Observer.Snapshot = Samples.Snapshot(3, resources);
             using var expected = new MemoryStream();
-            StatusJson.Write(Observer.Snapshot.Status, Samples.Now, expected);
+            var status = Observer.Snapshot.Status with { Survival = Observer.Snapshot.Survival };
+            StatusJson.Write(status, Samples.Now, expected);
             Assert.Equal(200, await CodeAsync("status", "HEAD"));
             Assert.Equal(expected.ToArray(), await Client.GetByteArrayAsync("status"));
         }

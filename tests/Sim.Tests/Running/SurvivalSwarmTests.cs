@@ -17,7 +17,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
     private const string Disagrees = "DISAGREES";
 
     private static readonly Scenario Swarm =
-        ScenarioTexts.File(Path.Combine(Repository.Root, "scenarios/everything.yaml"));
+        ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios/everything.yaml"));
 
     [Fact]
     public void The_services_that_stay_down_are_those_that_were_named()

@@ -53,7 +53,7 @@ public sealed class SurvivalTests
             "nodes: {n1: {zone: a, votes: 2}, n2: {zone: a}, n3: {zone: b}, n4: {zone: c}}, "
             + $"{Pdu}, resources: [{{{OnN1}, meta: {{quorum-scope: a}}}}]", "", "zone-quorum: app"),
         ["remote node"] = (Remote, "", ""),
-        ["remote node with a dead device"] = (Remote, DeadPdu, "fencing: app"),
+        ["remote node with a dead device"] = (Remote.Replace("all", "[n1]"), DeadPdu, "fencing: app"),
         ["only member of a remote node"] =
             ($"nodes: {{n1: {{}}, n2: {{remote: true}}}}, {Pdu}, {Both}", "", "quorum: app, web"),
         ["ban"] = ($"{Pair}, {App}", "at: 20s, ban: {resource: app, node: n2}", "ban: app"),

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// <see cref="Planner"/> decides, as on a coordinator. Every action and every fencing succeeds, and no time passes.
 /// </summary>
 /// <remarks>
-/// Two rules of the executor are repeated here: what the result of an action means, and what a node without quorum
-/// stops. Differential tests hold them equal to the running code.
+/// Two rules of the nodes are repeated here: what the result of an action means, and what ends on a node without
+/// quorum. Differential tests hold them equal to the running code.
 /// </remarks>
 internal sealed class Forecast(Situation initial)
 {

@@ -83,10 +83,7 @@ internal sealed class Readiness(ManagerView view)
             && !level.Devices.Aggregate(executors, (able, device) => UsersOf(device, able)).IsEmpty
         select level;
 
-    /// <summary>Whether its first check is still to come. Members check only devices that fence a peer.</summary>
-    public bool AwaitsCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id)
-        && (view.Members & view.Configuration.MemberNodes) is { Count: > 1 } members
-        && device.Targets.Overlaps(members);
+    public bool AwaitsCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id);
 
     /// <summary>
     /// Members take turns, so a dead device keeps old good checks for many minutes. A new failure voids them all.

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 internal sealed class SurvivalSurvey(
     ManagerView view, Coordinator coordinator, OperatorDecisions decisions, Readiness readiness)
 {
-    /// <summary>Several times what a plan takes for each pair of a node and a resource.</summary>
+    /// <summary>About three times what a plan takes for each pair of a node and a resource.</summary>
     private const long PauseTicks = 2 * TimeSpan.TicksPerMicrosecond;
 
     private readonly List<NodeSurvival> _results = [];

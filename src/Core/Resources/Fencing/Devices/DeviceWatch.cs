@@ -11,7 +11,8 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// A node asks all devices when it joins. Later the members take turns, so that a device has one question in an
-/// interval whatever the size of the cluster, and in time each member knows that it reaches each device.
+/// interval whatever the size of the cluster, and in time each member knows that it reaches each device. A device
+/// of remote nodes alone is checked by the coordinator, to which they are attached, and which keeps the result.
 /// </remarks>
 public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IReported
 {
@@ -83,17 +84,26 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 rank++;
         Invariant.That(rank < members);
         foreach (var device in configuration.Fencing)
-            if (device.IsShared && (!_hasAskedAll || (round + device.Index) % members == rank))
-                Ask(device, round / members, null, effects);
+        {
+            var isDue = TargetsOf(device).Overlaps(_view.Remotes)
+                ? _view.Coordinator == self
+                : !_hasAskedAll || (round + device.Index) % members == rank;
+            if (device.IsShared && isDue) Ask(device, round / members, null, effects);
+        }
+
         _hasAskedAll = true;
     }
+
+    /// <summary>A management board may be out of reach for the node that it belongs to.</summary>
+    private NodeSet TargetsOf(FencingDevice device) => _view is null ? NodeSet.Empty
+        : (device.Targets & _view.Nodes) - self is { IsEmpty: false } peers ? peers
+        : device.Targets & _view.Remotes;
 
     /// <param name="turn">Which of its targets it is asked about.</param>
     private bool Ask(FencingDevice device, int turn, ClientCall? call, Effects effects)
     {
         Invariant.That(device.IsShared && turn >= 0);
-        // A management board may be out of reach for the node that it belongs to.
-        var targets = (device.Targets & (_view?.Nodes ?? NodeSet.Empty)) - self;
+        var targets = TargetsOf(device);
         if (targets.IsEmpty) return false;
         turn %= targets.Count;
         foreach (var target in targets)
@@ -112,7 +122,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         var (device, target, life, call) = question;
         Invariant.That(target != self && device.Targets.Contains(target));
         var name = configuration.NameOf(target);
-        var isMember = _view?.Contains(target) == true;
+        var isMember = _view is not null && (_view.Nodes | _view.Remotes).Contains(target);
         var problem = reply.Outcome switch
         {
             PowerOutcome.On when device.IsPoisonPill && reply.Reader < life =>
@@ -124,7 +134,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
         _table.Note(now, self, device.Id, problem, effects);
-        if (_view?.Level >= DeviceSeen.Level) effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
+        if (_view?.Level >= DeviceSeen.Level && (call is not null || !configuration.RemoteNodes.Contains(target)))
+            effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
         if (call is { } asked)
             effects.Answer(asked, new DeviceTested(device.Id, name, problem), isLast: !_open.Values.Any(IsOf(asked)));
     }
