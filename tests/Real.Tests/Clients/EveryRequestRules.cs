@@ -72,7 +72,12 @@ public abstract class EveryRequestRules : AskedWorld
         var (last, view, over) = (1UL, 0UL, new HashSet<ulong>());
         await program.AskAsync(last, new WatchMembership());
         // Some requests are refused on a connection that has many open calls.
-        foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await program.AskAsync(++last, request);
+        foreach (var request in Empty.OrderBy(each => each.MaxOpen))
+        {
+            while ((int)last - over.Count >= request.MaxOpen) await NextAsync();
+            await program.AskAsync(++last, request);
+        }
+
         StartOtherNodes();
         ClientTold next;
         do next = await NextAsync();
