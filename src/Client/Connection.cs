@@ -64,6 +64,8 @@ internal sealed class Connection : IDisposable
                     {
                         IsForbidden = true,
                     };
+                if (fault.SocketErrorCode == SocketError.AddressNotAvailable)
+                    throw new NodeUnavailableException($"{path}: no node answers there: the socket does not exist");
                 // The node's queue of new connections is full: the kernel refuses at once, though the node is well.
                 if (fault.SocketErrorCode != SocketError.WouldBlock)
                     throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");

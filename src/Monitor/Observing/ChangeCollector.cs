@@ -9,6 +9,9 @@ internal sealed class ChangeCollector
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>At a boot the monitor starts before its node, which is worth no alert.</summary>
+    private static readonly TimeSpan StartGrace = TimeSpan.FromMinutes(1);
+
     private readonly Cluster _cluster;
     private readonly ChangeFeed _feed;
     private readonly FeedJournal? _journal;
@@ -18,7 +21,7 @@ internal sealed class ChangeCollector
     private volatile string _problem = "";
     private bool _isOfEarlierRelease;
 
-    // Until the first answer. A node that starts together with its monitor is worth no alert.
+    // Null after the first answer.
     private long? _waitingSince;
 
     public ChangeCollector(Cluster cluster, ChangeFeed feed, FeedJournal? journal, TimeSpan timeout, TextWriter log)
@@ -103,23 +106,25 @@ internal sealed class ChangeCollector
     /// <summary>Waits on after the timeout, because more connections would fill the queue of a frozen node.</summary>
     private async Task<T> AwaitNodeAsync<T>(Task<T> answer)
     {
-        try
+        while (true)
         {
-            return await answer.WaitAsync(_timeout, _cluster.Time);
-        }
-        catch (TimeoutException)
-        {
-            _waitingSince = null;
-            await OnUnresponsiveAsync(TimeoutProblem);
-            return await answer;
+            try
+            {
+                return await answer.WaitAsync(_timeout, _cluster.Time);
+            }
+            catch (TimeoutException)
+            {
+                await OnUnresponsiveAsync(TimeoutProblem);
+            }
         }
     }
 
     private async Task OnUnresponsiveAsync(string problem)
     {
-        _problem = problem;
-        if (_waitingSince is { } since && _cluster.Time.GetElapsedTime(since) < _timeout) return;
-        await AddAsync(_position.OnUnresponsive(problem));
+        (var before, _problem) = (_problem, problem);
+        if (_waitingSince is not { } since || _cluster.Time.GetElapsedTime(since) >= StartGrace)
+            await AddAsync(_position.OnUnresponsive(problem));
+        else if (problem != before) await _log.WriteLineAsync($"waiting for the node: {problem}");
     }
 
     private async Task AddAsync(IReadOnlyList<Change> changes)

@@ -1,10 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Client;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Monitor;
 using Ocf.Monitoring;
 using Ocf.Real;
 using Ocf.Resources;
@@ -151,6 +153,25 @@ public sealed class ObserverTests : IDisposable
         await monitor.NextAsync(ChangeKind.Gap, "has restarted");
         await monitor.NextAsync(ChangeKind.QuorumGained);
         await monitor.UntilAsync(now => now.IsAnswering);
+    }
+
+    [Fact]
+    public async Task A_node_that_has_yet_to_start_is_reported_only_after_a_minute()
+    {
+        var time = new FakeTimeProvider();
+        var observer = new ClusterObserver(new Cluster(_local.Socket) { Time = time }, null, TextWriter.Null);
+        _ = observer.RunAsync(_end.Token);
+        Assert.Contains("the socket does not exist", (await observer.GetAsync(default)).Problem);
+        var first = observer.FollowAsync(0, _end.Token).FirstAsync().AsTask();
+        await Patience.UntilAsync(
+            () =>
+            {
+                time.Advance(TimeSpan.FromSeconds(2));
+                return first.IsCompleted;
+            },
+            "the first change");
+        Assert.Equal(ChangeKind.NodeUnresponsive, (await first).Change.Kind);
+        Assert.True((await first).Time >= time.Start.AddMinutes(1));
     }
 
     [Fact]
