@@ -37,6 +37,15 @@ public sealed class RecorderTests
     }
 
     [Fact]
+    public void The_last_check_of_a_device_counts_whichever_member_has_made_it()
+    {
+        var fencing = new FencingRecorder(_history);
+        fencing.OnRaised(default, new DeviceCheckEnded("pdu", A, true));
+        fencing.OnRaised(new Instant(TimeSpan.TicksPerSecond), new DeviceCheckEnded("pdu", B, false));
+        Assert.Equal([new("pdu", 4, false)], fencing.ChecksAt(new Instant(5 * TimeSpan.TicksPerSecond)));
+    }
+
+    [Fact]
     public void A_node_that_restarts_between_two_views_leaves_and_joins()
     {
         var views = new ViewRecorder(_history);

@@ -95,7 +95,7 @@ internal sealed class ChangeRecorder : IHostObserver
             case InstanceChanged changed:
                 Instances.OnChanged(changed);
                 break;
-            case FenceWanted or FenceBegun or FenceEnded or DeviceDoubted:
+            case FenceWanted or FenceBegun or FenceEnded or DeviceDoubted or DeviceCheckEnded:
                 Fencing.OnRaised(_now, raised);
                 break;
             case MirroredEntriesChanged mirrored:

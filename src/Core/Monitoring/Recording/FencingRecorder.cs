@@ -45,6 +45,9 @@ internal sealed class FencingRecorder(ChangeHistory history)
                 _early.Add(news.Id);
                 foreach (var line in FenceHistory.Read(news.Text)) Add(line);
                 break;
+            case DeviceCheckEnded check:
+                _checks[check.Device] = (now, check.Works);
+                break;
             case DeviceDoubted(var index, var doubters, var checker):
                 var (id, by, fails) = (cluster.Fencing[index].Id, cluster.NameOf(checker), doubters.Contains(checker));
                 history.Add(new(
