@@ -56,6 +56,18 @@ public sealed class FailoverLogTests
     }
 
     [Fact]
+    public void A_downtime_that_began_unobserved_counts_from_the_last_sighting()
+    {
+        var at = Samples.Now.AddSeconds(5).ToUnixTimeMilliseconds();
+        var back = Healthy.WithDetails(all => all with { Fencing = [all.Fencing[0] with { At = at }] });
+        Assert.Equal(
+            ["1 res3 node3>node3 down for at most 60 s: node3 was fenced"],
+            Log(
+                Healthy, Healthy with { Problem = "silent" }, back.Placing("res3", "node3", Stopped).At(50),
+                back.At(60)));
+    }
+
+    [Fact]
     public void First_starts_probes_disabling_and_live_migrations_are_no_failovers()
     {
         var stopped = Healthy.Placing("res2", "node2", Stopped);

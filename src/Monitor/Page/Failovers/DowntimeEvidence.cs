@@ -7,7 +7,8 @@ namespace Ocf.Monitor;
 internal sealed record Sighting(Service Service, DateTimeOffset Since, DateTimeOffset At);
 
 /// <summary>What a snapshot says about whether, when and why a service went down.</summary>
-internal sealed class DowntimeEvidence(Snapshot snapshot)
+/// <param name="wasSilent">The node has failed to answer since the last sightings.</param>
+internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasSilent)
 {
     /// <summary>Of the times of actions and failures.</summary>
     private static readonly TimeSpan Precision = TimeSpan.FromSeconds(1);
@@ -40,10 +41,12 @@ internal sealed class DowntimeEvidence(Snapshot snapshot)
 
         var failure = service.Instances.FirstOrDefault(
             each => each.Node == source && each.FailedAt >= last.At.ToUnixTimeSeconds());
+        var isFenced = NodeHistory.WasFenced(snapshot, source, last.At.UtcTicks);
         var began = failure.FailedAt > 0 ? DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt)
             : stop is not null ? TimeOf(stop)
-            : service.Nodes is [] ? now : (DateTimeOffset?)null;
+            : service.Nodes is [] && !wasSilent ? now : (DateTimeOffset?)null;
         var cause = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}"
+            : isFenced ? $"{source} was fenced"
             : !snapshot.Status.Details.IsQuorate ? "quorum was lost"
             : stop is null && !snapshot.Status.HasMember(source) ? $"{source} left the cluster" : "";
         // Those times are rounded down, and from the clocks of other nodes.

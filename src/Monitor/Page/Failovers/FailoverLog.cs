@@ -15,7 +15,7 @@ internal sealed class FailoverLog
 
     private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
     private Dictionary<string, Sighting> _running = [];
-    private bool _wasBlind;
+    private bool _wasSilent, _lackedQuorum;
     private int _count;
 
     /// <summary>Newest first.</summary>
@@ -23,9 +23,10 @@ internal sealed class FailoverLog
 
     public void Observe(Snapshot snapshot)
     {
-        _wasBlind |= !snapshot.IsAnswering || !snapshot.Status.Details.IsQuorate;
+        _wasSilent |= !snapshot.IsAnswering;
+        _lackedQuorum |= !snapshot.Status.Details.IsQuorate;
         if (!snapshot.IsAnswering || !snapshot.Status.IsComplete) return;
-        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot));
+        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot, _wasSilent));
         var (now, running) = (snapshot.TakenAt, new Dictionary<string, Sighting>());
         foreach (var service in services.Values)
         {
@@ -55,7 +56,7 @@ internal sealed class FailoverLog
                     downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
             }
 
-        (_running, _wasBlind) = (running, !snapshot.Status.Details.IsQuorate);
+        (_running, _wasSilent, _lackedQuorum) = (running, false, !snapshot.Status.Details.IsQuorate);
         Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
     }
 
@@ -68,7 +69,7 @@ internal sealed class FailoverLog
         {
             Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
             IsOpen = service is { Nodes: [] },
-            IsUpperBound = downtime.IsUpperBound || _wasBlind,
+            IsUpperBound = downtime.IsUpperBound || _wasSilent || _lackedQuorum,
             Target = target,
             StartingAt = service?.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped)
                 != true ? null : (target == downtime.Target ? downtime.StartingAt : null) ?? now,

@@ -14,6 +14,10 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
         : snapshot.TakenAt
             - snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead)?.Silence;
 
+    public static bool WasFenced(Snapshot snapshot, string node, long afterTicks) =>
+        snapshot.Status.Details.Fencing.Any(line => line.Target == node && line.Outcome == "confirmed"
+            && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks > afterTicks);
+
     public Band[] Of(string node) => bands.GetValueOrDefault(node, []);
 
     public NodeHistory After(Snapshot snapshot) =>
@@ -26,8 +30,7 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
         if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)
             known = Append(known, heard.UtcTicks, "silent", "silent");
         var joined = known.LastOrDefault(band => band.Style == "member")?.From ?? 0;
-        var isFenced = snapshot.Status.Details.Fencing.Any(line => line.Target == node.Name
-            && line.Outcome == "confirmed" && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks > joined);
+        var isFenced = !node.IsMember && WasFenced(snapshot, node.Name, joined);
         var (style, text) = node switch
         {
             { IsMember: true } when !snapshot.Status.Details.IsQuorate => ("powerless", "no quorum"),

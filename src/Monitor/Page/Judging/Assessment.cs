@@ -108,7 +108,7 @@ internal sealed class Assessment
                 Severity.Warning,
                 $"services would stay down if {(vital.Length > 1 ? "any of " : "")}{Some(vital)} failed");
         if (Status.Details.Devices.Where(each => each.Problem != "").Select(each => each.Id).ToArray() is [_, ..] ids)
-            yield return new(Severity.Warning, $"fencing cannot rely on {Some(ids)}");
+            yield return new(Severity.Warning, $"failing fence devices: {Some(ids)}");
         if (Snapshot.Inventory is { IsFencingEnabled: false } && Status.Nodes.Count > 1)
             yield return new(Severity.Warning, "fencing is disabled");
         foreach (var warning in Status.Warnings) yield return new(Severity.Warning, warning);

@@ -60,7 +60,7 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var all = cluster.Resources;
         if (all.Length == 0) return Tile("resources", "Resources", Severity.Inactive, "none", "configured");
-        var troubled = all.Count(each => each.Severity > Severity.Ok);
+        var troubled = all.Count(each => each.Severity > Severity.Ok && each.Resource.RunsOn.Any());
         var disabled = all.Count(each => each.Severity == Severity.Inactive);
         return Tile(
             "resources", "Resources", all[0].Severity,
