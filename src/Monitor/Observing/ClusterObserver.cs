@@ -100,7 +100,7 @@ internal sealed class ClusterObserver : IClusterObserver
         using var timeout = new CancellationTokenSource(_timeout, Time);
         try
         {
-            var snapshot = await SnapshotReader.ReadAsync(_cluster, Time.GetUtcNow(), timeout.Token);
+            var snapshot = await SnapshotReader.ReadAsync(_cluster, timeout.Token);
             return _lastGood = new Reading(snapshot with { Sequence = sequence }, Time.GetTimestamp())
             {
                 Lifetime = LifetimeOf(snapshot.Status, Time.GetElapsedTime(began)),

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Monitor;
 
 /// <summary>The cluster as the local node has reported it (paper 4.6). What it could not report is absent.</summary>
-/// <param name="TakenAt">When the node was asked.</param>
+/// <param name="TakenAt">When the node answered. The silence of peers is counted up to then.</param>
 internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
 {
     /// <summary>Before the first answer.</summary>

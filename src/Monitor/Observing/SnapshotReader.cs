@@ -15,7 +15,7 @@ internal static class SnapshotReader
 
     /// <exception cref="NodeUnavailableException">The node does not run.</exception>
     /// <exception cref="RequestRefusedException">This user may not read.</exception>
-    public static async Task<Snapshot> ReadAsync(Cluster cluster, DateTimeOffset now, CancellationToken cancellation)
+    public static async Task<Snapshot> ReadAsync(Cluster cluster, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -31,7 +31,7 @@ internal static class SnapshotReader
             ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
             ActionSummary[] actions = [.. (await inventory).Parts.SelectMany(part => part.Actions)];
-            return new Snapshot(status, now)
+            return new Snapshot(status, cluster.Time.GetUtcNow())
             {
                 Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
                 Quorum = (await quorum).Parts is [var report] ? report : null,
@@ -65,7 +65,9 @@ internal static class SnapshotReader
         var reasons = new Dictionary<string, string>();
         foreach (var resource in status.Resources)
         {
-            var placed = placements[resource.Id].LastOrDefault(each => resource.RunsOn.Contains(each.Node));
+            var primary = resource.Instances.FirstOrDefault(each => each.State == ResourceState.Promoted).Node;
+            var placed = placements[resource.Id].LastOrDefault(each => each.Node == primary)
+                ?? placements[resource.Id].LastOrDefault(each => resource.RunsOn.Contains(each.Node));
             if (resource.Obstacle != "") reasons[resource.Id] = resource.Obstacle;
             else if (!resource.IsManaged) reasons[resource.Id] = "the cluster does not manage it";
             else if (resource.IsDisabled) reasons[resource.Id] = "it is disabled";
