@@ -19,6 +19,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.IPacked<TSelf>"] = "generated encoders call it",
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
+        ["Ocf.Monitor.Html.AppendFormatted("] = "interpolated strings call it",
         ["Ocf.Nodes.NodeQuorum.With("] = "plug-ins call it",
         ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
