@@ -1,7 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
-using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -62,7 +61,6 @@ internal sealed class SimNetwork
 
     public void Send(NodeId from, NodeSet to, Message message)
     {
-        if (message is RunAction order) _world.Truth.Prohibitions.OnSent(from, to.Lowest, order);
         ref var last = ref _last[from.Index];
         if (!ReferenceEquals(last.Original, message)) last = Encode(_world.Nodes[from.Index].Program.Level, message);
         foreach (var receiver in to) Send(from, receiver, last);

@@ -189,6 +189,8 @@ internal sealed class World : IHostObserver
         Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
         Simulation.Recorder?.Stepped(node, component, input.Event);
         if (input.Event is RunAction order) Truth.Prohibitions.OnReceived(input.From, node, order);
+        else if (input.Event is Outgoing { Message: RunAction sent } outgoing)
+            Truth.Prohibitions.OnSent(node, outgoing.To.Lowest, sent);
         machine.CountStep();
     }
 
