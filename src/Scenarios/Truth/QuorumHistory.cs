@@ -1,11 +1,14 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
 /// <summary>What the quorate views and stores of a run have looked like, as far as exemptions depend on it.</summary>
 internal sealed class QuorumHistory
 {
+    private View? _newest;
+
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
 
@@ -27,6 +30,9 @@ internal sealed class QuorumHistory
     /// <summary>An operator has recovered or restored the cluster.</summary>
     public bool IsRevived { get; set; }
 
+    /// <summary>An operator has confirmed as off the only node of the newest view with quorum.</summary>
+    public bool IsSurvivorGivenUp { get; private set; }
+
     /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
     public DueWinners? Winners { get; private set; }
 
@@ -34,6 +40,9 @@ internal sealed class QuorumHistory
 
     /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
     public bool MayBePair(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || Winners is { MayBePair: true };
+
+    public void OnConfirmedOff(NodeId node) =>
+        IsSurvivorGivenUp |= _newest is { Nodes.Count: 1 } && _newest.Nodes.Contains(node);
 
     public void Look(ITruth truth, Aspect changed)
     {
@@ -46,6 +55,7 @@ internal sealed class QuorumHistory
             if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
+            if (_newest is null || view.Id.CompareTo(_newest.Id) > 0) _newest = view;
             if (view.Nodes.Count == 1) WereAlone += node;
             IsFoundedAnew |= view.Newcomers == view.Nodes
                 && view.Members.Any(member => truth.DiskOf(member.Node, member.Incarnation) > 0);

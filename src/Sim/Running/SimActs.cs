@@ -152,6 +152,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         if (isConfirmation)
         {
             if (!Machine(target).HasPower) world.Truth.Fencing.Confirm(target);
+            world.Exemptions.Quorums.OnConfirmedOff(target);
             return;
         }
 

@@ -85,6 +85,11 @@ internal static class ExemptionRuns
         ["replicated-state-lost"] = Text(Pair,
             "{at: 3s, power-off: n2}, {at: 20s, config: {disable: app}}, {at: 25s, disk: {node: n1, how: replaced}}, "
             + "{at: 30s, power-on: n2}"),
+        ["survivor-given-up"] = Text(Pair,
+            "{at: 10s, power-off: n2}, {at: 40s, power-off: n1}, {at: 41s, power-on: n2}, "
+            + "{at: 60s, fence-confirm: {node: n1, without-quorum: true}}",
+            more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: sync}, monitor: 2s, "
+                + "clone: {promotable: true}}"),
         ["survivor-just-returned"] = Text(Pair,
             "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, {at: 10s, config: {disable: app}}, "
             + "{when: done(away) and members == all, power-off: n1}"),

@@ -24,5 +24,6 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
     private Exemption? FindExemption(DataPromotion promotion) =>
         promotion.Kept >= promotion.Protected ? ServiceExemptions.AsynchronousLag
         : truth.MayHaveLostState ? ServiceExemptions.StateLost
+        : truth.Cluster.Quorum.TwoNode && truth.Exemptions.Quorums.IsSurvivorGivenUp ? ServiceExemptions.SurvivorGivenUp
         : null;
 }

@@ -14,6 +14,11 @@ internal static class ServiceExemptions
         + "zones, all nodes of a write quorum, or a recovery gave up the last winners. So a committed attribute or "
         + "decision may be gone.");
 
+    public static Exemption SurvivorGivenUp { get; } = new(
+        "survivor-given-up",
+        "One node of a pair has worked alone, and an operator confirms to its peer that it is off. The peer then "
+        + "promotes a replica without the writes of that time.");
+
     public static Exemption ReturnedSurvivor { get; } = new(
         "survivor-just-returned",
         "The survivor of a pair lacks a command that was committed while it was away, if its peer is lost "

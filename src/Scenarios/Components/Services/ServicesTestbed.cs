@@ -14,7 +14,7 @@ internal static class ServicesTestbed
         + "the coordinator had, and at how old they were.",
         static truth => truth is IServiceTruth exact ? new LostWrites(exact) : null)
     {
-        Exemptions = [AsynchronousLag, StateLost],
+        Exemptions = [AsynchronousLag, StateLost, SurvivorGivenUp],
         WhyUnknown = "no report shows which writes a copy of a database has",
     };
 
