@@ -13,10 +13,11 @@ internal sealed class FeedCursor
 
     /// <param name="path">Null to keep nothing.</param>
     /// <param name="position">The end of the feed, where it begins if nothing is stored.</param>
-    public FeedCursor(string? path, long position, DateTimeOffset now, TextWriter log)
+    /// <param name="since">If nothing is stored, earlier changes are no news.</param>
+    public FeedCursor(string? path, long position, DateTimeOffset since, TextWriter log)
     {
         (_path, _log) = (path, log);
-        (Sequence, Position, _since) = Load(position) ?? (0, position, now.ToUnixTimeMilliseconds());
+        (Sequence, Position, _since) = Load(position) ?? (0, position, since.ToUnixTimeMilliseconds());
         Save(Sequence, Position);
     }
 

@@ -20,7 +20,7 @@ internal sealed class Subagent
     private readonly IClusterObserver _observer;
     private readonly TimeProvider _time;
     private readonly TextWriter _log;
-    private readonly NotificationCursor _cursor;
+    private readonly FeedCursor _cursor;
     private readonly NotificationQueue _queue;
     private readonly OcfMib _mib;
     private readonly Throttle _throttle;
@@ -30,8 +30,8 @@ internal sealed class Subagent
         MasterAddress master, IClusterObserver observer, string? stateDirectory, TimeProvider time, TextWriter log)
     {
         (_master, _observer, _time, _log) = (master, observer, time, log);
-        var since = (time.GetUtcNow() - RecentHistory).ToUnixTimeMilliseconds();
-        _cursor = new(stateDirectory, observer.LastSequence, since, log);
+        var path = stateDirectory is null ? null : Path.Combine(stateDirectory, "snmp-cursor");
+        _cursor = new(path, observer.LastSequence, time.GetUtcNow() - RecentHistory, log);
         _queue = new(_cursor.Sequence, _cursor.Position, time);
         _mib = new(observer, _queue, time);
         _throttle = new(time);
@@ -64,12 +64,9 @@ internal sealed class Subagent
     {
         try
         {
-            var isHistory = _cursor.Position == 0;
             await foreach (var entry in _observer.FollowAsync(_cursor.Position, stop))
-            {
-                isHistory &= entry.Change.At < _cursor.Since;
-                if (!isHistory) _queue.Add(entry);
-            }
+                if (_cursor.IsNews(entry, _time.GetUtcNow()))
+                    _queue.Add(entry);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

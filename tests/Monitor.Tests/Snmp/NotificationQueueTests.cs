@@ -55,9 +55,10 @@ public sealed class NotificationQueueTests
     public void A_damaged_cursor_is_replaced_and_an_unwritable_one_reported_once(string text)
     {
         var (folder, log) = (Directory.CreateTempSubdirectory("ocf-snmp-").FullName, new StringWriter());
-        File.WriteAllText(Path.Combine(folder, "snmp-cursor"), text);
-        Assert.Equal(0, new NotificationCursor(folder, 7, 0, log).Sequence);
-        var cursor = new NotificationCursor(folder, 9, 0, log);
+        var path = Path.Combine(folder, "snmp-cursor");
+        File.WriteAllText(path, text);
+        Assert.Equal(0, new FeedCursor(path, 7, Samples.Now, log).Sequence);
+        var cursor = new FeedCursor(path, 9, Samples.Now, log);
         Assert.Equal(7, cursor.Position);
 
         Directory.Delete(folder, recursive: true);
