@@ -13,6 +13,7 @@ namespace Ocf.Sim.Tests;
 [Slow]
 public sealed class SurvivalSwarmTests(ITestOutputHelper output)
 {
+    private const int DeadDevice = 1;
     private const string Agrees = "agrees";
     private const string Disagrees = "DISAGREES";
 
@@ -41,12 +42,13 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
             BuildStack = (cluster, self) => Composition.Build(
                 cluster, self, (_, part) => part is ResourceManager ? new Altered(part, Misread, each => each) : part),
         };
-        Assert.Contains(Enumerable.Range(1, 500), seed => Judge(seed, planted).StartsWith(Disagrees));
+        Assert.Contains(
+            Enumerable.Range(1, 500), seed => Judge(seed, planted, works ? DeadDevice : null).StartsWith(Disagrees));
 
         Event Misread(Event heard) => heard is DeviceCheckEnded check ? check with { Works = works } : heard;
     }
 
-    internal static string Judge(int seed, RunOptions options)
+    internal static string Judge(int seed, RunOptions options, int? weakness = null)
     {
         var (trial, random) = (new SurvivalTrial(Swarm, seed, options), new Random(seed));
         if (trial.World.Nodes.Any(node => !node.HasPower) && (CoordinatorOf(trial) is null || random.Next(3) > 0))
@@ -56,7 +58,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         }
 
         trial.KeepAbsentNodesOff();
-        if (CoordinatorOf(trial) is { } first) Weaken(trial, first, random);
+        if (CoordinatorOf(trial) is { } first) Weaken(trial, first, weakness ?? random.Next(10), random);
         if (CoordinatorOf(trial) is not { } coordinator) return "unknown: no quorum";
         if (coordinator.Program.Level < SurvivalWanted.Level) return "unknown: earlier protocol level";
         var answers = trial.Ask(coordinator);
@@ -83,14 +85,14 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         trial.World.Nodes.FirstOrDefault(node => node.IsWell && node.Stack?.Of<IManager>().IsCoordinator == true);
 
     /// <summary>The swarm heals most of its faults, so most trials get one that lasts.</summary>
-    private static void Weaken(SurvivalTrial trial, SimNode asked, Random random)
+    private static void Weaken(SurvivalTrial trial, SimNode asked, int kind, Random random)
     {
         var (world, cluster) = (trial.World, trial.Cluster);
         var node = random.GetItems([.. cluster.Names], 1)[0];
         var group = cluster.Groups.ElementAtOrDefault(random.Next(cluster.Groups.Count))?.Id ?? "";
-        switch (random.Next(10))
+        switch (kind)
         {
-            case 0 or 1 when world.Power.Count > 0:
+            case <= DeadDevice when world.Power.Count > 0:
                 world.Power[random.Next(world.Power.Count)]
                     .Add(new(DeviceFaultKind.Error, null, SpanDistribution.Zero));
                 trial.Run(TimeSpan.FromMinutes(2));
@@ -104,7 +106,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
                 trial.KeepAbsentNodesOff();
                 trial.Run(TimeSpan.FromMinutes(1));
                 break;
-            case >= 4 and <= 7 and var kind:
+            case >= 4 and <= 7:
                 var (action, target, subject) = new[]
                 {
                     (OperatorAction.Standby, node, ""), (OperatorAction.Maintenance, node, ""),

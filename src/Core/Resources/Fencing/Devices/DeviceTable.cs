@@ -9,7 +9,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     private readonly Instant?[] _answered = new Instant?[configuration.Fencing.Count];
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];
 
-    // The members that doubted each device under an earlier configuration, and have not checked it since.
+    // The members whose doubt of each device was withdrawn or is of an earlier configuration, until they check it.
     private readonly NodeSet[] _earlier = new NodeSet[configuration.Fencing.Count];
 
     public IReadOnlyList<DeviceHealth> Health =>
@@ -41,6 +41,19 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
             effects.Raise(new DeviceCheckEnded(id, by, problem == ""));
             _earlier[device.Index] -= by;
             if (problem == "") _answered[device.Index] = now;
+        }
+    }
+
+    /// <summary>Forgets the problems that begin with that text.</summary>
+    public void Withdraw(string start, Effects effects)
+    {
+        foreach (var device in configuration.Fencing)
+        foreach (var by in DoubtersOf(device))
+        {
+            if (!_problems[device.Index, by.Index].StartsWith(start, StringComparison.Ordinal)) continue;
+            _problems[device.Index, by.Index] = "";
+            _earlier[device.Index] += by;
+            effects.Raise(new DeviceCheckEnded(device.Id, by, Works: true));
         }
     }
 

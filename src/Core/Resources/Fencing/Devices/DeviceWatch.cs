@@ -47,6 +47,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         switch (input.Event)
         {
             case ViewInstalled installed:
+                WithdrawForLost(installed.View, effects);
                 _view = installed.View;
                 Invariant.That(_view.Contains(self));
                 effects.After(Settling, new DevicesDue(_view.Id, 0));
@@ -73,6 +74,17 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnTest(test, effects);
                 break;
         }
+    }
+
+    private static string SaysOff(string node) => $"it says that {node} is off,";
+
+    /// <summary>A check between a node's loss of power and the next view has rightly found it off.</summary>
+    private void WithdrawForLost(View next, Effects effects)
+    {
+        if (_view is null) return;
+        foreach (var node in (_view.Nodes | _view.Remotes) & configuration.AllNodes)
+            if (!(next.Nodes | next.Remotes).Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node))
+                _table.Withdraw(SaysOff(configuration.NameOf(node)), effects);
     }
 
     private void AskInTurn(int round, Effects effects)
@@ -130,7 +142,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             PowerOutcome.On => "",
             // A member may have yet to get its storage back.
             PowerOutcome.Off when !isMember || device.LeavesPower => "",
-            PowerOutcome.Off => $"it says that {name} is off, which is a member, so it may fence another node instead",
+            PowerOutcome.Off => $"{SaysOff(name)} which is a member, so it may fence another node instead",
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
         _table.Note(now, self, device.Id, problem, effects);
