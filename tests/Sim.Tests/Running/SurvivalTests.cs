@@ -73,6 +73,8 @@ public sealed class SurvivalTests
         ["location"] = ($"{Pair}, resources: [{{{OnN1}, avoid: {{n2: INFINITY}}}}]", "", "constraint: app"),
         ["no replica"] =
             ($"{Pair}, {Db}", "at: 20s, attribute: {node: n1, name: promotion-ban/db}", "no-replica: primary of db"),
+        ["asynchronous standbys"] =
+            ($"{Three}, {Db.Replace("Stateful'", "pgsql', params: {rep_mode: async}")}", "", ""),
         ["unmanaged"] = ($"{Three}, {App}", "at: 20s, unmanage: app", "maintenance: app"),
         ["node in maintenance"] = ($"{Pair}, {App}", "at: 20s, maintenance: n2", "maintenance: app"),
         ["maintenance mode"] = ($"{Three}, {Both}", "at: 20s, maintenance-mode: true", "maintenance: app"),

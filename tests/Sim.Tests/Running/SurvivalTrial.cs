@@ -52,7 +52,7 @@ internal sealed class SurvivalTrial
     }
 
     /// <summary>A fence device that reboots, or a late repair of the swarm, would bring them back.</summary>
-    public void KeepAbsentNodesOff() => _keptOff = [.. World.Nodes.Where(node => !node.HasPower || node.IsBooting)];
+    public void KeepAbsentNodesOff() => _keptOff = [.. World.Nodes.Where(node => !node.IsRunning)];
 
     public void Run(TimeSpan time)
     {
@@ -91,7 +91,7 @@ internal sealed class SurvivalTrial
     private bool Step(long end)
     {
         var goesOn = World.Simulation.Step(end);
-        foreach (var node in _keptOff) node.PowerOff("cannot boot");
+        foreach (var node in _keptOff) node.StopDaemon("cannot start");
         World.Truth.Observed();
         return goesOn;
     }

@@ -72,6 +72,8 @@ internal sealed class Coordinator
 
     public PlacementLocks Locks => _said.Locks;
 
+    public PromotionScores Scores => _said.Scores;
+
     /// <summary>The last plan; what it says of groups is true on the coordinator only.</summary>
     public Plan Plan { get; private set; }
 
@@ -338,7 +340,7 @@ internal sealed class Coordinator
         LastTargets = _lastTargets.All,
         MayRun = _lost.MayRun, Confined = Confined.Nodes,
         MayMigrate = _view.Current is { Level: >= ExpectedRecord.Level },
-        PromotionScores = _said.Scores.All,
+        PromotionScores = _said.Scores.All, Electable = Scores.Electable,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All, PendingTickets = _said.Tickets.Pending,
         AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },

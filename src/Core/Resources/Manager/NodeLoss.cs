@@ -8,6 +8,7 @@ namespace Ocf.Resources;
 internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, Readiness readiness)
 {
     private const int ExplainedPerStep = 50;
+    private const int ElectedScore = 1000;
 
     /// <summary>Further outages are merged by cause, which leaves room for each cause.</summary>
     private const int MaxDistinct = NodeSurvival.MaxOutages - ((int)OutageCause.Ticket + 1);
@@ -17,7 +18,8 @@ internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, R
     /// <summary>Yields null after each piece of work that takes about as long as a plan, and then the result.</summary>
     public IEnumerable<NodeSurvival?> Foresee()
     {
-        var forecast = new Forecast(now with { MayRun = MayRun() }) { Readiness = readiness };
+        var supposed = now with { MayRun = MayRun(), PromotionScores = Scores() };
+        var forecast = new Forecast(supposed) { Readiness = readiness };
         forecast.Lose(NodeSet.Of(node));
         var after = now;
         foreach (var next in forecast.Rounds())
@@ -81,6 +83,16 @@ internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, R
     /// <summary>What <see cref="LostNodes"/> would know. A new coordinator knows nothing.</summary>
     private NodeSet[]? MayRun() => node == coordinator ? null : now.MayRun?
         .Select((nodes, i) => now.Table[node, i].State == ResourceState.Stopped ? nodes - node : nodes).ToArray();
+
+    /// <summary>The promotion scores once the standbys have missed their primary.</summary>
+    private int?[,]? Scores()
+    {
+        var scores = now.PromotionScores?.Clone() as int?[,];
+        foreach (var (resource, standby) in now.Electable)
+            if (now.Table[node, resource].State == ResourceState.Promoted)
+                scores?[resource, standby.Index] = ElectedScore;
+        return scores;
+    }
 
     private string? UncheckedDevice()
     {

@@ -17,17 +17,23 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private const string DataStatus = "-data-status";
 
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
-    private (int? Transient, int? Permanent, bool IsOutdated)[,]? _reported;
+    private (int? Transient, int? Permanent, bool IsOutdated, bool IsStreaming)[,]? _reported;
 
     /// <summary>By resource and node; null where nothing has been said, and as a whole until then.</summary>
     public int?[,]? All { get; private set; }
+
+    /// <summary>
+    /// The standbys of <c>pgsql</c> that would elect a new primary. Asynchronous ones have no score until then, since
+    /// any of them may be ahead. Another list after each change.
+    /// </summary>
+    public IReadOnlyList<(int Resource, NodeId Node)> Electable { get; private set; } = [];
 
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         if (changed.IsWhole && All is not null) Array.Clear(All);
-        if (changed.IsWhole) _reported = null;
+        if (changed.IsWhole) (_reported, Electable) = (null, []);
         if (changed.IsWhole) _bans.Clear();
         var isNews = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
@@ -50,11 +56,12 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     {
         if (ResourceOf(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
-        _reported ??= new (int?, int?, bool)[configuration.Resources.Count, configuration.Nodes.Count];
+        _reported ??= new (int?, int?, bool, bool)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var reported = ref _reported[resource, node.Index];
         if (name.PromotedResource != id) reported.IsOutdated = IsOutdated(configuration.Resources[resource], value);
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
         else reported.Permanent = value is null ? null : Score.Parse(value);
+        if (name.PromotedResource != id) reported.IsStreaming = value is "STREAMING|SYNC" or "STREAMING|ASYNC";
         Update(resource, node);
         return true;
     }
@@ -64,10 +71,13 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var reported = _reported?[resource, node.Index] ?? default;
         var score = reported.IsOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
         Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
+        var isElectable = reported is { IsStreaming: true, IsOutdated: false };
         foreach (var ban in _bans.Values)
             if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
                 && ban.Covers(configuration.NameOf(node)))
-                score = Score.MinusInfinity;
+                (score, isElectable) = (Score.MinusInfinity, false);
+        if (isElectable != Electable.Contains((resource, node)))
+            Electable = isElectable ? [.. Electable, (resource, node)] : [.. Electable.Except([(resource, node)])];
         (All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count])[resource, node.Index] = score;
     }
 

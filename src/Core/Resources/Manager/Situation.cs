@@ -96,6 +96,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>By resource and node: how gladly it is promoted there, where its agents have said so.</summary>
     public int?[,]? PromotionScores { get; init; }
 
+    /// <inheritdoc cref="Resources.PromotionScores.Electable"/>
+    internal IReadOnlyList<(int Resource, NodeId Node)> Electable { get; init; } = [];
+
     /// <summary>False while a member runs a release that knows no live migration.</summary>
     public bool MayMigrate { get; init; } = true;
 

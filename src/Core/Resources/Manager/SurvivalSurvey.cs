@@ -23,7 +23,8 @@ internal sealed class SurvivalSurvey(
     /// <summary>Null unless the cluster is at rest.</summary>
     private Inputs? Present => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
         ? new Inputs(
-            view.Id, view.Quorum, plan, plan.Schedules, decisions.State, coordinator.Confined.Nodes, readiness.Version)
+            view.Id, view.Quorum, plan, plan.Schedules, decisions.State, coordinator.Confined.Nodes, readiness.Version,
+            coordinator.Scores.Electable)
         : null;
 
     public static TimeSpan PauseIn(ClusterConfiguration cluster) =>
@@ -85,5 +86,5 @@ internal sealed class SurvivalSurvey(
     /// <param name="Schedules">Stands for all that the scheduler reads.</param>
     private sealed record Inputs(
         ViewId View, QuorumForecast Quorum, ScheduledPlan Plan, long Schedules, OperatorState Decisions,
-        NodeSet Confined, long Readiness);
+        NodeSet Confined, long Readiness, object Electable);
 }
