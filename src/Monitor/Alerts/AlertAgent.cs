@@ -122,7 +122,8 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
             if (Environment.GetEnvironmentVariable(name) is { } value)
                 environment.TryAdd(name, value);
         // Pacemaker's MIB allows no empty text, and the SNMP agent has a default for a missing one.
-        foreach (var (name, value) in alert.Variables.Where(each => each.Value is not "")) Set(environment, name, value);
+        foreach (var (name, value) in alert.Variables.Where(each => each.Value is not ""))
+            Set(environment, name, value);
         if (target.Recipient is { } recipient) Set(environment, "recipient", recipient);
         Set(environment, "version", Version);
         Set(environment, "node_sequence", alert.Sequence);
