@@ -1,10 +1,13 @@
 #!/bin/bash
 # against-exporter.sh: what a scrape costs ocf-monitor and ha_cluster_exporter: reports/monitor.md. Takes three minutes.
-# Needs curl, and Debian's pacemaker-cli-utils and prometheus-hacluster-exporter. OCF and EXPORTER name other programs,
-# RESOURCES another size, and PORT the first of five free ports.
+# Needs curl, and Debian's pacemaker-cli-utils and prometheus-hacluster-exporter. OCF, MONITOR and EXPORTER are the
+# absolute paths of other programs, RESOURCES another size, and PORT the first of five free ports.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../../.." && pwd)
-[ -n "${OCF-}" ] || OCF_NATIVE=1 "$root/ocf" monitor --help > /dev/null
+[ -n "${OCF-}" ] || OCF_NATIVE=1 "$root/ocf" --version > /dev/null
+monitor=${MONITOR:-$root/artifacts/monitor/ocf-monitor}
+[ -n "${MONITOR-}" ] ||
+    dotnet publish "$root/src/Monitor" -c Release -v q -p:Native=monitor "-p:PublishDir=${monitor%/*}/"
 ocf=${OCF:-$root/artifacts/native/current/ocf} exporter=${EXPORTER:-ha_cluster_exporter}
 resources=${RESOURCES:-1000} port=${PORT:-21210} scrapes=21
 command -v "$exporter" > /dev/null || { echo "install prometheus-hacluster-exporter, or set EXPORTER" >&2; exit 69; }
@@ -82,7 +85,7 @@ measure() {
 load=$(cut -d ' ' -f 1 /proc/loadavg)
 "$ocf" node keygen key > /dev/null
 for name in n1 n2 n3; do start_node $name; done
-"$ocf" monitor --socket "$folder/n2.sock" --listen "127.0.0.1:$port" --state-dir state > monitor.log 2>&1 &
+"$monitor" --socket "$folder/n2.sock" --listen "127.0.0.1:$port" --state-dir state > monitor.log 2>&1 &
 measure ocf-monitor $! "$port"
 if grep -q libclrjit "/proc/$!/maps"; then build="with the JIT"; else build="as a native program"; fi
 stop
