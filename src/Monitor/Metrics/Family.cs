@@ -10,41 +10,58 @@ internal readonly record struct Sample(double? Value, params string[] Labels)
         : this(flag is { } known ? Convert.ToDouble(known) : (double?)null, labels)
     {
     }
+
+    public bool IsSameAs(Sample other) => Value == other.Value && Labels.AsSpan().SequenceEqual(other.Labels);
 }
+
+/// <summary>A family in the text format, and the samples from which it was rendered.</summary>
+internal sealed record FamilyText(Sample[] Samples, ReadOnlyMemory<byte> Bytes);
 
 /// <summary>A metric, and how its series follow from a snapshot.</summary>
 internal abstract record Family(string Name, string[] Labels, string Help)
 {
+    /// <param name="last">Returned if no sample has changed, because comparing costs far less than rendering.</param>
+    public abstract Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last);
+
     /// <summary>
     /// The registry is new each time, so that no series outlives what it describes, and holds one family only, so that
     /// it is garbage before the next one is built.
     /// </summary>
-    public Task WriteAsync(Snapshot snapshot, Stream output)
+    protected static async Task<ReadOnlyMemory<byte>> ExportAsync(Action<MetricFactory> collect, FamilyText? last)
     {
         var registry = Metrics.NewCustomRegistry();
-        Collect(snapshot, Metrics.WithCustomRegistry(registry));
-        return registry.CollectAndExportAsTextAsync(output);
+        collect(Metrics.WithCustomRegistry(registry));
+        using var text = new MemoryStream((last?.Bytes.Length ?? 0) / 16 * 17);
+        await registry.CollectAndExportAsTextAsync(text);
+        return text.GetBuffer().AsMemory(0, (int)text.Length);
     }
-
-    protected abstract void Collect(Snapshot snapshot, MetricFactory factory);
 }
 
 /// <summary>A counter if its name ends in <c>_total</c>, else a gauge.</summary>
 internal sealed record Metric(string Name, string[] Labels, string Help, Func<Snapshot, IEnumerable<Sample>> Read)
     : Family(Name, Labels, Help)
 {
+    private static readonly EqualityComparer<Sample> Same = EqualityComparer<Sample>.Create((a, b) => a.IsSameAs(b));
+
     public static Metric Number(string name, string help, Func<Snapshot, double?> read) =>
         new(name, [], help, snapshot => [new(read(snapshot))]);
 
     public static Metric Flag(string name, string help, Func<Snapshot, bool?> read) =>
         new(name, [], help, snapshot => [new(read(snapshot))]);
 
-    protected override void Collect(Snapshot snapshot, MetricFactory factory)
+    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last)
+    {
+        if (last is not null && Read(snapshot).SequenceEqual(last.Samples, Same)) return last;
+        Sample[] samples = [.. Read(snapshot)];
+        return new FamilyText(samples, await ExportAsync(factory => Collect(samples, factory), last));
+    }
+
+    private void Collect(Sample[] samples, MetricFactory factory)
     {
         var isCounter = Name.EndsWith("_total", StringComparison.Ordinal);
         Counter? counter = null;
         Gauge? gauge = null;
-        foreach (var sample in Read(snapshot))
+        foreach (var sample in samples)
         {
             if (sample.Value is not { } value) continue;
             if (isCounter) (counter ??= factory.CreateCounter(Name, Help, Labels)).Labels(sample.Labels).IncTo(value);
@@ -57,11 +74,14 @@ internal sealed record Metric(string Name, string[] Labels, string Help, Func<Sn
 internal sealed record LatencyMetric(string Name, string Help, Func<Snapshot, LatencySummary?> Read)
     : Family(Name, [], Help)
 {
+    public override async Task<FamilyText> RenderAsync(Snapshot snapshot, FamilyText? last) =>
+        new([], await ExportAsync(factory => Collect(snapshot, factory), last));
+
     /// <summary>
     /// The library takes observations, not totals. So each bucket is filled at the same fraction of its width: the one
     /// at which the sum is that of the node.
     /// </summary>
-    protected override void Collect(Snapshot snapshot, MetricFactory factory)
+    private void Collect(Snapshot snapshot, MetricFactory factory)
     {
         if (Read(snapshot) is not { Buckets.Count: > 0 } latency) return;
         var sum = latency.Sum.TotalSeconds;

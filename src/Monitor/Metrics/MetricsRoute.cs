@@ -9,7 +9,7 @@ namespace Ocf.Monitor;
 internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Family> own, TimeProvider clock)
 {
     private readonly SemaphoreSlim _rendering = new(1);
-    private (ClusterStatus? Reading, ReadOnlyMemory<byte> Text) _last;
+    private (ClusterStatus? Reading, FamilyText[] Texts) _last = (null, []);
 
     public static IReadOnlyList<Family> OfNode { get; } =
     [
@@ -36,22 +36,22 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
     {
         var began = clock.GetTimestamp();
         var snapshot = await observer.GetAsync(cancellation);
-        var text = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : default;
-        Family[] fresh = [.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))];
-        await output.WriteAsync(await RenderAsync(fresh, snapshot, 0), cancellation);
+        var shared = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
+        var fresh = await RenderAsync([.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, []);
         // The server copies all of a write before it waits for a slow reader.
-        for (var at = 0; at < text.Length; at += HttpLimits.BufferBytes)
-            await output.WriteAsync(text[at..Math.Min(at + HttpLimits.BufferBytes, text.Length)], cancellation);
+        foreach (var text in fresh.Concat(shared).Select(each => each.Bytes))
+            for (var at = 0; at < text.Length; at += HttpLimits.BufferBytes)
+                await output.WriteAsync(text[at..Math.Min(at + HttpLimits.BufferBytes, text.Length)], cancellation);
     }
 
-    private async Task<ReadOnlyMemory<byte>> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
+    private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
     {
         await _rendering.WaitAsync(cancellation);
         try
         {
             if (!ReferenceEquals(_last.Reading, snapshot.Status))
-                _last = (snapshot.Status, await RenderAsync(OfNode, snapshot, _last.Text.Length / 16 * 17));
-            return _last.Text;
+                _last = (snapshot.Status, await RenderAsync(OfNode, snapshot, _last.Texts));
+            return _last.Texts;
         }
         finally
         {
@@ -59,11 +59,12 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
         }
     }
 
-    private static async Task<ReadOnlyMemory<byte>> RenderAsync(
-        IReadOnlyList<Family> families, Snapshot snapshot, int expectedBytes)
+    private static async Task<FamilyText[]> RenderAsync(
+        IReadOnlyList<Family> families, Snapshot snapshot, FamilyText[] last)
     {
-        using var text = new MemoryStream(expectedBytes);
-        foreach (var family in families) await family.WriteAsync(snapshot, text);
-        return text.GetBuffer().AsMemory(0, (int)text.Length);
+        var texts = new FamilyText[families.Count];
+        foreach (var (i, family) in families.Index())
+            texts[i] = await family.RenderAsync(snapshot, last.ElementAtOrDefault(i));
+        return texts;
     }
 }

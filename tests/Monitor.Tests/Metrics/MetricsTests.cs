@@ -54,6 +54,10 @@ public sealed class MetricsTests
         var route = Scrape.RouteOf(observer);
         Assert.Matches("res3.*node3", await Scrape.TextAsync(route));
 
+        observer.Snapshot = Healthy.Having([.. Healthy.Status.Resources.Take(2), Samples.Resource("other", "node3")])
+            .WithDetails(details => details with { IsQuorate = false });
+        Assert.DoesNotMatch("res3|quorate 1", await Scrape.TextAsync(route));
+
         observer.Snapshot = Samples.Snapshot(2, 2);
         Assert.DoesNotMatch("res3|node3", await Scrape.TextAsync(route));
 

@@ -101,8 +101,9 @@ tee "$root/reports/monitor.md" <<EOF
 Made by \`tests/Monitor.Tests/Metrics/against-exporter.sh\` on $(nproc) processors, with a load average of $load before the run.
 The cluster has $resources resources on three nodes. The aims for 1000 are 100 ms and 60 MB.
 
-The monitor ran $build. Each scrape misses its cache, so it includes the reports of three real nodes that share the
-machine. The exporter runs \`crm_mon\` and \`cibadmin\` on a CIB file, without Corosync; their memory is not counted.
+The monitor ran $build. Each scrape waits for new reports of three real nodes that share the machine.
+The cluster is at rest, and a metric whose values are unchanged is not rendered again.
+The exporter runs \`crm_mon\` and \`cibadmin\` on a CIB file, without Corosync; their memory is not counted.
 
 | program | series | scrape, median of $scrapes | worst | peak resident memory |
 |---|--:|--:|--:|--:|
