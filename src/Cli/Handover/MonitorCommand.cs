@@ -20,7 +20,7 @@ internal static class MonitorCommand
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
         if (ProgramFile.WhyNotRunnable(program) is not { } why) return [program];
-        // A dotnet tool has one executable only.
+        // The files of a dotnet tool are executable only for their owner.
         return File.Exists($"{program}.dll")
             ? [Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()), $"{program}.dll"]
             : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
