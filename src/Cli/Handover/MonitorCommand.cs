@@ -20,7 +20,7 @@ internal static class MonitorCommand
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
         if (ProgramFile.WhyNotRunnable(program) is not { } why) return [program];
-        // The files of a dotnet tool are executable only for their owner.
+        // A NuGet package, such as the dotnet tool, does not record which of its files are executable.
         return File.Exists($"{program}.dll")
             ? [Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()), $"{program}.dll"]
             : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
