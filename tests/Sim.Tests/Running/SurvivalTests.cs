@@ -46,6 +46,9 @@ public sealed class SurvivalTests
         ["frozen without quorum"] = ($"{Three}, {Both}, {Freeze}", "at: 20s, power-off: n3", "quorum: app"),
         ["reset without quorum"] =
             ($"nodes: [n1, n2, n3], {Watchdog}, {Both}, {Freeze}", "at: 20s, power-off: n3", "quorum: app, web"),
+        ["no self-fencing by a storage device"] = (
+            $"{Three.Replace("power-switch", "storage")}, {Both}, {Freeze.Replace("freeze", "fence")}",
+            "at: 15s, unmanage: web}, {at: 20s, power-off: n3", "quorum: app"),
         ["heavy vote"] = ($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Pdu}, {App}", "", "quorum: app"),
         ["arbiter"] = (Arbiter, "", ""),
         ["dead arbiter"] = (Arbiter, "at: 20s, fail-witness: {how: down}", "quorum: app"),
@@ -125,10 +128,10 @@ public sealed class SurvivalTests
     [Fact]
     public void Polls_cost_no_plan_until_the_cluster_changes()
     {
-        var trial = Settle($"{Pair}, {App}", "at: 20s, ban: {resource: app, node: n2}");
+        var trial = Settle($"{Three}, {App}", "at: 20s, ban: {resource: app, node: [n2, n3]}");
         Assert.Equal(0, _plans);
         var outage = Assert.Single(trial.Ask(trial["n2"])[0].Outages);
-        Assert.Equal(("it is banned from n2", "run 'ocf resource unmove app'"), (outage.Reason, outage.Remedy));
+        Assert.Equal(("it is banned from n2, n3", "run 'ocf resource unmove app'"), (outage.Reason, outage.Remedy));
         trial.Run(TimeSpan.FromSeconds(1));
         _plans = 0;
         for (var poll = 0; poll < 20; poll++)

@@ -206,8 +206,12 @@ internal sealed class Forecast(Situation initial)
 
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
-        _steps?.Fence(WithDevices(_now.Members), _ => reason);
-        Lose(WithDevices(_now.Members));
+        var off = NodeSet.Empty;
+        foreach (var node in _now.Members)
+            if (_configuration.LevelsOf(node).Any(level => !level.Devices.Any(device => device.LeavesPower)))
+                off += node;
+        _steps?.Fence(off, _ => reason);
+        Lose(off);
     }
 
     /// <summary>Only a quorum renews the lease of an arbitrated ticket. See <see cref="TicketExpiry"/>.</summary>

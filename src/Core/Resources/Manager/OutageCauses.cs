@@ -147,7 +147,9 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     {
         var name = Cluster.NameOf(node);
         if (after.Banned[group.Index].Contains(node))
-            return new(OutageCause.Ban, $"it is banned from {name}", $"run 'ocf resource unmove {Service}'");
+            return new(
+                OutageCause.Ban, $"it is banned from {Names(after.Banned[group.Index] & after.Members)}",
+                $"run 'ocf resource unmove {Service}'");
         if (after.Locked.Contains(node))
             return new(OutageCause.Standby, $"{name} is locked", $"run 'ocf node unlock {name}'");
         if (after.Standby.Contains(node))
