@@ -50,10 +50,11 @@ internal sealed class ReplicatedLog
         if (records.OfType<SnapshotRecord>().SingleOrDefault() is { } snapshot)
         {
             _generation = snapshot.Generation;
+            // A longer snapshot that a crash interrupted had the same generation. Its rest goes with the next one.
             StatePiece[] pieces =
             [
                 .. from record in records.OfType<SnapshotPieceRecord>()
-                   where record.Generation == _generation
+                   where record.Generation == _generation && record.Index < (ulong)snapshot.Head.Pieces
                    select record.Piece,
             ];
             Snapshot = new StateSnapshot(snapshot.Head, pieces);

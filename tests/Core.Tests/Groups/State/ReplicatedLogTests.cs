@@ -35,6 +35,19 @@ public sealed class ReplicatedLogTests
         Assert.Equal(301 - InOneMiB, _log.Oldest);
     }
 
+    [Fact]
+    public void A_snapshot_is_read_without_the_pieces_of_a_longer_one_that_a_crash_interrupted()
+    {
+        StatePiece own = new([], []), leftOver = new([], []);
+        _log.Restore(
+            [
+                new SnapshotRecord(1, new SnapshotHead(new LogPoint(1, 9), 0, Pieces: 1, 0, [])),
+                new SnapshotPieceRecord(1, 0, own), new SnapshotPieceRecord(1, 1, leftOver),
+            ],
+            new Effects());
+        Assert.Same(own, Assert.Single(_log.Snapshot.Pieces));
+    }
+
     private void AppendUpTo(ulong last)
     {
         while (_log.Last.Position < last)
