@@ -180,11 +180,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Refuses = refuses,
     };
 
-    /// <summary>A node that has had no need to wait does not begin to.</summary>
+    /// <summary>
+    /// A node that has had a view without the need to wait does not begin to. One that only started with an outdated
+    /// file does, or it would end the wait of all others.
+    /// </summary>
     private void Apply(QuorumOptions options)
     {
         _waitForAll = options.TwoNode || options.WaitForAll || _rule is TwoNodeRule;
-        IsWaiting &= _waitForAll;
+        IsWaiting = _waitForAll && (IsWaiting || (View is null && options.WaitForAll));
     }
 
     private void Judge(View view)

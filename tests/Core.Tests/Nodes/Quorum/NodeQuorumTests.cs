@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -132,6 +133,18 @@ public sealed class NodeQuorumTests
                 if (told[i] is QuorumDecided decided)
                     Assert.Contains(new ViewInstalled(decided.View), told[..i]);
         }
+    }
+
+    [Fact]
+    public void A_node_that_learns_of_wait_for_all_before_its_first_view_waits()
+    {
+        var quorum = new NodeQuorum(TestViews.Set(0, 1, 2), new Majority(3), waitForAll: false);
+        var bench = new ComponentBench(quorum, new NodeId(0));
+        bench.Tell(new Reconfigured(TestConfiguration.Of(3, new QuorumOptions(WaitForAll: true)), 0));
+        bench.Tell(new ViewInstalled(TestViews.View(1, 0, 1)));
+        Assert.False(quorum.IsQuorate);
+        bench.Tell(new ViewInstalled(TestViews.View(2, 0, 1, 2)));
+        Assert.True(quorum.IsQuorate);
     }
 
     private static MiniCluster Formed(int count, QuorumOptions quorum)
