@@ -44,7 +44,7 @@ internal sealed class FeedCursor
     }
 
     /// <summary>Without this, a power loss may repeat the last messages.</summary>
-    public void Sync() => Write(FileMode.Open, RandomAccess.FlushToDisk);
+    public void Sync() => Write(FileMode.Open, FileSync.Content);
 
     private void Write(FileMode mode, Action<SafeFileHandle> write)
     {

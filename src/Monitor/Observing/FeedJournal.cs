@@ -105,7 +105,8 @@ internal sealed class FeedJournal : IDisposable
             file.Write(record);
         }
 
-        file.Flush(flushToDisk: true);
+        file.Flush();
+        FileSync.Content(file.SafeFileHandle);
     }
 
     private bool TryLoad(ReadOnlySpan<byte> rest)
@@ -139,7 +140,12 @@ internal sealed class FeedJournal : IDisposable
             try
             {
                 Write(appends ? _path : _path + ".new", appends ? FileMode.Append : FileMode.Create, entries);
-                if (!appends) File.Move(_path + ".new", _path, overwrite: true);
+                if (!appends)
+                {
+                    File.Move(_path + ".new", _path, overwrite: true);
+                    FileSync.Entry(_path);
+                }
+
                 (_recordsInFile, _isFailing) = ((appends ? _recordsInFile : 0) + entries.Length, false);
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

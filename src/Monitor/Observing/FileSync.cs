@@ -1,0 +1,35 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Ocf.Monitor;
+
+/// <summary>Calls fsync directly, because .NET drops its errors.</summary>
+internal static class FileSync
+{
+    private const int ReadOnlyAndCloseOnExec = 0x80000;
+
+    /// <exception cref="IOException">The content may not be on the disk.</exception>
+    public static void Content(SafeFileHandle file) => Check(Fsync(file), "fsync");
+
+    /// <summary>Makes it durable that this path was created or renamed to.</summary>
+    public static void Entry(string path)
+    {
+        var descriptor = Open(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/", ReadOnlyAndCloseOnExec);
+        Check(descriptor, "open");
+        using var directory = new SafeFileHandle(descriptor, ownsHandle: true);
+        Content(directory);
+    }
+
+    private static void Check(int result, string call)
+    {
+        if (result >= 0) return;
+        var reason = Marshal.GetLastPInvokeErrorMessage();
+        throw new IOException($"{call}: {reason}");
+    }
+
+    [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
+    private static extern int Fsync(SafeFileHandle file);
+
+    [DllImport("libc", EntryPoint = "open", SetLastError = true, BestFitMapping = false)]
+    private static extern int Open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
+}
