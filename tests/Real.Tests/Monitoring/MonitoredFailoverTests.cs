@@ -27,9 +27,7 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
         await Patience.UntilAsync(() => _nodes.All(node => node.IsListening), "all listen");
         await page.GotoAsync($"http://{a.Address}/", new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
         await AgreeAsync($"{Redundant} web@b", a, b, c);
-        foreach (var node in _nodes)
-            await UntilAsync("alerts", "1", async () => string.Concat(
-                (await prometheus.QueryAsync($"ocf_alerts_up{{instance='{node.Address}'}}")).Select(one => one.Value)));
+        await AllDeliverAlertsAsync(prometheus);
         await ShowsAsync("preferences", "b=200 c=100", async () =>
             from each in await prometheus.QueryAsync("max by (node) (ha_cluster_pacemaker_location_constraints)")
             select $"{each.Labels["node"]}={each.Value}");
@@ -119,6 +117,13 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
                 seen.SequenceEqual(Enumerable.Range(1, int.Parse(last))) ? ""
                     : $"{what} {string.Join(',', seen)} of {last}\n";
         });
+
+    private async Task AllDeliverAlertsAsync(PrometheusServer prometheus)
+    {
+        foreach (var node in _nodes)
+            await UntilAsync("alerts", "1", async () => string.Concat(
+                (await prometheus.QueryAsync($"ocf_alerts_up{{instance='{node.Address}'}}")).Select(one => one.Value)));
+    }
 
     private void Cause(Action change)
     {

@@ -14,7 +14,7 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
     private readonly List<Change> _ring = [];
     private readonly long[] _counts = new long[Enum.GetValues<ChangeKind>().Length];
 
-    public event Action? Added;
+    public Action? Added { get; set; }
 
     public ulong Incarnation { get; set; }
 
