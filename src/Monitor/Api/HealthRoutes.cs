@@ -10,18 +10,18 @@ internal static class HealthRoutes
 
     public static void Map(Routes routes, IClusterObserver observer)
     {
-        Check("/health", (status, _) => HasQuorum(status)
-            ? (200, $"{status.Details.Node} has quorum")
-            : (503, $"{status.Details.Node} has no quorum"));
+        Check("/health", (snapshot, _) => HasQuorum(snapshot.Status)
+            ? (200, $"{snapshot.Status.Details.Node} has quorum")
+            : (503, $"{snapshot.Status.Details.Node} has no quorum"));
         foreach (var role in new[] { Running, Promoted, Unpromoted })
-            Check($"/{role}/*", (status, path) => Judge(status, role, path.Split('/', 3)[2]));
+            Check($"/{role}/*", (snapshot, path) => Judge(snapshot, role, path.Split('/', 3)[2]));
 
-        void Check(string route, Func<ClusterStatus, string, (int, string)> judge) => routes.Map(route, async context =>
+        void Check(string route, Func<Snapshot, string, (int, string)> judge) => routes.Map(route, async context =>
         {
             var snapshot = await observer.GetAsync(context.RequestAborted);
-            var (code, line) = snapshot.IsAnswering
-                ? judge(snapshot.Status, context.Request.Path.Value ?? "")
-                : (503, snapshot.Problem);
+            var (code, line) = !snapshot.IsAnswering ? (503, snapshot.Problem)
+                : snapshot.MayBeOutdated() ? (503, "other members do not hear this node, and may have replaced it")
+                : judge(snapshot, context.Request.Path.Value ?? "");
             await context.AnswerAsync(code, line);
         }, RouteKind.HealthCheck);
     }
@@ -30,15 +30,36 @@ internal static class HealthRoutes
     private static bool HasQuorum(ClusterStatus status) => status.Details is { IsQuorate: true, HasLeft: false };
 
     /// <summary>Each instance of a unique clone or bundle is a group of its own, and one is enough.</summary>
-    private static (int, string) Judge(ClusterStatus status, string role, string id)
+    private static (int, string) Judge(Snapshot snapshot, string role, string id)
     {
+        var status = snapshot.Status;
         var named = status.Resources.Where(each => each.IsPartOf(id) || each.InClone?.Id == id).ToList();
         if (named is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
         if (role != Running && !status.IsOfEarlierRelease && !named.Exists(each => each.InClone?.IsPromotable == true))
             return (404, $"{id} is not promotable; use /running/{id}");
-        var obstacles = named.GroupBy(each => each.Group).Select(group => Obstacle(status, role, [.. group])).ToList();
+        var obstacles = named.GroupBy(each => each.Group)
+            .Select(group => Obstacle(status, role, [.. group]) ?? Conflict(snapshot, group)).ToList();
         var node = status.Details.Node;
         return obstacles.Contains(null) ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
+    }
+
+    /// <summary>A node that was fenced but lives rejoins with the instances that were replaced meanwhile.</summary>
+    private static string? Conflict(Snapshot snapshot, IEnumerable<ResourceSummary> members)
+    {
+        if (snapshot.Inventory is not { Clones: var clones }) return null;
+        foreach (var member in members.Where(each => each.IsManaged))
+        {
+            var isSingle = member.InClone is null or { IsUnique: true };
+            var limit = isSingle ? 1 : clones.FirstOrDefault(each => each.Group == member.Group)?.Promoted;
+            var rivals = member.Instances
+                .Where(each => isSingle ? each.State.IsRunning() : each.State == ResourceState.Promoted).ToList();
+            if (rivals.Count > 1 && rivals.Count > limit && rivals.Exists(IsLocal))
+                return $"{member.Id} is {(isSingle ? Running : Promoted)} on too many nodes, including";
+        }
+
+        return null;
+
+        bool IsLocal(InstanceSummary instance) => instance.Node == snapshot.Status.Details.Node;
     }
 
     private static string? Obstacle(ClusterStatus status, string role, List<ResourceSummary> members)

@@ -63,6 +63,28 @@ public sealed class HealthRoutesTests : ServedApi
         Assert.Equal(("503 503 503", 503), (await CodesAsync("db"), await CodeAsync("health")));
     }
 
+    [Theory, InlineData("node2", "200 200 503", 200), InlineData("node2 node3", "503 503 503", 503)]
+    public async Task A_view_that_the_others_may_have_left_never_passes(string deaf, string expected, int health)
+    {
+        Set(Member("pg", Promoted));
+        Observer.Snapshot = Samples.Snapshot().UnheardBy(deaf.Split(' ')) with { Status = Observer.Snapshot.Status };
+        Assert.Equal((expected, health), (await CodesAsync("db"), await CodeAsync("health")));
+    }
+
+    [Theory, InlineData(1, "503 503 503"), InlineData(2, "200 200 503")]
+    public async Task A_replaced_instance_fails_after_its_node_has_rejoined(int primaries, string expected)
+    {
+        Set(Twice(Member("pg", Promoted)), Twice(Samples.Resource("web", "node1")));
+        var inventory = Samples.Snapshot().Inventory;
+        Assert.NotNull(inventory);
+        inventory = inventory with { Clones = [new("db", 3, primaries)] };
+        Observer.Snapshot = Observer.Snapshot with { Inventory = inventory };
+        Assert.Equal((expected, 503), (await CodesAsync("db"), await CodeAsync("running/web")));
+
+        static ResourceSummary Twice(ResourceSummary one) =>
+            one with { Instances = [one.Instances[0], one.Instances[0] with { Node = "node2" }] };
+    }
+
     [Fact, Needs(Need.Haproxy)]
     public async Task The_haproxy_example_follows_the_primary()
     {

@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 public sealed class FailoverLogTests
 {
     private static readonly Snapshot Healthy = Samples.Snapshot(3, 6);
+    private static readonly Snapshot Silent = Healthy with { Problem = "silent" };
 
     [Fact]
     public void The_services_of_a_lost_node_are_down_from_its_last_heartbeat()
@@ -68,6 +69,46 @@ public sealed class FailoverLogTests
     }
 
     [Fact]
+    public void The_old_view_of_a_thawed_node_is_no_sighting()
+    {
+        Snapshot[] end = [Healthy.Placing("res2", "node2", Stopped).At(29), Healthy.At(30)];
+        string[] expected = ["1 res2 node2>node2 down for at most 30 s: "];
+        Assert.Equal(expected, Log([Healthy, Silent, Healthy.At(23), Healthy.At(24), .. end]));
+        Assert.Equal(expected, Log([Healthy, Healthy.UnheardBy("node2", "node3").At(28), .. end]));
+        Assert.Equal(
+            ["1 res2 node2>node2 down for 1 s: "], Log([Healthy, Silent, Healthy.At(5), Healthy.At(20), .. end]));
+    }
+
+    [Fact]
+    public void A_thawed_node_cannot_date_a_last_heartbeat() => Assert.Contains(
+        "1 res2 node2> down for at most 30 s so far: node2 was lost",
+        Log(Healthy, Silent, Healthy.Losing("node2").At(30)));
+
+    [Fact]
+    public void A_node_without_quorum_cannot_tell_who_was_lost() => Assert.Contains(
+        "1 res2 node2> down for at most 3 s so far: node1 lost quorum and contact with node2",
+        Log(Healthy, Healthy.Losing("node2").WithDetails(each => each with { IsQuorate = false }).At(30)));
+
+    [Theory, InlineData(5, "node3 was fenced"), InlineData(65, "cause unknown, last seen on node3")]
+    public async Task A_node_that_returns_learns_of_fencing_late(int fencedAt, string cause)
+    {
+        var at = Samples.Now.AddSeconds(fencedAt).ToUnixTimeMilliseconds();
+        var told = Healthy.WithDetails(all => all with { Fencing = [all.Fencing[0] with { At = at }] });
+        var page = await RenderAsync(Healthy, Silent, Healthy.Placing("res3", "node3", Stopped).At(50), told.At(70));
+        Assert.Contains(cause, page);
+        Assert.Contains("not observed, after", page);
+    }
+
+    [Fact]
+    public async Task A_node_without_a_view_knows_nothing_of_the_others()
+    {
+        var starting = Healthy.Losing("node2", false).Losing("node1", false).Losing("node3", false)
+            .WithDetails(each => each with { View = null });
+        var page = await RenderAsync(Healthy, Silent, starting.At(10), Healthy.Placing("res2", "node3").At(60));
+        Assert.DoesNotContain("offline", page);
+    }
+
+    [Fact]
     public void First_starts_probes_disabling_and_live_migrations_are_no_failovers()
     {
         var stopped = Healthy.Placing("res2", "node2", Stopped);
@@ -93,6 +134,22 @@ public sealed class FailoverLogTests
         var log = Log([.. Enumerable.Range(0, 31).Select(i => Healthy.Placing("res1", $"node{i % 2 + 1}").At(i))]);
         Assert.Equal(FailoverLog.Capacity, log.Length);
         Assert.StartsWith("30 ", log[0]);
+    }
+
+    private static async Task<string> RenderAsync(params Snapshot[] snapshots)
+    {
+        var observer = new FakeObserver(Healthy);
+        var recorder = new HistoryRecorder(observer, TimeProvider.System);
+        foreach (var snapshot in snapshots)
+        {
+            observer.Snapshot = snapshot;
+            await recorder.ReadAsync(CancellationToken.None);
+        }
+
+        var (last, history) = await recorder.ReadAsync(CancellationToken.None);
+        await using var page = new StringWriter();
+        await new FailoverSection(history, last.TakenAt).Render().WriteAsync(page, CancellationToken.None);
+        return page.ToString();
     }
 
     private static string[] Log(params Snapshot[] snapshots)

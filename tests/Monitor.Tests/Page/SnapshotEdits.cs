@@ -29,6 +29,9 @@ internal static class SnapshotEdits
         return snapshot with { Actions = [.. snapshot.Actions, new(time, id, action, node, why)] };
     }
 
+    public static Snapshot UnheardBy(this Snapshot snapshot, params string[] nodes) =>
+        snapshot with { Peers = [.. snapshot.Peers.Select(one => one with { IsOneWay = nodes.Contains(one.Node) })] };
+
     /// <summary>The node has been silent for three seconds.</summary>
     public static Snapshot Losing(this Snapshot snapshot, string node, bool isUnclean = true)
     {

@@ -7,8 +7,8 @@ namespace Ocf.Monitor;
 internal sealed record Sighting(Service Service, DateTimeOffset Since, DateTimeOffset At);
 
 /// <summary>What a snapshot says about whether, when and why a service went down.</summary>
-/// <param name="wasSilent">The node has failed to answer since the last sightings.</param>
-internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasSilent)
+/// <param name="wasBlind">The node has failed to answer, or had an outdated view, since the last sightings.</param>
+internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasBlind)
 {
     /// <summary>Of the times of actions and failures.</summary>
     private static readonly TimeSpan Precision = TimeSpan.FromSeconds(1);
@@ -31,7 +31,9 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasSilent)
         }
         else if (NodeHistory.LastHeard(snapshot, source) is { } heard)
         {
-            return new Downtime(service.Id, source, $"{source} was lost", heard, now);
+            var loss = snapshot.Status.Details.IsQuorate ? $"{source} was lost"
+                : $"{snapshot.Status.Details.Node} lost quorum and contact with {source}";
+            return wasBlind ? Unobserved(last, loss) : new Downtime(service.Id, source, loss, heard, now);
         }
         else if (service.Nodes is not []
             && OrdersFor(service, source, last.Since - Precision).Any(each => each.Action == "migrate_to"))
@@ -41,11 +43,13 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasSilent)
 
         var failure = service.Instances.FirstOrDefault(
             each => each.Node == source && each.FailedAt >= last.At.ToUnixTimeSeconds());
+        var failed = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}" : "";
+        if (wasBlind) return Unobserved(last, failed);
         var isFenced = NodeHistory.WasFenced(snapshot, source, last.At.UtcTicks);
         var began = failure.FailedAt > 0 ? DateTimeOffset.FromUnixTimeSeconds(failure.FailedAt)
             : stop is not null ? TimeOf(stop)
-            : service.Nodes is [] && !wasSilent ? now : (DateTimeOffset?)null;
-        var cause = failure.FailedAt > 0 ? $"{service.Id} failed on {source}: {failure.Reason}"
+            : service.Nodes is [] ? now : (DateTimeOffset?)null;
+        var cause = failed != "" ? failed
             : isFenced ? $"{source} was fenced"
             : !snapshot.Status.Details.IsQuorate ? "quorum was lost"
             : stop is null && !snapshot.Status.HasMember(source) ? $"{source} left the cluster" : "";
@@ -54,9 +58,24 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool wasSilent)
         return new Downtime(service.Id, source, cause, start < now ? start : now, now) { IsUpperBound = began is null };
     }
 
-    public string ReasonFor(Downtime downtime, Service service) =>
-        OrdersFor(service, downtime.Source, downtime.From - 2 * Precision)
-            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= downtime.Until + Precision)?.Reason ?? "";
+    public string ReasonFor(Downtime downtime, Service service)
+    {
+        var (source, latest) = (downtime.Source, (downtime.DiscoveredAt ?? downtime.Until) + Precision);
+        if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
+            return $"{source} was fenced";
+        // An order need not be the first thing that happened unobserved: it may only clean up.
+        return downtime.DiscoveredAt is not null ? "" : OrdersFor(service, source, downtime.From - 2 * Precision)
+            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest)?.Reason ?? "";
+    }
+
+    private Downtime Unobserved(Sighting last, string cause)
+    {
+        var now = snapshot.TakenAt;
+        return new Downtime(last.Service.Id, last.Service.Nodes[0], cause, last.At < now ? last.At : now, now)
+        {
+            IsUpperBound = true, DiscoveredAt = now,
+        };
+    }
 
     private ActionSummary[] OrdersFor(Service service, string node, DateTimeOffset since) =>
     [

@@ -27,6 +27,9 @@ internal sealed record Downtime(string Service, string Source, string Cause, Dat
     /// <summary>The node was silent or without quorum meanwhile, so the service may have run unseen.</summary>
     public bool IsUpperBound { get; init; }
 
+    /// <summary>Set if it began unobserved, at some time between <see cref="From"/> and this.</summary>
+    public DateTimeOffset? DiscoveredAt { get; init; }
+
     public TimeSpan Length => Until - From;
 
     public string Summary => $"down for {(IsUpperBound ? "at most " : "")}{Wording.Duration(Length)}"

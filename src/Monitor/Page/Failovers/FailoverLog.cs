@@ -13,9 +13,14 @@ internal sealed class FailoverLog
     /// <summary>A downtime that begins later than this is a failover of its own, even if the last one lasts.</summary>
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(30);
 
+    /// <summary>How long a thawed node may take to learn from heartbeats that its view is outdated.</summary>
+    private static readonly TimeSpan Probation = TimeSpan.FromSeconds(10);
+
     private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
     private Dictionary<string, Sighting> _running = [];
-    private bool _wasSilent, _lackedQuorum;
+    private bool _wasBlind, _lackedQuorum;
+    private DateTimeOffset? _answeringSince;
+    private ulong _confirmedView;
     private int _count;
 
     /// <summary>Newest first.</summary>
@@ -23,10 +28,15 @@ internal sealed class FailoverLog
 
     public void Observe(Snapshot snapshot)
     {
-        _wasSilent |= !snapshot.IsAnswering;
+        var isBlind = !snapshot.IsAnswering || snapshot.MayBeOutdated();
+        _wasBlind |= isBlind;
+        _answeringSince = isBlind ? null : _answeringSince ?? snapshot.TakenAt;
         _lackedQuorum |= !snapshot.Status.Details.IsQuorate;
-        if (!snapshot.IsAnswering || !snapshot.Status.IsComplete) return;
-        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot, _wasSilent));
+        if (isBlind || !snapshot.Status.IsComplete) return;
+        var isConfirmed = !_wasBlind || snapshot.Status.View != _confirmedView
+            || (snapshot.TakenAt - _answeringSince)?.Duration() >= Probation;
+        if (isConfirmed) _confirmedView = snapshot.Status.View;
+        var (services, evidence) = (Service.AllOf(snapshot), new DowntimeEvidence(snapshot, _wasBlind));
         var (now, running) = (snapshot.TakenAt, new Dictionary<string, Sighting>());
         foreach (var service in services.Values)
         {
@@ -40,7 +50,9 @@ internal sealed class FailoverLog
 
             var downtime = last is null ? null : evidence.Find(last, service);
             if (downtime is not null) Add(downtime);
-            if (service.Nodes is not [])
+            if (!isConfirmed && downtime is null && last is not null && service.Nodes.SequenceEqual(last.Service.Nodes))
+                running[service.Id] = last;
+            else if (service.Nodes is not [])
                 running[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
             else if (service.IsMigrating && last is not null)
                 running[service.Id] = last with { At = now };
@@ -51,12 +63,12 @@ internal sealed class FailoverLog
             {
                 var service = services.GetValueOrDefault(downtimes[i].Service);
                 if (downtimes[i].IsOpen) downtimes[i] = Continue(downtimes[i], service, now);
-                // The coordinator publishes its reasons after it has acted.
+                // Reasons are published after the action, and a node that rejoins gets the history later still.
                 if (downtimes[i].Cause == "" && service is not null)
                     downtimes[i] = downtimes[i] with { Cause = evidence.ReasonFor(downtimes[i], service) };
             }
 
-        (_running, _wasSilent, _lackedQuorum) = (running, false, !snapshot.Status.Details.IsQuorate);
+        (_running, _wasBlind, _lackedQuorum) = (running, !isConfirmed, !snapshot.Status.Details.IsQuorate);
         Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
     }
 
@@ -69,7 +81,7 @@ internal sealed class FailoverLog
         {
             Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
             IsOpen = service is { Nodes: [] },
-            IsUpperBound = downtime.IsUpperBound || _wasSilent || _lackedQuorum,
+            IsUpperBound = downtime.IsUpperBound || _wasBlind || _lackedQuorum,
             Target = target,
             StartingAt = service?.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped)
                 != true ? null : (target == downtime.Target ? downtime.StartingAt : null) ?? now,

@@ -14,9 +14,10 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
         : snapshot.TakenAt
             - snapshot.Peers.FirstOrDefault(peer => peer.Node == node && peer.Condition == PeerCondition.Dead)?.Silence;
 
-    public static bool WasFenced(Snapshot snapshot, string node, long afterTicks) =>
+    public static bool WasFenced(Snapshot snapshot, string node, long afterTicks, long untilTicks = long.MaxValue) =>
         snapshot.Status.Details.Fencing.Any(line => line.Target == node && line.Outcome == "confirmed"
-            && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks > afterTicks);
+            && DateTimeOffset.FromUnixTimeMilliseconds(line.At).UtcTicks is var at
+            && at > afterTicks && at <= untilTicks);
 
     public Band[] Of(string node) => bands.GetValueOrDefault(node, []);
 
@@ -26,7 +27,8 @@ internal sealed class NodeHistory(Dictionary<string, Band[]> bands)
     private Band[] After(Snapshot snapshot, NodeSummary node)
     {
         var (known, now) = (Of(node.Name), snapshot.TakenAt.UtcTicks);
-        if (!snapshot.IsAnswering) return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
+        if (!snapshot.IsAnswering || snapshot.Status.Details.View is null || snapshot.MayBeOutdated())
+            return Append(known, now + snapshot.Age.Ticks, "unobserved", "not observed");
         if (known is [.., { Style: "member" }] && LastHeard(snapshot, node.Name) is { } heard)
             known = Append(known, heard.UtcTicks, "silent", "silent");
         var joined = known.LastOrDefault(band => band.Style == "member")?.From ?? 0;

@@ -22,11 +22,12 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
         Downtime[] worst = [.. failover.Downtimes.OrderByDescending(each => (each.IsOpen, each.Length))];
         var cause = failover.Downtimes.OrderBy(each => each.From).FirstOrDefault(each => each.Cause != "")?.Cause;
         Html more = $"""<p class="quiet">The {MaxServices} longest of {Count(worst.Length, "downtime")}.</p>""";
+        var when = worst.MinBy(each => each.From)?.DiscoveredAt is null ? "" : "not observed, after ";
         var open = failover.Number == history.Failovers[0].Number ? " open" : "";
         return $"""
             <details id="failover-{failover.Number}" data-failover="{failover.Number}"{open}><summary>
-            <span>{Time(failover.From, now)} <b>{Some(failover.Downtimes.Select(each => each.Service), 3)}</b>:
-            {cause ?? $"stopped on {worst[0].Source}"}</span>
+            <span>{when}{Time(failover.From, now)} <b>{Some(failover.Downtimes.Select(each => each.Service), 3)}</b>:
+            {cause ?? $"cause unknown, last seen on {worst[0].Source}"}</span>
             <b class="{(failover.IsOpen ? "sign critical" : "")}">{worst[0].Summary}</b></summary>
             {Chart(failover, [.. worst.Take(MaxServices)])}{Html.If(worst.Length > MaxServices, more)}</details>
             """;
