@@ -224,6 +224,8 @@ public sealed class NodeHost
     private void Step(int component, NodeId from, Event happened, long cause)
     {
         if (!IsActive(component)) return;
+        // Components pair this date with the instant of the step, and those before them may have taken seconds.
+        if (happened is Started { Date: not 0 } started) happened = started with { Date = _ports.Clock.Date };
         var input = new Input(_ports.Clock.Now, from, happened);
         Steps++;
         _observer?.OnStep(Self, component, input);

@@ -62,7 +62,10 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     /// <summary>Another text for each boot of its machine.</summary>
     public string Machine { get; set; } = "boot-id 1"; // Two words, as on a real node.
 
+    /// <summary>What its wall clock is set to at each boot; zero leaves it alone.</summary>
     public long StartDate { get; set; }
+
+    private long DateOffset { get; set; }
 
     /// <summary>The protocol level by which it sends and writes.</summary>
     public int Level
@@ -73,7 +76,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     Instant IClock.Now => cluster.Now;
 
-    long IClock.Date => cluster.Now.Ticks / TimeSpan.TicksPerSecond;
+    long IClock.Date => DateOffset + cluster.Now.Ticks / TimeSpan.TicksPerSecond;
 
     public void Boot()
     {
@@ -81,6 +84,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         Stack = cluster.BuildStack(id);
         var ports = new Ports(this, this, this, this, this, this, this) { ClusterFile = this };
         _host = new NodeHost(id, Stack, ports, this) { Speaks = Speaks };
+        if (StartDate != 0) DateOffset += StartDate - ((IClock)this).Date;
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],

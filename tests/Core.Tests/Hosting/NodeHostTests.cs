@@ -10,6 +10,18 @@ public sealed class NodeHostTests
     private static readonly NodeId Peer = RecordingPorts.Peer;
 
     [Fact]
+    public void Each_component_of_a_slow_start_gets_the_date_of_its_own_step()
+    {
+        var (ports, dates) = (new RecordingPorts { Date = 100 }, new List<long>());
+        ports.StartTwice((in Input input, Effects _) =>
+        {
+            dates.Add(((Started)input.Event).Date);
+            ports.Date += 4;
+        });
+        Assert.Equal([100, 104], dates);
+    }
+
+    [Fact]
     public void A_send_waits_until_the_write_before_it_is_durable()
     {
         var world = new RecordingPorts();

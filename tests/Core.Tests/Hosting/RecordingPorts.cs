@@ -58,7 +58,7 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
 
     public Instant Now { get; set; }
 
-    public long Date => 0;
+    public long Date { get; set; }
 
     public int Level { get; set; }
 
@@ -69,6 +69,8 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
 
     public NodeHost Start(Stepper step, IReadOnlyList<Record>? records = null) =>
         Start([new Scripted(step)], records ?? []);
+
+    public NodeHost StartTwice(Stepper step) => Start([new Scripted(step), new Scripted(step)], []);
 
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm)
     {
@@ -117,7 +119,7 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
         var context = new ComponentContext(Self, TestConfiguration.Of(2, new QuorumOptions(), default));
         var stack = new Stack(new Routes(components.Length > 1 ? [first, second] : [first]), context);
         var host = new NodeHost(Self, stack, new Ports(this, this, this, this, this, this, this));
-        host.Start(records);
+        host.Start(records, date: Date);
         return host;
     }
 }
