@@ -14,8 +14,8 @@ internal static class AgentProcess
     private static readonly TimeSpan OutputTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <param name="environment">Nothing is inherited.</param>
-    /// <exception cref="OperationCanceledException">The program has been killed.</exception>
-    public static async Task<(int ExitCode, string Output)> RunAsync(
+    /// <returns>No exit code if the program has been killed.</returns>
+    public static async Task<(int? ExitCode, string Output)> RunAsync(
         string[] command, IReadOnlyDictionary<string, string> environment, TimeProvider time, CancellationToken kill)
     {
         // The runtime ignores SIGPIPE, which the program would inherit.
@@ -41,7 +41,7 @@ internal static class AgentProcess
         {
             Kill(process);
             await reading.CancelAsync();
-            throw;
+            return (null, string.Concat(await output));
         }
     }
 

@@ -62,14 +62,16 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
                 "/bin/date", $"--date=@{alert.Time.ToUnixTimeSeconds()}.{alert.Time:fff}", $"+{target.TimestampFormat}",
             ];
             var timestamp = await AgentProcess.RunAsync(date, environment, time, end.Token);
+            end.Token.ThrowIfCancellationRequested();
             Set(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
             var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, end.Token);
+            if (code is null) kill.ThrowIfCancellationRequested();
             var url = target.Recipient is { } recipient && recipient.Contains("://") ? recipient : "";
-            return new(target.Name, FaultOf(code, target.Path), Redact(output, [url, .. parameters.Values]));
+            return new(target.Name, FaultOf(code, target), Redact(output, [url, .. parameters.Values]));
         }
         catch (OperationCanceledException) when (!kill.IsCancellationRequested)
         {
-            return new(target.Name, $"the agent was killed after {target.Timeout.TotalSeconds} s");
+            return new(target.Name, FaultOf(null, target));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or Win32Exception)
         {
@@ -77,10 +79,11 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
         }
     }
 
-    private static string FaultOf(int code, string path) => code switch
+    private static string FaultOf(int? code, AlertTarget target) => code switch
     {
+        null => $"the agent was killed after {target.Timeout.TotalSeconds} s",
         0 => "",
-        126 or 127 => $"{path} or a command in it is missing, or not executable by {Environment.UserName}",
+        126 or 127 => $"{target.Path} or a command in it is missing, or not executable by {Environment.UserName}",
         _ => $"the agent exited with {code}",
     };
 

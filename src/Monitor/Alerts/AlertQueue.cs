@@ -76,7 +76,7 @@ internal sealed class AlertQueue
             lock (_gate)
             {
                 _read.Position = entry.Sequence;
-                if (isNews && change.Kind == ChangeKind.Gap) SkipNumber(change.Text);
+                if (isNews && change.Kind == ChangeKind.Gap) SkipNumber(change);
                 if (variables is not null)
                 {
                     _unfinished++;
@@ -129,11 +129,11 @@ internal sealed class AlertQueue
         }
     }
 
-    /// <summary>How many of the missing changes were alerts is unknown, so they count as one.</summary>
-    private void SkipNumber(string why)
+    /// <summary>Changes that are known to be missing count as one alert. After a crash there may be none.</summary>
+    private void SkipNumber(Change gap)
     {
-        _dropped++;
-        Log($"number {++_read.Sequence} is skipped: {why}");
+        if (gap.Count > 0) _dropped++;
+        Log($"number {++_read.Sequence} is skipped: {gap.Text}");
     }
 
     private void OnDropped(PendingAlert alert)

@@ -87,6 +87,28 @@ public sealed class AlertDeliveryTests : IAsyncDisposable
         Assert.Equal(["1 lost", "2 quorum-lost", "4 alerts-missed"], await _bench.ReceivedAsync("a", 2));
     }
 
+    [Theory, InlineData(0, 0), InlineData(7, 1)]
+    public async Task A_gap_counts_as_dropped_only_if_changes_are_known_to_be_missing(int missing, int dropped)
+    {
+        await _bench.AssignAsync(_bench.Target("a", Append));
+        _bench.Observer.Add(Samples.Change(Gap) with { Count = missing });
+        Assert.Equal(["2 alerts-missed"], await _bench.ReceivedAsync("a", 1));
+        Assert.Equal(dropped, _bench.Delivery.Counts[0].Dropped);
+    }
+
+    [Fact]
+    public async Task A_test_shows_what_an_agent_printed_before_its_timeout()
+    {
+        // More than a pipe holds, so the first line has been read when the file appears.
+        var script = $"echo trying $key; head -c 2000000 /dev/zero; {Append}; exec sleep 900";
+        await _bench.AssignAsync(_bench.Target("a", script, "key=secret"));
+        var test = _bench.Delivery.TestAsync("a", default);
+        await _bench.UntilAsync(() => _bench.Read("a").Length == 1);
+        _bench.Time.Advance(TimeSpan.FromSeconds(30));
+        var (_, fault, output) = Assert.Single(await test);
+        Assert.Equal(("the agent was killed after 30 s", "trying ***"), (fault, output));
+    }
+
     [Fact]
     public async Task A_lost_feed_skips_a_number_and_replays_nothing()
     {
