@@ -14,6 +14,9 @@ internal sealed class FencingRecorder(ChangeHistory history)
     // The ids of the attempts that were recorded before the replicated history had them.
     private readonly List<string> _early = [];
     private readonly SortedDictionary<string, (Instant At, bool HasPassed)> _checks = new(StringComparer.Ordinal);
+
+    // The pairs of device and checker that have a result in the history.
+    private readonly SortedSet<string> _reported = new(StringComparer.Ordinal);
     private string _why = "";
 
     public TopicTail Topic { get; } = new(Topics.Fencing, history);
@@ -47,12 +50,12 @@ internal sealed class FencingRecorder(ChangeHistory history)
                 break;
             case DeviceCheckEnded check:
                 _checks[check.Device] = (now, check.Works);
+                // The previous incarnation may have reported a failure.
+                if (history.PreviousIncarnation != 0 && !_reported.Contains(KeyOf(check.Device, check.By)))
+                    AddCheck(check.Device, check.By, !check.Works);
                 break;
             case DeviceDoubted(var index, var doubters, var checker):
-                var (id, by, fails) = (cluster.Fencing[index].Id, cluster.NameOf(checker), doubters.Contains(checker));
-                history.Add(new(
-                    ChangeKind.DeviceChanged, by, id, fails ? "failed" : "ok",
-                    $"fence device {id} has {(fails ? "failed" : "passed")} its check on {by}"));
+                AddCheck(cluster.Fencing[index].Id, checker, doubters.Contains(checker));
                 break;
         }
     }
@@ -63,6 +66,17 @@ internal sealed class FencingRecorder(ChangeHistory history)
             if (!_early.Remove(entry.Data.Unpack<EventHeader>().Publisher) && Topic.IsCurrent)
                 foreach (var line in FenceHistory.Read(entry.Value))
                     Add(line);
+    }
+
+    private static string KeyOf(string device, NodeId checker) => $"{checker.Index} {device}";
+
+    private void AddCheck(string device, NodeId checker, bool fails)
+    {
+        var by = history.Configuration.NameOf(checker);
+        _reported.Add(KeyOf(device, checker));
+        history.Add(new(
+            ChangeKind.DeviceChanged, by, device, fails ? "failed" : "ok",
+            $"fence device {device} has {(fails ? "failed" : "passed")} its check on {by}"));
     }
 
     private void Add(FenceLine line)

@@ -48,13 +48,14 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     {
         var (id, state, failures, reason) = changed;
         if (state == ResourceState.Unknown || state == StateOf(id)) return;
+        var isDemoted = state == ResourceState.Started && StateOf(id) == ResourceState.Demoting;
         if (state == ResourceState.Stopped) _states.Remove(id);
         else _states[id] = state;
         _monitors.Remove(id);
         var word = state == ResourceState.StopFailed ? "stop-failed" : state.ToString().ToLowerInvariant();
         var text = state is ResourceState.Failed or ResourceState.StopFailed
             ? $"{id} has failed on {history.Self}: {reason}"
-            : $"{id} is {word} on {history.Self}";
+            : $"{id} is {(isDemoted ? "demoted" : word)} on {history.Self}";
         history.Add(new(ChangeKind.ResourceChanged, history.Self, id, word, text, Count: failures));
     }
 

@@ -29,7 +29,9 @@ internal sealed class LinkRecorder(ChangeHistory history)
         foreach (var each in peer.Networks)
         {
             var now = each.Condition == NetworkCondition.Down ? Down : each.Complaint is null ? Up : Lossy;
-            if (TryChange($"{node.Index} {each.Network}", now, initial: Up))
+            // The previous incarnation may have reported it down.
+            var initial = history.PreviousIncarnation != 0 && peer.Condition == PeerCondition.Alive ? "" : Up;
+            if (TryChange($"{node.Index} {each.Network}", now, initial))
                 history.Add(new(
                     ChangeKind.LinkChanged, peer.Node, each.Network, now, $"{link} is {now} on {each.Network}"));
         }
