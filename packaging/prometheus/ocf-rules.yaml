@@ -34,7 +34,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Alerts of {{ $labels.alert }} at {{ $labels.instance }} were lost ({{ $labels.outcome }}).
-          description: Run `ocf alert test {{ $labels.alert }}` there.
+          description: The monitor's log has the cause. If the agent failed, run `ocf alert test {{ $labels.alert }}`.
 
       - alert: OcfQuorumLost
         expr: ocf_quorate == 0
@@ -102,8 +102,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: Resource {{ $labels.resource }} runs nowhere.
-          description: Run `ocf why {{ $labels.resource }}`.
+          summary: Resource {{ $labels.resource }} is not known to run on any node.
+          description: Run `ocf why {{ $labels.resource }}`. If a node is unclean, it may still run there.
 
       - alert: OcfNoPrimary
         expr: |

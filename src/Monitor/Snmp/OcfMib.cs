@@ -43,11 +43,15 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         return new MibView([monitor, Identity(), .. _tables, queue.Log, end]);
     }
 
-    public async Task<VarBind[]> VariablesAsync(Notification notification, CancellationToken cancellation)
+    /// <summary>False until the node has told its name and that of its cluster.</summary>
+    public async Task<bool> IdentifyAsync(CancellationToken cancellation)
     {
         if (_identity.Node == "") _identity = (await observer.GetAsync(cancellation)).Status.Details;
-        return [.. Identity().After([]), .. Notification.Table([notification]).After([])];
+        return _identity.Node != "";
     }
+
+    public VarBind[] VariablesOf(Notification notification) =>
+        [.. Identity().After([]), .. Notification.Table([notification]).After([])];
 
     private MibTable Identity() => MibTable.Of(2, "Identity", [_identity], "The sender of a notification.")
         .Text("ClusterName", row => row.Cluster, "The name of the cluster; empty until the node has answered once.")

@@ -16,6 +16,10 @@ internal sealed class Subagent
     /// <summary>A monitor that starts together with its node reports that start.</summary>
     private static readonly TimeSpan RecentHistory = TimeSpan.FromMinutes(1);
 
+    /// <summary>Notifications wait for the name of their sender, but a node that never starts is reported.</summary>
+    private static readonly TimeSpan IdentityTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly long _startedAt;
     private readonly MasterAddress _master;
     private readonly IClusterObserver _observer;
     private readonly TimeProvider _time;
@@ -35,6 +39,7 @@ internal sealed class Subagent
         _queue = new(_cursor.Sequence, _cursor.Position, time);
         _mib = new(observer, _queue, time);
         _throttle = new(time);
+        _startedAt = time.GetTimestamp();
     }
 
     /// <summary>The master has accepted the registration, and the last notification since.</summary>
@@ -80,7 +85,7 @@ internal sealed class Subagent
         {
             try
             {
-                await ServeAsync(abort);
+                await ServeAsync(stop, abort);
             }
             catch (Exception error) when (error is IOException or SocketException or InvalidDataException
                                               or OperationCanceledException)
@@ -91,7 +96,7 @@ internal sealed class Subagent
         }
     }
 
-    private async Task ServeAsync(CancellationToken abort)
+    private async Task ServeAsync(CancellationToken stop, CancellationToken abort)
     {
         using var timeout = new CancellationTokenSource(ResponseTimeout, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, abort);
@@ -107,27 +112,33 @@ internal sealed class Subagent
         {
             timeout.CancelAfter(ResponseTimeout);
             next = _queue.Peek(out var grown);
-            await (next is null ? IdleAsync(session, grown, cancellation) : SendAsync(session, next, cancellation));
+            if (next is null) await IdleAsync(session, grown, PingInterval, cancellation);
+            else if (await MaySendAsync(stop, cancellation)) await SendAsync(session, next, cancellation);
+            else await IdleAsync(session, grown, RetryInterval, cancellation);
         }
         while (next?.Type != NotificationType.Stopped);
 
         await session.CloseAsync(cancellation);
     }
 
+    private async Task<bool> MaySendAsync(CancellationToken stop, CancellationToken cancellation) =>
+        await _mib.IdentifyAsync(cancellation) || stop.IsCancellationRequested
+        || _time.GetElapsedTime(_startedAt) >= IdentityTimeout;
+
     private async Task SendAsync(AgentXSession session, Notification notification, CancellationToken cancellation)
     {
         await _throttle.WaitAsync(cancellation);
-        var variables = await _mib.VariablesAsync(notification, cancellation);
+        var variables = _mib.VariablesOf(notification);
         var wasSent = await session.NotifyAsync(notification.Type.Oid, variables, cancellation);
         Report(wasSent ? Serving : "it refuses notifications; see its log");
         _queue.RemoveFirst(wasSent);
         _cursor.Save(notification.Sequence, notification.Position);
     }
 
-    private async Task IdleAsync(AgentXSession session, Task grown, CancellationToken cancellation)
+    private async Task IdleAsync(AgentXSession session, Task grown, TimeSpan limit, CancellationToken cancellation)
     {
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var first = await Task.WhenAny(session.Ended, grown, Task.Delay(PingInterval, _time, timer.Token));
+        var first = await Task.WhenAny(session.Ended, grown, Task.Delay(limit, _time, timer.Token));
         await timer.CancelAsync();
         await first;
         if (first != grown) await session.PingAsync(cancellation);

@@ -71,6 +71,15 @@ public sealed class MibTests
         Assert.StartsWith("ocfLinkPeer.", await snmp.QueryAsync("snmpgetnext", "-Os", "ocfNodeEntry.4294967295"));
     });
 
+    [Theory, InlineData(true, "unknown"), InlineData(false, "stopped")]
+    public Task A_resource_is_stopped_only_if_no_node_is_unclean(bool isUnclean, string state) =>
+        ServeAsync(async snmp =>
+        {
+            _observer.Snapshot = Samples.Snapshot().LosingLastNode(isUnclean)
+                .Having(Samples.Resource("db", "node3") with { Instances = [] });
+            Assert.Equal(state, (await snmp.WalkAsync())["ocfResourceState.\"db\""]);
+        });
+
     [Fact]
     public Task Long_and_foreign_names_keep_their_indices_when_rows_come_and_go() => ServeAsync(async snmp =>
     {

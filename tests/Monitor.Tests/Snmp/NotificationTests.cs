@@ -137,6 +137,21 @@ public sealed class NotificationTests : IDisposable
         Assert.Equal(2, (await snmp.TrapAsync(trap => trap.Name == "ocfQuorumLost")).Sequence);
     }
 
+    [Theory, InlineData("sample", "node1"), InlineData("", "")]
+    public async Task The_first_trap_waits_a_minute_for_the_name_of_its_sender(string cluster, string node)
+    {
+        _observer.Snapshot = Snapshot.None;
+        await using var snmp = await NetSnmp.StartAsync();
+        await using var subagent = new RunningSubagent(snmp.AgentX, _observer, time: _time);
+        await subagent.LoggedAsync("serving");
+        Assert.Equal("1", (await snmp.WalkAsync())["ocfQueuedNotifications.0"]);
+        if (node != "") _observer.Snapshot = Samples.Snapshot();
+
+        await snmp.UntilAsync(() => After(2, snmp.Traps.Count > 0));
+        var first = await snmp.TrapAsync(trap => trap.Name == "ocfMonitorStarted");
+        Assert.Equal((cluster, node), (first["ocfClusterName"], first["ocfLocalNode"]));
+    }
+
     private static void AssertNoGap(NetSnmp snmp) =>
         Assert.All(snmp.Traps, (trap, index) => Assert.Equal(index + 1, trap.Sequence));
 
