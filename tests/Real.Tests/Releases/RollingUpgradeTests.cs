@@ -67,7 +67,7 @@ public sealed class RollingUpgradeTests : IDisposable
         }
     }
 
-    /// <summary>Without the version, times, and the counters of components.</summary>
+    /// <summary>Without the version, times, the counters of components, and what this release has added.</summary>
     private async Task<string[]> OutputAsync(string client, string command)
     {
         _cluster.Program = client;
@@ -75,7 +75,9 @@ public sealed class RollingUpgradeTests : IDisposable
         string[] varying = ["version", "update", "answered", "warning:"];
         string[] added = ["* Last change:", "<last_change "];
         var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
-        return [.. output.Split('\n').Where(line => !varying.Concat(added).Any(line.Contains))];
+        var sections = output.Split("\n\n").Where(each => each.Split('\n')[0] != "If One Node Fails:");
+        var lines = string.Join("\n\n", sections).Split('\n');
+        return [.. lines.Where(line => !varying.Concat(added).Any(line.Contains))];
     }
 
     private async Task CountAsync(string client)
