@@ -276,7 +276,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             PreviousIncarnation = _disk.Recovered.OfType<BootRecord>().SingleOrDefault()?.Incarnation ?? 0,
         };
         var recorder = new ChangeRecorder(Stack, history, _agents, Clock, _events);
-        Stack.Of<MonitoringService>().Attach(recorder, _disk.Latency.Read, Pump.PostCommand);
+        Stack.Of<IMonitoring>().Attach(recorder, _disk.Latency.Read, Pump.PostCommand);
         var pinger = new IcmpPinger(Pump.PostReply);
         var ports = new Ports(Clock, Network, _disk, _power, recorder.Instances, Clients, pinger)
         {

@@ -7,7 +7,7 @@ namespace Ocf.Monitoring;
 /// Serves the changes and the inventory of this node to monitors (paper 4.6). It never waits for one: the call of a
 /// client that does not read is lost, and that client goes on from the history.
 /// </summary>
-internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : IComponent, IDescribed
+internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : IMonitoring, IDescribed
 {
     private const int MaxWatchers = 64;
 
@@ -21,7 +21,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     public static ComponentKind With(Func<ComponentKind, bool> isBuiltIn) => new("monitoring", "local", 44)
     {
-        Interface = typeof(MonitoringService),
+        Interface = typeof(IMonitoring),
         RunsOnRemoteNodes = true,
         Create = _ => new MonitoringService(isBuiltIn),
         Messages = [WatchChanges.Wire, ChangeBatch.Wire, GetInventory.Wire, InventoryPart.Wire],
@@ -29,8 +29,6 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
     };
 
-    /// <summary>Called before the node starts. Without it, as in the simulator, the answers are empty.</summary>
-    /// <param name="post">Gives the host a command after the present step.</param>
     public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
     {
         (_recorder, _inventory) = (recorder, new InventoryReader(recorder, syncLatency, isBuiltIn));
