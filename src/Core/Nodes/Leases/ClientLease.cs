@@ -24,7 +24,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
     private ViewQuorum? _quorum;
-    private NodeSet _reachable;
+    private ContactsChanged? _contacts;
     private NodeSet _knownOff;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
@@ -85,7 +85,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 OnQuorumDecided(now, decided, effects);
                 break;
             case ContactsChanged contacts:
-                _reachable = contacts.Reachable;
+                _contacts = contacts;
                 break;
             case NodesKnownOff off when off.Nodes != _knownOff:
                 _knownOff = off.Nodes;
@@ -155,9 +155,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Request(Instant now, Effects effects)
     {
         if (!_isInUse || _decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
-        // A stalled disk keeps an outdated view installed (a-stalled-node-loses-its-locks-during-an-upgrade).
-        var contacts = view.Nodes & (_reachable + self);
-        if (IsOldLevel(view) && contacts != view.Nodes && !_majority.IsQuorate(contacts)) return;
+        if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && AreEnough(_waitingForFencing + self, view))
         {
             (_isInUse, _lease) = (false, null);
@@ -177,6 +175,20 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (!IsOldLevel(view)) effects.Send(view.Nodes - self, wanted);
         OnGranted(now, self, now + Length, effects);
         ReportExpired(view, effects);
+    }
+
+    /// <summary>
+    /// A stalled disk keeps an outdated view installed. So only members count that are in contact, and whose heartbeats
+    /// name no later view (an-excluded-node-in-contact-loses-its-locks-during-an-upgrade).
+    /// </summary>
+    private bool IsBackedByContacts(View view)
+    {
+        var backers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
+        if (_contacts is ConnectivityChanged { Connectivity.Said: var heartbeats })
+            foreach (var node in backers - self)
+                if (ViewId.FromPacked(heartbeats[node.Index].Beacon).CompareTo(view.Id) > 0)
+                    backers -= node;
+        return backers == view.Nodes || _majority.IsQuorate(backers);
     }
 
     private void Grant(Instant now, NodeId to, Effects effects)
