@@ -8,7 +8,7 @@ protocol-levels: {from: 2, to: 3}
 
 cluster:
   nodes: [n1, n2, n3]
-  properties: {fencing-enabled: false}
+  fencing: [{id: san, agent: "sim:storage"}]
 
 workload:
   - {id: holders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: 30s}

@@ -24,7 +24,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
     private ViewQuorum? _quorum;
-    private ContactsChanged? _contacts;
+    private ConnectivityChanged? _contacts;
     private NodeSet _knownOff;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
@@ -46,7 +46,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         Hears =
         [
             typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured),
-            typeof(ContactsChanged),
+            typeof(ConnectivityChanged),
         ],
         Raises =
         [
@@ -84,7 +84,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case QuorumDecided decided:
                 OnQuorumDecided(now, decided, effects);
                 break;
-            case ContactsChanged contacts:
+            case ConnectivityChanged contacts:
                 _contacts = contacts;
                 break;
             case NodesKnownOff off when off.Nodes != _knownOff:
@@ -184,7 +184,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool IsBackedByContacts(View view)
     {
         var backers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
-        if (_contacts is ConnectivityChanged { Connectivity.Said: var heartbeats })
+        if (_contacts is { Connectivity.Said: var heartbeats })
             foreach (var node in backers - self)
                 if (ViewId.FromPacked(heartbeats[node.Index].Beacon).CompareTo(view.Id) > 0)
                     backers -= node;
