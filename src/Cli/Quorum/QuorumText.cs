@@ -10,7 +10,7 @@ internal static class QuorumText
         var kind = report.Witness?.IsDisk == true ? "quorum disk" : "arbiter";
         output.WriteLine($"Quorum:     {(report.IsQuorate ? "yes" : "no")}, as {report.Node} sees it");
         output.WriteLine($"Decided by: {report.Rule}{(report.IsChanging ? "; the rules are changing" : "")}");
-        output.WriteLine($"Votes:      {PresentVotes(report)} of {report.Nodes.Sum(node => node.Votes)}");
+        output.WriteLine($"Votes:      {report.PresentVotes} of {report.ExpectedVotes}");
         if (report.Witness is { } witness) output.WriteLine($"Witness:    {kind} {witness.Name}: {StateOf(witness)}");
         var loss = report.Nodes.Any(node => node.Loss != LossEffect.Unknown) ? "IF IT IS LOST" : "";
         WriteTable(output, ["NODE", "VOTES", "STATE", loss], report.Nodes.Select(node => new[]
@@ -34,8 +34,6 @@ internal static class QuorumText
             _ => "",
         };
     }
-
-    public static int PresentVotes(QuorumReport report) => report.Nodes.Sum(node => node.IsMember ? node.Votes : 0);
 
     public static string StateOf(WitnessReport witness) =>
         witness.IsEnrolled ? "enrolled" : witness.IsReached ? "not-enrolled" : "unreachable";

@@ -55,6 +55,9 @@ public sealed record ClusterStatus(
     /// <summary>Whether every member has said what it runs. If not, instances may be missing.</summary>
     public bool IsComplete => Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
 
+    /// <summary>All members have reported, and no instance is changing.</summary>
+    internal bool IsAtRest => IsComplete && !Resources.Any(each => each.Instances.Any(one => one.State.IsChanging()));
+
     internal string ViewName =>
         Details.View?.Id is not { } id ? ""
         : IsOfEarlierRelease ? $"{id.Epoch}"

@@ -21,10 +21,7 @@ internal sealed class StatusRoute(IClusterObserver observer)
         var json = JsonOf(snapshot);
         context.Response.ContentType = "application/json";
         context.Response.ContentLength = json.Length;
-        // In pieces, or Kestrel would keep a copy of the whole for each slow reader.
-        for (var sent = 0; sent < json.Length; sent += HttpLimits.BufferBytes)
-            await context.Response.Body.WriteAsync(
-                json[sent..Math.Min(json.Length, sent + HttpLimits.BufferBytes)], context.RequestAborted);
+        await context.Response.Body.WriteInPiecesAsync(json, context.RequestAborted);
     }
 
     private ReadOnlyMemory<byte> JsonOf(Snapshot snapshot)

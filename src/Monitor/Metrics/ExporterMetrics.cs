@@ -54,7 +54,7 @@ internal static class ExporterMetrics
         new("ha_cluster_sbd_devices", ["device", "status"], "1 for each checked poison-pill device.", s =>
             from device in s.Status.Details.Devices
             where device.Agent is FencingDevice.PoisonPillAgent or "fence_sbd"
-            where RedundancyMetrics.IsUp(device) is not null
+            where device.IsUsable is not null
             select new Sample(1, device.Id, device.Problem == "" ? "healthy" : "unhealthy")),
     ];
 
@@ -90,11 +90,11 @@ internal static class ExporterMetrics
     }
 
     private static IEnumerable<Sample> Votes(Snapshot snapshot) =>
-        MembershipMetrics.ExpectedVotes(snapshot) is not { } expected ? [] :
+        snapshot.Quorum is not { ExpectedVotes: var expected, PresentVotes: var present } ? [] :
         [
             new(expected, "expected_votes"), new(expected, "highest_expected"),
-            new(MembershipMetrics.PresentVotes(snapshot), "total_votes"),
-            new(IsTwoNode(snapshot) ? 1 : Math.Floor(expected / 2) + 1, "quorum"),
+            new(present, "total_votes"),
+            new(IsTwoNode(snapshot) ? 1 : expected / 2 + 1, "quorum"),
         ];
 
     private static bool IsTwoNode(Snapshot snapshot) =>
@@ -138,7 +138,7 @@ internal static class ExporterMetrics
         /// <summary>Pacemaker's fence devices are resources. Ours run on no particular node.</summary>
         public static Row Of(DeviceSummary device) => new(
             [$"stonith:{device.Agent}", "", "", "true", "", device.Id, "started"],
-            RedundancyMetrics.IsUp(device) == true, device.Problem != "", false);
+            device.IsUsable == true, device.Problem != "", false);
 
         public Sample[] Statuses() =>
         [

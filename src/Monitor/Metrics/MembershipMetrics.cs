@@ -16,8 +16,9 @@ internal static class MembershipMetrics
         new("ocf_node_coordinator", ["node"], "Whether the node coordinates this partition.",
             s => s.Status.Nodes.Select(node => new Sample(node.Name == s.Status.Coordinator, node.Name))),
         Flag("ocf_quorate", "Whether this partition has quorum.", s => s.Status.Details.IsQuorate),
-        Number("ocf_quorum_votes", "The votes of the members, without an arbiter or quorum disk.", PresentVotes),
-        Number("ocf_quorum_expected_votes", "The votes of all nodes that count.", ExpectedVotes),
+        Number("ocf_quorum_votes", "The votes of the members, without an arbiter or quorum disk.",
+            s => s.Quorum?.PresentVotes),
+        Number("ocf_quorum_expected_votes", "The votes of all nodes that count.", s => s.Quorum?.ExpectedVotes),
         Flag("ocf_quorum_witness_up", "Whether the arbiter or quorum disk is reached and enrolled.",
             s => s.Quorum?.Witness?.IsEnrolled),
         new("ocf_zone_quorate", ["zone"], "Whether this partition has the quorum of the zone.",
@@ -31,11 +32,6 @@ internal static class MembershipMetrics
         new("ocf_peer_round_trip_seconds", ["peer"], "The last round trip to a node or router.",
             s => s.Peers.Select(peer => new Sample(peer.RoundTrip?.TotalSeconds, peer.Node))),
         new("ocf_router_up", ["router"], "Whether the router answers pings.",
-            s => s.Peers.Where(peer => peer.IsRouter).Select(peer => new Sample(PeerLink.IsHeard(peer), peer.Node))),
+            s => s.Peers.Where(peer => peer.IsRouter).Select(peer => new Sample(peer.IsHeard, peer.Node))),
     ];
-
-    public static double? PresentVotes(Snapshot snapshot) =>
-        snapshot.Quorum?.Nodes.Sum(node => node.IsMember ? node.Votes : 0.0);
-
-    public static double? ExpectedVotes(Snapshot snapshot) => snapshot.Quorum?.Nodes.Sum(node => (double)node.Votes);
 }

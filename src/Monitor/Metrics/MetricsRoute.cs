@@ -38,10 +38,7 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
         var snapshot = await observer.GetAsync(cancellation);
         var shared = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
         var fresh = await RenderAsync([.. own, .. ExporterMetrics.OfScrape(clock.GetElapsedTime(began))], snapshot, []);
-        // The server copies all of a write before it waits for a slow reader.
-        foreach (var text in fresh.Concat(shared).Select(each => each.Bytes))
-            for (var at = 0; at < text.Length; at += HttpLimits.BufferBytes)
-                await output.WriteAsync(text[at..Math.Min(at + HttpLimits.BufferBytes, text.Length)], cancellation);
+        foreach (var text in fresh.Concat(shared)) await output.WriteInPiecesAsync(text.Bytes, cancellation);
     }
 
     private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)

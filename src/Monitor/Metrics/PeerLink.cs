@@ -18,16 +18,13 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
         where !peer.IsRouter
         select Of(peer, network);
 
-    public static bool IsHeard(PeerEvidence peer) => peer.Condition is PeerCondition.Alive or PeerCondition.Suspect;
-
     private static PeerLink Of(PeerEvidence peer, string name)
     {
-        if (!IsHeard(peer)) return new(peer.Node, name, false, null, null);
-        var isImpaired = peer.IsLossy || peer.IsLossyThere || peer.IsOneWay;
+        if (!peer.IsHeard) return new(peer.Node, name, false, null, null);
         return peer.Networks.FirstOrDefault(each => each.Network == name) is { } network
             ? new(
                 peer.Node, name, network.Condition != NetworkCondition.Down,
-                isImpaired || network.Complaint is not null, network.Missed / Beats)
-            : new(peer.Node, name, true, isImpaired, peer.Missed / Beats);
+                peer.IsImpaired || network.Complaint is not null, network.Missed / Beats)
+            : new(peer.Node, name, true, peer.IsImpaired, peer.Missed / Beats);
     }
 }

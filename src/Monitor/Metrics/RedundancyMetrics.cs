@@ -12,7 +12,7 @@ internal static class RedundancyMetrics
         new("ocf_fence_device_info", ["device", "agent"], "1 for each fence device.",
             s => s.Status.Details.Devices.Select(each => new Sample(1, each.Id, each.Agent))),
         new("ocf_fence_device_up", ["device"], "Whether the device works for all members; absent until it is checked.",
-            s => s.Status.Details.Devices.Select(each => new Sample(IsUp(each), each.Id))),
+            s => s.Status.Details.Devices.Select(each => new Sample(each.IsUsable, each.Id))),
         new("ocf_fence_device_check_age_seconds", ["device"], "The time since any member last checked the device.",
             s => (s.Inventory?.DeviceChecks ?? []).Select(each => new Sample(each.AgeSeconds, each.Device))),
         new("ocf_fence_device_success_age_seconds", ["device"], "The time since the device last answered correctly.",
@@ -32,7 +32,4 @@ internal static class RedundancyMetrics
             from service in outage.Down.Concat(outage.WithoutPrimary)
             select new Sample(1, each.Node, outage.CauseName, service)),
     ];
-
-    public static bool? IsUp(DeviceSummary device) =>
-        device is { Problem: "", AnsweredSecondsAgo: null } ? null : device.Problem == "";
 }

@@ -66,9 +66,7 @@ internal sealed class ClusterObserver : IClusterObserver
 
     /// <summary>The end of an action on another node is no change in this feed, so it is looked for sooner.</summary>
     private static TimeSpan LifetimeOf(ClusterStatus status, TimeSpan took) =>
-        status.IsComplete && !status.Resources.Any(each => each.Instances.Any(one => one.State.IsChanging()))
-            ? MaxAge
-            : new TimeSpan(Math.Clamp(5 * took.Ticks, Pause.Ticks, MaxAge.Ticks));
+        status.IsAtRest ? MaxAge : new TimeSpan(Math.Clamp(5 * took.Ticks, Pause.Ticks, MaxAge.Ticks));
 
     private Snapshot Stale(string problem)
     {

@@ -58,8 +58,13 @@ public sealed partial record PeerEvidence(
 {
     /// <summary>The peer is alive, and neither end has a complaint.</summary>
     public bool IsWell =>
-        Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk || HasSlowProcessor)
+        Condition == PeerCondition.Alive && !(IsImpaired || HasSlowDisk || HasSlowProcessor)
         && Networks.All(network => network.Complaint is null);
+
+    internal bool IsHeard => Condition is PeerCondition.Alive or PeerCondition.Suspect;
+
+    /// <summary>The link as a whole loses packets in either direction, or is one-way.</summary>
+    internal bool IsImpaired => IsLossy || IsLossyThere || IsOneWay;
 
     /// <summary>The condition and its reasons for people, as in "dead: no heartbeat within 1000 ms".</summary>
     public string Verdict

@@ -31,6 +31,10 @@ internal sealed partial record QuorumReport(
     public const int MaxTextBytes = 1500;
 
     internal override bool IsObservation => true;
+
+    public long PresentVotes => Nodes.Sum(node => node.IsMember ? node.Votes : 0L);
+
+    public long ExpectedVotes => Nodes.Sum(node => (long)node.Votes);
 }
 
 /// <summary>The part of one node in quorum.</summary>

@@ -98,7 +98,11 @@ public sealed partial record DeviceSummary(
     [Max(WireBounds.Text)] string Agent,
     long? AnsweredSecondsAgo,
     [Max(4 * WireBounds.Text)] string Problem,
-    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Targets);
+    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Targets)
+{
+    /// <summary>Whether all members can rely on it; null until it has answered or failed.</summary>
+    internal bool? IsUsable => Problem != "" ? false : AnsweredSecondsAgo is null ? null : true;
+}
 
 /// <summary>A ban of a group from a node, or its move to one.</summary>
 /// <param name="Id">As Pacemaker calls the constraint: that of an operator begins with <c>cli-</c>.</param>

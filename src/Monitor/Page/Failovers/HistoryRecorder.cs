@@ -1,5 +1,4 @@
 using Ocf.Monitoring;
-using Ocf.Resources;
 
 namespace Ocf.Monitor;
 
@@ -76,7 +75,5 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
     }
 
     private static bool IsChanging(Snapshot snapshot) =>
-        snapshot is { IsAnswering: true, Status.Details.IsQuorate: true }
-        && (!snapshot.Status.IsComplete
-            || snapshot.Status.Resources.Any(each => each.Instances.Any(one => one.State.IsChanging())));
+        snapshot is { IsAnswering: true, Status.Details.IsQuorate: true, Status.IsAtRest: false };
 }

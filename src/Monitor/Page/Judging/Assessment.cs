@@ -45,8 +45,8 @@ internal sealed class Assessment
     public Severity Health =>
         Snapshot.IsAnswering ? Findings.FirstOrDefault()?.Severity ?? Severity.Ok : Severity.Unknown;
 
-    public static Severity SeverityOf(DeviceSummary device) => device.Problem != "" ? Severity.Warning
-        : device.AnsweredSecondsAgo is null ? Severity.Unknown : Severity.Ok;
+    public static Severity SeverityOf(DeviceSummary device) =>
+        device.IsUsable switch { true => Severity.Ok, false => Severity.Warning, null => Severity.Unknown };
 
     public Severity SeverityOf(NodeSummary node) => node.Condition switch
     {

@@ -5,7 +5,7 @@ namespace Ocf.Monitor;
 /// <summary>Numbers, times and lists as the page writes them.</summary>
 internal static class Wording
 {
-    public static string Count(int number, string thing) => $"{number:N0} {thing}{(number == 1 ? "" : "s")}";
+    public static string Count(long number, string thing) => $"{number:N0} {thing}{(number == 1 ? "" : "s")}";
 
     /// <summary>The first names, and how many more there are.</summary>
     public static string Some(IEnumerable<string> names, int limit = 4, int? total = null)

@@ -26,8 +26,7 @@ internal sealed class FencingSection(Assessment cluster)
 
     private static Html Device(DeviceSummary device)
     {
-        var severity = Assessment.SeverityOf(device);
-        bool? isUsable = severity == Severity.Unknown ? null : severity == Severity.Ok;
+        var (severity, isUsable) = (Assessment.SeverityOf(device), device.IsUsable);
         var answered = device.AnsweredSecondsAgo is { } ago
             ? $"answered {Duration(TimeSpan.FromSeconds(ago))} ago" : "has not answered yet";
         return $"""

@@ -39,8 +39,7 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var (report, isQuorate) = (cluster.Snapshot.Quorum, cluster.Status.Details.IsQuorate);
         var note = report is null ? "votes unknown"
-            : $"{report.Nodes.Sum(each => each.IsMember ? each.Votes : 0)} of "
-                + Count(report.Nodes.Sum(each => each.Votes), "vote");
+            : $"{report.PresentVotes} of {Count(report.ExpectedVotes, "vote")}";
         if (report?.Witness is { } witness)
             note += $", {(witness.IsDisk ? "disk" : "arbiter")} {(witness.IsEnrolled ? "reached" : "unavailable")}";
         else if (report is { Rule: not "majority" }) note += $", {report.Rule}";

@@ -24,9 +24,8 @@ internal static class MembershipTables
         .Text("Version", row => row.Version, "The release that this node runs.")
         .Time("DaemonStartTime", _ => snapshot.Inventory?.StartedAt, "When this node started, and its counters too.")
         .Text("QuorumRule", _ => snapshot.Quorum?.Rule, "What has decided on quorum, such as majority or two-node.")
-        .Number("VotesExpected", _ => snapshot.Quorum?.Nodes.Sum(node => (long)node.Votes), "The votes of all nodes.")
-        .Number("VotesPresent", _ => snapshot.Quorum?.Nodes.Sum(node => node.IsMember ? node.Votes : 0L),
-            "The votes of the members.")
+        .Number("VotesExpected", _ => snapshot.Quorum?.ExpectedVotes, "The votes of all nodes.")
+        .Number("VotesPresent", _ => snapshot.Quorum?.PresentVotes, "The votes of the members.")
         .Truth("WitnessReachable", _ => snapshot.Quorum?.Witness?.IsReached,
             "Whether this node reaches the arbiter or quorum disk; absent without one.")
         .Build();
@@ -72,9 +71,8 @@ internal static class MembershipTables
 
     private static IEnumerable<Link> LinksTo(PeerEvidence peer)
     {
-        var state = peer.Condition is not (PeerCondition.Alive or PeerCondition.Suspect)
-            ? NetworkCondition.Down
-            : peer.IsLossy || peer.IsLossyThere || peer.IsOneWay ? NetworkCondition.Lossy : NetworkCondition.Up;
+        var state = !peer.IsHeard ? NetworkCondition.Down
+            : peer.IsImpaired ? NetworkCondition.Lossy : NetworkCondition.Up;
         yield return new(peer, "", state, peer.Missed);
         foreach (var each in peer.Networks)
         {

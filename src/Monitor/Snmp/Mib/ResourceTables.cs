@@ -85,8 +85,8 @@ internal static class ResourceTables
     private static MibTable Devices(Snapshot snapshot)
     {
         DeviceCheck? Check(string id) => snapshot.Inventory?.DeviceChecks.FirstOrDefault(each => each.Device == id);
-        static DeviceState State(DeviceSummary device) => device.Problem != "" ? DeviceState.Failed
-            : device.AnsweredSecondsAgo is null ? DeviceState.Unknown : DeviceState.Ok;
+        static DeviceState State(DeviceSummary device) =>
+            device.IsUsable switch { true => DeviceState.Ok, false => DeviceState.Failed, null => DeviceState.Unknown };
 
         return MibTable.Of(11, "Device", snapshot.Status.Details.Devices, "The fence devices.")
             .Key("Name", row => row.Id, "The id of the device.")

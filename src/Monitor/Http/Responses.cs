@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Ocf.Monitor;
 
-internal static class PlainText
+internal static class Responses
 {
     /// <summary>Answers with a status code and one line that explains it.</summary>
     public static async Task AnswerAsync(this HttpContext context, int code, string line)
@@ -12,5 +12,12 @@ internal static class PlainText
         context.Response.ContentType = "text/plain; charset=utf-8";
         context.Response.ContentLength = body.Length;
         await context.Response.Body.WriteAsync(body, context.RequestAborted);
+    }
+
+    /// <summary>Kestrel copies all of a write before it waits, and would keep that copy for each slow reader.</summary>
+    public static async Task WriteInPiecesAsync(this Stream body, ReadOnlyMemory<byte> bytes, CancellationToken aborted)
+    {
+        for (var at = 0; at < bytes.Length; at += HttpLimits.BufferBytes)
+            await body.WriteAsync(bytes[at..Math.Min(at + HttpLimits.BufferBytes, bytes.Length)], aborted);
     }
 }
