@@ -5,7 +5,8 @@ namespace Ocf.Tests;
 /// <summary>The layers of docs/internals/architecture.md: a deployed node contains nothing of the testbed.</summary>
 public sealed class LayerTests
 {
-    private static readonly string[] Clients = ["Client", "Client.Hosting", "Protobuf", "Grpc", "Monitor", "Charts"];
+    private static readonly string[] Clients =
+        ["Client", "Client.Hosting", "Protobuf", "Grpc", "Monitor", "Native", "Charts"];
 
     private static readonly string[][] Layers =
     [

@@ -1,0 +1,27 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Ocf.Native;
+
+/// <summary>Memory for the arguments of one callback.</summary>
+internal sealed unsafe class Arena : IDisposable
+{
+    private readonly List<nint> _blocks = [];
+
+    public byte* Text(string? text) => text is null ? null : Copy<byte>(Encoding.UTF8.GetBytes(text));
+
+    /// <summary>An item of zeros follows the copy, so bytes can be read as a string.</summary>
+    public T* Copy<T>(ReadOnlySpan<T> items) where T : unmanaged
+    {
+        var block = (T*)NativeMemory.AllocZeroed((nuint)items.Length + 1, (nuint)sizeof(T));
+        _blocks.Add((nint)block);
+        items.CopyTo(new Span<T>(block, items.Length));
+        return block;
+    }
+
+    public void Dispose()
+    {
+        foreach (var block in _blocks) NativeMemory.Free((void*)block);
+        _blocks.Clear();
+    }
+}

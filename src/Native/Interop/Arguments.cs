@@ -1,0 +1,37 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Unicode;
+
+namespace Ocf.Native;
+
+/// <summary>Checks and reads what a C program passes.</summary>
+internal static unsafe class Arguments
+{
+    public static void Require(void* pointer, [CallerArgumentExpression(nameof(pointer))] string name = "")
+    {
+        if (pointer is null) throw new ErrnoException(Errno.EINVAL, $"{name} must not be NULL");
+    }
+
+    public static string Text(byte* text, [CallerArgumentExpression(nameof(text))] string name = "")
+    {
+        Require(text, name);
+        var bytes = MemoryMarshal.CreateReadOnlySpanFromNullTerminated(text);
+        return Utf8.IsValid(bytes)
+            ? Encoding.UTF8.GetString(bytes)
+            : throw new ErrnoException(Errno.EINVAL, $"{name} must be UTF-8");
+    }
+
+    public static ReadOnlySpan<byte> Bytes(
+        void* bytes, nuint length, [CallerArgumentExpression(nameof(bytes))] string name = "")
+    {
+        if (length > 0) Require(bytes, name);
+        return length <= int.MaxValue
+            ? new(bytes, (int)length)
+            : throw new ErrnoException(Errno.EMSGSIZE, $"{name} is too long: {length} bytes");
+    }
+
+    public static TimeSpan Timeout(int milliseconds) => milliseconds >= -1
+        ? TimeSpan.FromMilliseconds(milliseconds)
+        : throw new ErrnoException(Errno.EINVAL, $"a timeout is in milliseconds, or -1 for none, not {milliseconds}");
+}

@@ -1,0 +1,33 @@
+namespace Ocf.Native;
+
+/// <summary>The values of Linux.</summary>
+internal enum Errno
+{
+    EPERM = 1,
+    ENOENT = 2,
+    EINTR = 4,
+    EIO = 5,
+    EBADF = 9,
+    EAGAIN = 11,
+    ENOMEM = 12,
+    EACCES = 13,
+    EBUSY = 16,
+    EEXIST = 17,
+    EINVAL = 22,
+    ERANGE = 34,
+    EDEADLK = 35,
+    ENAMETOOLONG = 36,
+    EMSGSIZE = 90,
+    ENOTSUP = 95,
+    ENOBUFS = 105,
+    ENOTCONN = 107,
+    ETIMEDOUT = 110,
+    ESTALE = 116,
+    ECANCELED = 125,
+}
+
+/// <summary>Ends a call from C with this error.</summary>
+internal sealed class ErrnoException(Errno errno, string message) : Exception(message)
+{
+    public Errno Errno => errno;
+}

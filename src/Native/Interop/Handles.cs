@@ -1,0 +1,39 @@
+using System.Collections.Concurrent;
+
+namespace Ocf.Native;
+
+/// <summary>The numbers by which C programs name objects. A stale number is an error, never a crash.</summary>
+internal static class Handles
+{
+    private static readonly ConcurrentDictionary<int, object> Open = [];
+
+    // A random start keeps the handles that a child of fork() has inherited apart from its own.
+    private static int _last = Random.Shared.Next();
+
+    /// <summary>A positive number, which recurs only after 2^31 others.</summary>
+    public static int Add(object target)
+    {
+        while (true)
+        {
+            var handle = Interlocked.Increment(ref _last) & int.MaxValue;
+            if (handle != 0 && Open.TryAdd(handle, target)) return handle;
+        }
+    }
+
+    public static T Get<T>(long handle) where T : class =>
+        handle is > 0 and <= int.MaxValue && Open.TryGetValue((int)handle, out var target) && target is T typed
+            ? typed
+            : throw Unknown(handle);
+
+    /// <summary>Of several threads only one gets the object.</summary>
+    public static T Remove<T>(long handle) where T : class
+    {
+        var target = Get<T>(handle);
+        return TryRemove((int)handle) ? target : throw Unknown(handle);
+    }
+
+    public static bool TryRemove(int handle) => Open.TryRemove(handle, out _);
+
+    private static ErrnoException Unknown(long handle) =>
+        new(Errno.EBADF, $"handle {handle} is closed, of another kind, or of another process");
+}

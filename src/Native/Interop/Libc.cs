@@ -1,0 +1,39 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Native;
+
+/// <summary>The system calls that .NET lacks, or repeats after a signal.</summary>
+internal static partial class Libc
+{
+    private const int CloseOnExec = 0x80000, NonBlocking = 0x800;
+    private const short Readable = 1;
+
+    public static int OpenEventFd() => EventFd(0, CloseOnExec | NonBlocking) is >= 0 and var fd ? fd : throw Fault();
+
+    /// <summary>False after the timeout. A signal gives <c>EINTR</c>.</summary>
+    public static bool AwaitReadable(int fd, int milliseconds)
+    {
+        var entry = new PollEntry(fd, Readable, 0);
+        return Poll(ref entry, 1, milliseconds) is >= 0 and var ready ? ready > 0 : throw Fault();
+    }
+
+    [LibraryImport("libc", EntryPoint = "eventfd_write")]
+    public static partial int EventFdWrite(int fd, ulong value);
+
+    [LibraryImport("libc", EntryPoint = "eventfd_read")]
+    public static partial int EventFdRead(int fd, out ulong value);
+
+    [LibraryImport("libc", EntryPoint = "close")]
+    public static partial int Close(int fd);
+
+    [LibraryImport("libc", EntryPoint = "eventfd", SetLastError = true)]
+    private static partial int EventFd(uint initial, int flags);
+
+    [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]
+    private static partial int Poll(ref PollEntry entries, nuint count, int milliseconds);
+
+    private static ErrnoException Fault() =>
+        new((Errno)Marshal.GetLastPInvokeError(), Marshal.GetLastPInvokeErrorMessage());
+
+    private readonly record struct PollEntry(int Fd, short Wanted, short Found);
+}

@@ -1,0 +1,65 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Native;
+
+/// <summary>Turns exceptions into errno values. One that left an exported function would abort the program.</summary>
+internal static unsafe class Posix
+{
+    [ThreadStatic] private static byte[]? _lastError;
+
+    public static byte* LastError => (byte*)Marshal.UnsafeAddrOfPinnedArrayElement(_lastError ??= Pin(""), 0);
+
+    /// <summary>The result of the call, or -1.</summary>
+    public static int Call(Func<int> call)
+    {
+        try
+        {
+            return call();
+        }
+        catch (Exception fault)
+        {
+            Marshal.SetLastSystemError((int)Report(fault));
+            return -1;
+        }
+    }
+
+    /// <summary>0, or -1.</summary>
+    public static int Do(Action call) => Call(() =>
+    {
+        call();
+        return 0;
+    });
+
+    /// <summary>Keeps the message as this thread's last error.</summary>
+    public static Errno Report(Exception fault)
+    {
+        _lastError = Pin(fault.Message);
+        return fault switch
+        {
+            ErrnoException known => known.Errno,
+            NodeUnavailableException => Errno.ENOTCONN,
+            RequestRefusedException { IsForbidden: true } => Errno.EACCES,
+            RequestRefusedException { IsNotFound: true } => Errno.ENOENT,
+            RequestRefusedException { Reason: RefusalReason.TryAgain or RefusalReason.TooFewVoters } => Errno.EAGAIN,
+            RequestRefusedException or ArgumentException or OverflowException => Errno.EINVAL,
+            TimeoutException => Errno.ETIMEDOUT,
+            DeadlockException => Errno.EDEADLK,
+            TooManyLocksException => Errno.ENOBUFS,
+            RevisionCompactedException => Errno.ESTALE,
+            ObjectDisposedException => Errno.EBADF,
+            OperationCanceledException => Errno.ECANCELED,
+            OutOfMemoryException => Errno.ENOMEM,
+            _ => Errno.EIO,
+        };
+    }
+
+    private static byte[] Pin(string text)
+    {
+        var bytes = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(text) + 1, pinned: true);
+        Encoding.UTF8.GetBytes(text, bytes);
+        return bytes;
+    }
+}
