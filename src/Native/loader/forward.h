@@ -4,6 +4,7 @@
  * Every exported function takes at most twelve integers or pointers, and returns at most one. On 64-bit Linux each has
  * a register or a stack word of its own, so one signature serves all: the callee ignores the words that it lacks.
  */
+#pragma once
 #include <stdatomic.h>
 #include <stdint.h>
 
