@@ -1,0 +1,239 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Native;
+
+/// <summary><c>cs_dispatch_flags_t</c>.</summary>
+internal enum DispatchMode
+{
+    One = 1,
+    All = 2,
+    Blocking = 3,
+    OneNonblocking = 4,
+}
+
+/// <summary>
+/// What the handles of all Corosync libraries share: a connection to the node, which the program's own threads read,
+/// and the callbacks that wait for a dispatch.
+/// </summary>
+internal abstract class CorosyncHandle : IDisposable
+{
+    /// <summary>A node that leaves a call waiting for so long counts as lost.</summary>
+    private const int TimeoutMilliseconds = 60_000;
+
+    /// <summary>Under a flood a dispatch of all callbacks must still return.</summary>
+    private const int MaxReadsPerDispatch = 16;
+
+    private readonly PolledSocket _socket;
+    private readonly Dictionary<ulong, Action<ClientTold>> _calls = [];
+    private readonly Queue<Action> _pending = [];
+    private readonly Lock _running = new();
+    private readonly CancellationTokenSource _ended = new();
+    private ulong _lastCall;
+    private Exception? _failure;
+    private volatile bool _isDisposed;
+    private bool _isPolled;
+    private bool _isWaking;
+
+    protected CorosyncHandle() => _socket = new PolledSocket(SocketPath);
+
+    public string SocketPath { get; } = NodeSocket.Find();
+
+    /// <summary>The program's name for this handle.</summary>
+    public long Id { get; set; }
+
+    public nint Context { get; set; }
+
+    /// <summary>The handle is finalized, or has noticed the loss of its node.</summary>
+    public CancellationToken Ended => _ended.Token;
+
+    /// <summary>Held while answers are handled, and never while a callback runs.</summary>
+    protected Lock Gate { get; } = new();
+
+    /// <summary>The node has announced the next callback, so waiting for it cannot stall a main loop.</summary>
+    protected virtual bool IsCallbackImminent => false;
+
+    public int ShareFd()
+    {
+        _isPolled = true;
+        return _socket.Fd;
+    }
+
+    /// <summary>Queues a callback. Any thread may.</summary>
+    public void Post(Action callback)
+    {
+        lock (Gate)
+        {
+            if (_failure is not null) return;
+            _pending.Enqueue(callback);
+            if (_socket.IsHeld || _isWaking) return;
+            // Only the node can make the descriptor readable, and any answer will do.
+            _isWaking = true;
+            Begin(new AskGroupService(), _ => _isWaking = false);
+        }
+    }
+
+    /// <summary>Begins a call and returns its number. A handler that throws fails the handle.</summary>
+    public ulong Begin(ClientRequest request, Action<ClientTold> onAnswer)
+    {
+        lock (Gate)
+        {
+            _calls[++_lastCall] = onAnswer;
+            Send(new ClientAsk(_lastCall, request));
+            return _lastCall;
+        }
+    }
+
+    public void Cancel(ulong call)
+    {
+        lock (Gate)
+            if (_calls.Remove(call))
+                Send(new ClientAsk(call));
+    }
+
+    /// <summary>Waits for the first answer to a request.</summary>
+    public T Ask<T>(ClientRequest request) where T : ClientAnswer
+    {
+        ClientTold? first = null;
+        var call = Begin(request, told => first ??= told);
+        Await(() => first is not null);
+        Cancel(call);
+        return Connection.Accept(first)?.Answer as T ?? throw new NodeUnavailableException("the answer was lost");
+    }
+
+    /// <summary>Handles answers until the condition holds, which is checked under <see cref="Gate"/>.</summary>
+    public void Await(Func<bool> condition)
+    {
+        for (var deadline = Environment.TickCount64 + TimeoutMilliseconds; ;)
+        {
+            bool hasRead;
+            lock (Gate)
+            {
+                hasRead = Receive();
+                ReleaseIfIdle();
+                if (condition()) return;
+                if (Environment.TickCount64 > deadline) Fail(new TimeoutException("the node does not answer"));
+                ThrowIfFailed();
+            }
+
+            // Another thread may read the answer, and a held descriptor says nothing about new ones.
+            if (!_socket.IsHeld) _socket.Poll(milliseconds: 5);
+            else if (!hasRead) Thread.Sleep(1);
+        }
+    }
+
+    public CsError Dispatch(DispatchMode mode)
+    {
+        if (mode is < DispatchMode.One or > DispatchMode.OneNonblocking) return CsError.InvalidParam;
+        var isSingle = mode is DispatchMode.One or DispatchMode.OneNonblocking;
+        for (var (reads, wasReadable) = (0L, false); ; reads++)
+        {
+            bool hasRead;
+            lock (Gate)
+            {
+                hasRead = _pending.Count > 0 || Receive();
+                if (reads == 0) wasReadable = _socket.IsHeld;
+            }
+
+            if ((RunPending(isSingle) && isSingle) || _isDisposed) break;
+            if (mode == DispatchMode.All && (!hasRead || reads == MaxReadsPerDispatch)) break;
+            if (hasRead) continue;
+            // A main loop dispatches one whenever the descriptor is readable, but not every answer is a callback.
+            if (mode == DispatchMode.One && _isPolled && wasReadable && !IsCallbackImminent) break;
+            if (mode == DispatchMode.OneNonblocking) return CsError.TryAgain;
+            _socket.Poll(Timeout.Infinite);
+        }
+
+        return CsError.Ok;
+    }
+
+    /// <summary>Ends the connection. Calls throw this from now on, and so does a dispatch without callbacks.</summary>
+    public void Fail(Exception failure)
+    {
+        lock (Gate)
+        {
+            if (_failure is not null) return;
+            _failure = failure;
+            _socket.Shutdown();
+            _ = _ended.CancelAsync();
+        }
+    }
+
+    public virtual void Dispose()
+    {
+        lock (Gate)
+        {
+            _isDisposed = true;
+            _pending.Clear();
+            Fail(new CsException(CsError.BadHandle, "the handle was finalized"));
+            _socket.Dispose();
+        }
+    }
+
+    protected void ThrowIfFailed()
+    {
+        if (_failure is not null) throw _failure;
+    }
+
+    /// <summary>Handles the answers that have come, under <see cref="Gate"/>. False if nothing has.</summary>
+    protected bool Receive()
+    {
+        try
+        {
+            if (_failure is not null || !_socket.Fill()) return false;
+            while (_socket.Next() is { } told)
+            {
+                if (told.Call == 0) throw new CsException(CsError.NotSupported, told.Why);
+                if (!_calls.TryGetValue(told.Call, out var onAnswer)) continue;
+                if (told.IsLast) _calls.Remove(told.Call);
+                onAnswer(told);
+            }
+        }
+        catch (Exception fault)
+        {
+            Fail(fault);
+        }
+
+        return true;
+    }
+
+    private void Send(ClientAsk ask)
+    {
+        try
+        {
+            if (_failure is null) _socket.Send(ask);
+        }
+        catch (NodeUnavailableException fault)
+        {
+            Fail(fault);
+        }
+    }
+
+    /// <summary>Runs at most the callbacks that are pending now. False if there is none.</summary>
+    private bool RunPending(bool isSingle)
+    {
+        lock (_running)
+        {
+            var (count, most) = (0, isSingle ? 1 : Math.Max(1, _pending.Count));
+            for (; count < most && Take() is { } callback; count++) callback();
+            return count > 0;
+        }
+    }
+
+    private Action? Take()
+    {
+        lock (Gate)
+        {
+            if (!_pending.TryDequeue(out var callback) && !_isDisposed) ThrowIfFailed();
+            ReleaseIfIdle();
+            return callback;
+        }
+    }
+
+    private void ReleaseIfIdle()
+    {
+        if (_pending.Count == 0 && _failure is null) _socket.Release();
+    }
+}

@@ -1,0 +1,37 @@
+namespace Ocf.Native;
+
+/// <summary>Turns exceptions into <c>cs_error_t</c>, as <see cref="Posix"/> turns them into errno values.</summary>
+internal static class Cs
+{
+    public static CsError Call(Func<CsError> call)
+    {
+        try
+        {
+            return call();
+        }
+        catch (Exception fault)
+        {
+            return ErrorOf(fault);
+        }
+    }
+
+    public static CsError Do(Action call) => Call(() =>
+    {
+        call();
+        return CsError.Ok;
+    });
+
+    private static CsError ErrorOf(Exception fault) => Posix.Report(fault) switch
+    {
+        _ when fault is CsException known => known.Error,
+        Errno.EBADF => CsError.BadHandle,
+        Errno.EINVAL => CsError.InvalidParam,
+        Errno.EACCES => CsError.Access,
+        Errno.ENOENT => CsError.NotExist,
+        Errno.EAGAIN => CsError.TryAgain,
+        Errno.ENOMEM => CsError.NoMemory,
+        Errno.EMSGSIZE => CsError.TooBig,
+        Errno.ENOTSUP => CsError.NotSupported,
+        _ => CsError.Library,
+    };
+}

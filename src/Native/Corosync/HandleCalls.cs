@@ -1,0 +1,44 @@
+namespace Ocf.Native;
+
+/// <summary>The functions that each Corosync library has for its kind of handle.</summary>
+internal static unsafe class HandleCalls<T> where T : CorosyncHandle
+{
+    /// <param name="handle">Gets the number of the new handle.</param>
+    /// <param name="create">Connects.</param>
+    /// <param name="start">Makes the first calls. If it throws, the connection is closed.</param>
+    public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.Do(() =>
+    {
+        Arguments.Require(handle);
+        var created = create();
+        try
+        {
+            start?.Invoke(created);
+            *handle = created.Id = Handles.Add(created);
+        }
+        catch
+        {
+            created.Dispose();
+            throw;
+        }
+    });
+
+    public static CsError Close(long handle) => Cs.Do(() => Handles.Remove<T>(handle).Dispose());
+
+    public static CsError Dispatch(long handle, DispatchMode mode) =>
+        Cs.Call(() => Handles.Get<T>(handle).Dispatch(mode));
+
+    public static CsError GetFd(long handle, int* fd) => Get(handle, fd, open => open.ShareFd());
+
+    public static CsError GetContext(long handle, nint* context) => Get(handle, context, open => open.Context);
+
+    public static CsError SetContext(long handle, nint context) => Do(handle, open => open.Context = context);
+
+    public static CsError Do(long handle, Action<T> call) => Cs.Do(() => call(Handles.Get<T>(handle)));
+
+    public static CsError Get<TValue>(long handle, TValue* result, Func<T, TValue> read) where TValue : unmanaged =>
+        Do(handle, open =>
+        {
+            Arguments.Require(result);
+            *result = read(open);
+        });
+}

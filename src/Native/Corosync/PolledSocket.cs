@@ -1,0 +1,125 @@
+using System.Buffers;
+using System.Net.Sockets;
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Plugins;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// A connection to the node whose descriptor the program polls. It must be the socket itself, because Pacemaker checks
+/// the credentials of its peer. So the last byte that was read stays in the kernel until <see cref="Release"/>.
+/// </summary>
+internal sealed class PolledSocket : IDisposable
+{
+    private const int TimeoutMilliseconds = 30_000, MaxRead = 256 << 10;
+
+    private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+    private readonly ArrayBufferWriter<byte> _outgoing = new();
+    private byte[] _bytes = new byte[4096];
+    private int _begin;
+    private int _end;
+
+    public PolledSocket(string path)
+    {
+        try
+        {
+            // Asynchronous calls would wake a thread of the runtime for each answer.
+            _socket.SendTimeout = TimeoutMilliseconds;
+            _socket.Connect(new UnixDomainSocketEndPoint(path));
+            _socket.Blocking = false;
+        }
+        catch (SocketException fault)
+        {
+            _socket.Dispose();
+            var error = fault.SocketErrorCode == SocketError.AccessDenied ? CsError.Access : CsError.Library;
+            throw new CsException(error, $"{path}: {fault.Message}");
+        }
+    }
+
+    public int Fd => (int)_socket.Handle;
+
+    /// <summary>The descriptor is readable, whether or not more has come.</summary>
+    public bool IsHeld { get; private set; }
+
+    public void Send(ClientAsk ask)
+    {
+        Span<byte> header = stackalloc byte[ClientFrames.HeaderLength];
+        var content = ClientFrames.EncodeForNow(ask, header);
+        _outgoing.ResetWrittenCount();
+        _outgoing.Write(header);
+        _outgoing.Write(content);
+        for (var frame = _outgoing.WrittenSpan; !frame.IsEmpty;)
+        {
+            var sent = _socket.Send(frame, SocketFlags.None, out var error);
+            if (error == SocketError.Success) frame = frame[sent..];
+            else if (error != SocketError.WouldBlock || !Poll(TimeoutMilliseconds, SelectMode.SelectWrite))
+                throw Ended();
+        }
+    }
+
+    /// <summary>Reads without waiting. False if nothing new has come.</summary>
+    public bool Fill()
+    {
+        MakeRoom();
+        var known = IsHeld ? 1 : 0;
+        var room = _bytes.AsSpan(_end - known);
+        var count = _socket.Receive(room, SocketFlags.Peek, out var error);
+        if (error == SocketError.WouldBlock) return false;
+        if (count <= 0) throw Ended();
+        // The held byte hides the end of the stream from a read, but not from an empty write.
+        if (count == known) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
+        if (error is not (SocketError.Success or SocketError.WouldBlock)) throw Ended();
+        for (var taken = 0; taken < count - 1;) taken += _socket.Receive(room[taken..(count - 1)]);
+        (_end, IsHeld) = (_end + count - known, true);
+        return count > known;
+    }
+
+    /// <summary>The next whole answer that was read, or null.</summary>
+    public ClientTold? Next()
+    {
+        var rest = _bytes.AsSpan(_begin.._end);
+        if (rest.Length < ClientFrames.HeaderLength) return null;
+        var end = ClientFrames.HeaderLength + (ClientFrames.LengthOf(rest, ClientFrames.MaxTold) ?? throw Ended());
+        if (rest.Length < end) return null;
+        _begin += end;
+        return ClientFrames.TryDecode<ClientTold>(rest[ClientFrames.HeaderLength..end], Composition.Codec, out var told)
+            ? told
+            : throw Ended();
+    }
+
+    public void Release()
+    {
+        if (IsHeld) _socket.Receive(stackalloc byte[1], SocketFlags.None, out _);
+        IsHeld = false;
+    }
+
+    /// <summary>Any thread may wait here. False after the timeout.</summary>
+    public bool Poll(int milliseconds, SelectMode mode = SelectMode.SelectRead)
+    {
+        try
+        {
+            return _socket.Poll(TimeSpan.FromMilliseconds(milliseconds), mode);
+        }
+        catch (Exception closed) when (closed is ObjectDisposedException or SocketException)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>Ends the connection, which leaves the descriptor open and readable.</summary>
+    public void Shutdown() => _socket.Shutdown(SocketShutdown.Both);
+
+    public void Dispose() => _socket.Dispose();
+
+    private static NodeUnavailableException Ended() => new("the connection to the node has ended");
+
+    /// <summary>The first byte stays free, since the held byte is read again in front of the new ones.</summary>
+    private void MakeRoom()
+    {
+        var mustGrow = _end == _bytes.Length && (_begin == 1 || _bytes.Length < MaxRead);
+        var target = mustGrow ? new byte[2 * _bytes.Length] : _bytes;
+        _bytes.AsSpan(_begin.._end).CopyTo(target.AsSpan(1));
+        (_bytes, _begin, _end) = (target, 1, 1 + _end - _begin);
+    }
+}
