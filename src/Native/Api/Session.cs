@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ocf.Client;
 
 namespace Ocf.Native;
@@ -8,30 +9,43 @@ namespace Ocf.Native;
 /// </summary>
 internal sealed class Session : IDisposable
 {
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _ended = new();
     private readonly CancellationTokenSource _closed = new();
+    private readonly ConcurrentBag<Task> _closing = [];
     private readonly string _socket;
+    private readonly Cluster? _cluster;
 
     public Session(string? socket)
     {
         _socket = socket ?? NodeSocket.Find();
-        Cluster = new Cluster(_socket);
+        Mailbox = new Mailbox();
         try
         {
+            if (_socket == CorosyncStack.Address)
+            {
+                Stack = ConnectToCorosync();
+                return;
+            }
+
+            Stack = new OcfStack(_cluster = new Cluster(_socket));
             _ = WatchNodeAsync(Wait(cancellation => Connection.OpenAsync(_socket, cancellation), ConnectTimeout));
         }
         catch
         {
-            Mailbox.Dispose();
+            Dispose();
             throw;
         }
     }
 
-    public Cluster Cluster { get; }
+    public Cluster Cluster => _cluster ?? throw new ErrnoException(
+        Errno.ENOTSUP, "this call needs an Ocf node; Corosync serves only membership, quorum and groups");
 
-    public Mailbox Mailbox { get; } = new();
+    public IStack Stack { get; }
+
+    public Mailbox Mailbox { get; }
 
     /// <summary>The node is lost, or the session closed. What is registered here can still post a callback.</summary>
     public CancellationToken Ended => _ended.Token;
@@ -39,7 +53,7 @@ internal sealed class Session : IDisposable
     /// <summary>The program has closed the session, so the handles that were opened through it go.</summary>
     public CancellationToken Closed => _closed.Token;
 
-    /// <summary>Blocks the program's thread for a call, which is cancelled by the timeout or the session's end.</summary>
+    /// <summary>Blocks the program's thread for a call, which the timeout or the session's end cancels.</summary>
     public T Wait<T>(Func<CancellationToken, Task<T>> call, TimeSpan timeout)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ended);
@@ -57,21 +71,43 @@ internal sealed class Session : IDisposable
         }
     }
 
+    /// <summary>While the session closes: lets a release reach the node before the program can exit.</summary>
+    public void DelayClose(Task release)
+    {
+        if (Closed.IsCancellationRequested) _closing.Add(release);
+    }
+
     public void Dispose()
     {
         Mailbox.Dispose();
         _closed.Cancel();
         _ended.Cancel();
+        Task.WaitAny([Task.WhenAll(_closing)], CloseTimeout);
     }
 
-    private ErrnoException EndedFault() => Closed.IsCancellationRequested
+    public ErrnoException EndedFault() => Closed.IsCancellationRequested
         ? new(Errno.EBADF, "the session was closed")
         : new(Errno.ENOTCONN, $"{_socket}: the node has ended; close this session and open another");
 
+    private CorosyncStack ConnectToCorosync()
+    {
+        var corosync = new CorosyncStack();
+        corosync.Start(Ended);
+        Wait(corosync.AwaitConnectedAsync, ConnectTimeout);
+        Closed.Register(() => DelayClose(corosync.Ended));
+        _ = EndAfterAsync(corosync.Ended);
+        return corosync;
+    }
+
     private async Task WatchNodeAsync(Connection idle)
     {
-        using (idle) await ((Task)idle.ReadAnyAsync(Ended)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _ended.Cancel();
+        using (idle) await EndAfterAsync(idle.ReadAnyAsync(Ended));
+    }
+
+    private async Task EndAfterAsync(Task loss)
+    {
+        await loss.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _ended.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Mailbox.Fail(EndedFault());
     }
 }

@@ -19,9 +19,14 @@ internal sealed unsafe class Arena : IDisposable
         return block;
     }
 
+    public CountedArray Counted<T>(ReadOnlySpan<T> items) where T : unmanaged => new(items.Length, (nint)Copy(items));
+
     public void Dispose()
     {
         foreach (var block in _blocks) NativeMemory.Free((void*)block);
         _blocks.Clear();
     }
 }
+
+/// <summary>Two fields of a C struct: a <c>size_t</c>, and a pointer to so many items.</summary>
+internal readonly record struct CountedArray(nint Count, nint Items);

@@ -17,6 +17,13 @@ internal static partial class Libc
         return Poll(ref entry, 1, milliseconds) is >= 0 and var ready ? ready > 0 : throw Fault();
     }
 
+    /// <summary>Returns when one is readable, or after a signal.</summary>
+    public static void AwaitEither(int first, int second)
+    {
+        Span<PollEntry> entries = [new(first, Readable, 0), new(second, Readable, 0)];
+        if (Poll(ref entries[0], 2, -1) < 0 && Fault() is { Errno: not Errno.EINTR } fault) throw fault;
+    }
+
     [LibraryImport("libc", EntryPoint = "eventfd_write")]
     public static partial int EventFdWrite(int fd, ulong value);
 

@@ -22,10 +22,19 @@ extern "C" {
 
 typedef int ocf_session_t;
 
-/* With NULL the socket is that of OCF_SOCKET, or else that of the only node on this machine. */
+/* In place of a socket, also in OCF_SOCKET: the Corosync of this machine, for membership, quorum and groups. */
+#define OCF_COROSYNC "corosync:"
+
+/*
+ * With NULL the socket is that of OCF_SOCKET, or else that of the only Ocf node on this machine. Waits for ten seconds
+ * at most. OCF_COROSYNC fails with ELIBACC without Corosync's own libraries.
+ */
 ocf_session_t ocf_open(const char *socket);
 
-/* Releases all that the session holds, and drops its pending callbacks. Calls that wait fail with EBADF. */
+/*
+ * Releases all that the session holds, and drops its pending callbacks. Calls that wait fail with EBADF. No call that
+ * closes a handle waits for a callback on another thread: keep its context until that ocf_dispatch has returned.
+ */
 int ocf_close(ocf_session_t session);
 
 /* A descriptor that is readable while a callback is pending, and once the node is lost. Only poll it. */

@@ -1,0 +1,49 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/group.h</c>.</summary>
+internal static unsafe class GroupExports
+{
+    private const uint Safe = 2;
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_group_join")]
+    public static int Join(int session, byte* name, GroupJoinOptions* options, int timeout, nint context) =>
+        Posix.Call(() =>
+        {
+            var text = Arguments.Text(name);
+            if (text == "") throw new ErrnoException(Errno.EINVAL, "a group needs a name");
+            if (Encoding.UTF8.GetByteCount(text) > GroupItem.MaxName)
+                throw new ErrnoException(Errno.ENAMETOOLONG, $"a group's name has at most {GroupItem.MaxName} bytes");
+            Arguments.Require(options);
+            if (options->Size != (nuint)sizeof(GroupJoinOptions))
+                throw new ErrnoException(Errno.EINVAL, "set options->size to sizeof(struct ocf_group_options)");
+            CheckFlags(options->Flags, GroupStream.PrimaryOnly);
+            var group = new GroupStream(Handles.Get<Session>(session), text, *options, context);
+            return group.Open(Arguments.Timeout(timeout));
+        });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_group_send")]
+    public static int Send(int group, void* data, nuint length, uint flags, int timeout) => Posix.Do(() =>
+    {
+        CheckFlags(flags, Safe);
+        if (length > SayInGroup.MaxLength)
+            throw new ErrnoException(Errno.EMSGSIZE, $"a message has at most {SayInGroup.MaxLength} bytes");
+        // Copied, because the message may still be on its way after a timeout.
+        var content = Arguments.Bytes(data, length).ToArray();
+        var how = flags == Safe ? GroupSend.Safe : GroupSend.Agreed;
+        Handles.Get<GroupStream>(group).Send(content, how, Arguments.Timeout(timeout));
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_group_leave")]
+    public static int Leave(int group) => Posix.Do(() => Handles.Remove<GroupStream>(group).Close());
+
+    private static void CheckFlags(uint flags, uint known)
+    {
+        if ((flags & ~known) != 0)
+            throw new ErrnoException(Errno.EINVAL, $"this call has no flags 0x{flags & ~known:x}");
+    }
+}

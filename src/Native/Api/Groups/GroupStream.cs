@@ -1,0 +1,71 @@
+using System.Runtime.CompilerServices;
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary><c>struct ocf_group_options</c>.</summary>
+internal readonly record struct GroupJoinOptions(nuint Size, uint Flags, nint OnMessage, nint OnMembers, nint OnEnd);
+
+/// <summary>What <c>ocf_group_join</c> returns.</summary>
+internal sealed class GroupStream(Session session, string name, GroupJoinOptions options, nint context)
+    : CallbackStream(session), IGroupListener
+{
+    public const uint PrimaryOnly = 1;
+
+    private Func<byte[], GroupSend, CancellationToken, Task> _send =
+        (_, _, _) => throw new ErrnoException(Errno.EBADF, "the group is not joined yet");
+
+    public void Send(byte[] content, GroupSend how, TimeSpan timeout)
+    {
+        ThrowIfEnded();
+        try
+        {
+            Session.Wait(SendAsync, timeout);
+        }
+        catch
+        {
+            // The stack knows only that the member is gone, and not why.
+            ThrowIfEnded();
+            throw;
+        }
+
+        async Task<bool> SendAsync(CancellationToken limit)
+        {
+            await _send(content, how, limit);
+            return true;
+        }
+    }
+
+    public void OnConnected(Func<byte[], GroupSend, CancellationToken, Task> send) => _send = send;
+
+    public unsafe void OnMembers(GroupPeer[] members, GroupPeer[] joined, GroupPeer[] left) =>
+        Post((members.Length + joined.Length + left.Length) * Unsafe.SizeOf<GroupPeer>(), () =>
+        {
+            if (options.OnMembers == 0) return;
+            using var arena = new Arena();
+            var change = arena.Copy([Sorted(members), Sorted(joined), Sorted(left)]);
+            ((delegate* unmanaged<int, void*, nint, void>)options.OnMembers)(Handle, change, context);
+
+            CountedArray Sorted(GroupPeer[] peers) =>
+                arena.Counted([.. peers.OrderBy(peer => (peer.Node, peer.Pid, peer.Instance))]);
+        });
+
+    public unsafe void OnMessage(GroupPeer sender, ReadOnlyMemory<byte> content)
+    {
+        if (options.OnMessage == 0) return;
+        Post(content.Length, () =>
+        {
+            using var arena = new Arena();
+            var callback = (delegate* unmanaged<int, GroupPeer*, byte*, nint, nint, void>)options.OnMessage;
+            callback(Handle, arena.Copy([sender]), arena.Copy(content.Span), content.Length, context);
+        });
+    }
+
+    protected override Task RunAsync(CancellationToken cancellation) =>
+        Session.Stack.RunMemberAsync(name, (options.Flags & PrimaryOnly) != 0, this, cancellation);
+
+    protected override unsafe void OnEnd(Errno error)
+    {
+        if (options.OnEnd != 0) ((delegate* unmanaged<int, Errno, nint, void>)options.OnEnd)(Handle, error, context);
+    }
+}

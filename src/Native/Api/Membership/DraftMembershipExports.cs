@@ -1,0 +1,82 @@
+using System.Runtime.InteropServices;
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/oc_membership.h</c>.</summary>
+internal static unsafe class DraftMembershipExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "oc_cmp_node_id")]
+    public static int CompareNodes(DraftId* left, DraftId* right) => BytesOf(left).SequenceCompareTo(BytesOf(right));
+
+    /// <summary>On x86-64 the two structs fill exactly the six stack words that a forwarder passes on.</summary>
+    [UnmanagedCallersOnly(EntryPoint = "oc_cmp_uniqueid")]
+    public static int CompareViews(DraftViewId left, DraftViewId right) =>
+        left.Instance != right.Instance ? Math.Sign(left.Instance.CompareTo(right.Instance)) : left == right ? 0 : 2;
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_localnodeid")]
+    public static int LocalNode(DraftId* us, void* handle) => WithNode(() =>
+    {
+        Arguments.Require(us);
+        if (handle is not null) throw new ErrnoException(Errno.EINVAL, "the cluster handle must be NULL");
+        using var session = new Session(null);
+        *us = DraftId.Of(MembershipExports.Read(session, Session.ConnectTimeout).Local);
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_etype")]
+    public static int Detail(void* data, nuint size) =>
+        Math.Max((int)MembershipDetail.None, Posix.Call(() => (int)MembershipBody.Decode(data, size).Detail));
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_member_event")]
+    public static int Event(void* data, nuint size) => Posix.Call(() => MembershipBody.Decode(data, size).Event);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_uniqueid")]
+    public static int UniqueId(void* data, nuint size, DraftViewId* id) => Posix.Do(() =>
+    {
+        Arguments.Require(id);
+        *id = MembershipBody.Decode(data, size).View;
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_n_nodesjoined")]
+    public static int CountJoined(void* data, nuint size) => Posix.Call(() => MembershipBody.Decode(data, size).Joined);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_n_nodesgone")]
+    public static int CountGone(void* data, nuint size) => Posix.Call(() => MembershipBody.Decode(data, size).Gone);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_n_nodesconst")]
+    public static int CountConstant(void* data, nuint size) =>
+        Posix.Call(() => Full(MembershipBody.Decode(data, size)).Constant);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesjoined")]
+    public static DraftId* Joined(void* data, nuint size) => Nodes(data, size, _ => 0);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesgone")]
+    public static DraftId* Gone(void* data, nuint size) => Nodes(data, size, body => body.Joined);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_nodesconst")]
+    public static DraftId* Constant(void* data, nuint size) => Nodes(data, size, body => Full(body).Joined + body.Gone);
+
+    /// <summary>The draft has its own error for a lost node.</summary>
+    public static int WithNode(Action call) => Posix.Do(() =>
+    {
+        try
+        {
+            call();
+        }
+        catch (Exception fault) when (fault is NodeUnavailableException or ErrnoException { Errno: Errno.ENOTCONN })
+        {
+            throw new ErrnoException(Errno.EL2HLT, fault.Message);
+        }
+    });
+
+    private static ReadOnlySpan<byte> BytesOf(DraftId* id) => new(id, id is null ? 0 : sizeof(DraftId));
+
+    private static DraftId* Nodes(void* data, nuint size, Func<MembershipBody, int> indexOf) =>
+        Posix.Call(() => indexOf(MembershipBody.Decode(data, size))) is >= 0 and var index
+            ? (DraftId*)((MembershipBody*)data + 1) + index
+            : null;
+
+    private static MembershipBody Full(MembershipBody body) => body.Detail == MembershipDetail.Full
+        ? body
+        : throw new ErrnoException(Errno.ENOSYS, "the event is incremental; request OC_FULL_MEMBERSHIP");
+}

@@ -1,0 +1,47 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Channels;
+
+namespace Ocf.Native;
+
+/// <summary>The drafts' membership topic, on either stack. It is silent until events are requested.</summary>
+internal sealed class MembershipTopic(Session session)
+{
+    private readonly Channel<MembershipDetail> _requests = Channel.CreateBounded<MembershipDetail>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    public void Request(MembershipDetail detail)
+    {
+        if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+        _requests.Writer.TryWrite(detail);
+    }
+
+    public async IAsyncEnumerable<(ulong Sequence, byte[] Body)> ReadAsync(
+        [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        await using var views = session.Stack.WatchAsync(done.Token).GetAsyncEnumerator(done.Token);
+        await views.MoveNextAsync();
+        var (history, view, detail, sequence) = (new ViewHistory(), views.Current, MembershipDetail.None, 0UL);
+        var (change, request) = (views.MoveNextAsync().AsTask(), _requests.Reader.ReadAsync(done.Token).AsTask());
+        try
+        {
+            while (true)
+            {
+                var isRequest = await Task.WhenAny(request, change) == request;
+                if (isRequest) (detail, request) = (await request, _requests.Reader.ReadAsync(done.Token).AsTask());
+                else if (await change) (view, change) = (views.Current, views.MoveNextAsync().AsTask());
+                else yield break;
+                if (detail == MembershipDetail.None) continue;
+                var body = MembershipBody.Encode(history.Add(view), isRequest ? MembershipDetail.Full : detail);
+                view = view with { Rejoined = [] };
+                yield return (++sequence, body);
+            }
+        }
+        finally
+        {
+            // An enumerator cannot be disposed while it is asked for its next item.
+            done.Cancel();
+            await ((Task)change).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+}

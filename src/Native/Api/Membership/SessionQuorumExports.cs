@@ -1,0 +1,32 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/quorum.h</c>.</summary>
+internal static unsafe class SessionQuorumExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_get")]
+    public static int Get(int session, int timeout) =>
+        Posix.Call(() => First(Handles.Get<Session>(session), timeout, _ => true) ? 1 : 0);
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_wait")]
+    public static int Wait(int session, int timeout) =>
+        Posix.Do(() => First(Handles.Get<Session>(session), timeout, isQuorate => isQuorate));
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_watch")]
+    public static int Watch(
+        int session, int timeout, delegate* unmanaged<int, Errno, void*, void> callback, void* context) =>
+        Posix.Call(() =>
+        {
+            Arguments.Require(callback);
+            var stream = new QuorumStream(
+                Handles.Get<Session>(session), (isQuorate, error) => callback(isQuorate ? 1 : 0, error, context));
+            return stream.Open(Arguments.Timeout(timeout));
+        });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_unwatch")]
+    public static int Unwatch(int watch) => Posix.Do(() => Handles.Remove<QuorumStream>(watch).Close());
+
+    private static bool First(Session session, int timeout, Func<bool, bool> matches) => session.Wait(
+        limit => session.Stack.WatchQuorumAsync(limit).FirstAsync(matches, limit).AsTask(), Arguments.Timeout(timeout));
+}

@@ -1,0 +1,43 @@
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// Names each view by an event of the drafts. Unlike <see cref="MembershipChanges"/> it skips none, because
+/// <c>oc_membership.h</c> promises that the members of any partition have the same last event.
+/// </summary>
+internal sealed class ViewHistory
+{
+    private NodeView _previous = NodeView.None;
+    private ViewNode[] _primary = [];
+
+    public ViewDelta Add(NodeView view)
+    {
+        var stayed = view.Members.IntersectBy(_previous.Members.Select(KeyOf), KeyOf)
+            .Where(node => !view.Rejoined.Contains(node.Id)).ToArray();
+        var left = _previous.Members.ExceptBy(stayed.Select(KeyOf), KeyOf);
+        var delta = new ViewDelta(EventOf(view), view, [.. view.Members.Except(stayed)], [.. left]);
+        _previous = view;
+        if (view.IsQuorate) _primary = view.Members;
+        return delta;
+    }
+
+    public ViewDelta Evict() =>
+        Add(_previous with { IsQuorate = false, Members = [] }) with { Event = MembershipEvent.Evicted };
+
+    private static (uint, ulong) KeyOf(ViewNode node) => (node.Id, node.Incarnation);
+
+    private MembershipEvent EventOf(NodeView view) =>
+        !view.IsQuorate ? MembershipEvent.NotPrimary
+        : !_previous.IsQuorate && view.Members.ToHashSet().SetEquals(_primary) ? MembershipEvent.PrimaryRestored
+        : MembershipEvent.NewMembership;
+}
+
+/// <summary>A view, compared with the previous one.</summary>
+internal sealed record ViewDelta(MembershipEvent Event, NodeView View, ViewNode[] Joined, ViewNode[] Left)
+{
+    private const int MembershipClass = 2 << 22;
+
+    /// <summary><c>oc_memb_event_t</c>.</summary>
+    public int Code => MembershipClass + 1 + (int)Event;
+}

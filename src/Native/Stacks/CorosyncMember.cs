@@ -1,0 +1,98 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Ocf.Client;
+using static Ocf.Native.CorosyncImports;
+
+namespace Ocf.Native;
+
+/// <summary>A member of one of Corosync's closed process groups. It adds nothing to names or messages.</summary>
+internal sealed class CorosyncMember(string name, IGroupListener listener) : CorosyncConnection
+{
+    private const int Agreed = 2, MaxName = 128;
+    private const uint ReasonLeave = 2, ReasonProcessDown = 5;
+
+    private uint _local;
+    private bool _hasJoined;
+
+    public async Task RunAsync(CancellationToken cancellation)
+    {
+        Start(cancellation);
+        listener.OnConnected(SendAsync);
+        await RetryAsync(() => CpgLocalGet(Handle, out _local), cancellation);
+        await RetryAsync(Join, cancellation);
+        await Ended;
+    }
+
+    protected override unsafe int Initialize(out ulong handle)
+    {
+        var callbacks = stackalloc void*[]
+        {
+            (delegate* unmanaged<ulong, void*, uint, int, byte*, nint, void>)&OnMessage,
+            (delegate* unmanaged<ulong, void*, Address*, nint, Address*, nint, Address*, nint, void>)&OnMembers,
+        };
+        return CpgInitialize(out handle, callbacks);
+    }
+
+    protected override int GetFd(out int fd) => CpgFdGet(Handle, out fd);
+
+    protected override int Dispatch() => CpgDispatch(Handle, DispatchOne);
+
+    /// <summary>If a busy daemon refuses the leave, the others see the member die instead.</summary>
+    protected override void Close()
+    {
+        if (_hasJoined) CpgLeave(Handle, EncodeName());
+        CpgFinalize(Handle);
+    }
+
+    [UnmanagedCallersOnly]
+    private static unsafe void OnMessage(ulong handle, void* group, uint node, int pid, byte* content, nint length) =>
+        (Current as CorosyncMember)?.Deliver(new(node, pid, 0), new Span<byte>(content, (int)length).ToArray());
+
+    [UnmanagedCallersOnly]
+    private static unsafe void OnMembers(
+        ulong handle, void* group, Address* members, nint count, Address* left, nint leftCount, Address* joined,
+        nint joinedCount) => (Current as CorosyncMember)?.Report(
+        new(members, (int)count), new(joined, (int)joinedCount), new(left, (int)leftCount));
+
+    private void Deliver(Address sender, byte[] content) => listener.OnMessage(PeerOf(sender), content);
+
+    private void Report(Span<Address> members, Span<Address> joined, Span<Address> left) => listener.OnMembers(
+        [.. members.ToArray().Select(PeerOf)],
+        [.. joined.ToArray().Select(PeerOf)],
+        [.. left.ToArray().Select(address => PeerOf(address).Gone(address.Reason switch
+        {
+            ReasonLeave => GoneBecause.Left,
+            ReasonProcessDown => GoneBecause.Died,
+            _ => GoneBecause.NodeLost,
+        }))]);
+
+    private GroupPeer PeerOf(Address address) =>
+        new(address.Node, address.Pid, 0, (address.Node, address.Pid) == (_local, Environment.ProcessId) ? 1 : 0);
+
+    private int Join()
+    {
+        var result = CpgJoin(Handle, EncodeName());
+        _hasJoined = result == Ok;
+        return result;
+    }
+
+    private Task SendAsync(byte[] content, GroupSend how, CancellationToken cancellation) => how == GroupSend.Agreed
+        ? RetryAsync(() => Multicast(content), cancellation)
+        : throw new ErrnoException(Errno.ENOTSUP, "corosync: safe delivery is not implemented; omit OCF_GROUP_SAFE");
+
+    private unsafe int Multicast(byte[] content)
+    {
+        fixed (byte* bytes = content) return CpgMcastJoined(Handle, Agreed, [(nint)bytes, content.Length], 1);
+    }
+
+    /// <summary><c>struct cpg_name</c>.</summary>
+    private byte[] EncodeName()
+    {
+        var bytes = new byte[sizeof(int) + MaxName];
+        MemoryMarshal.Write(bytes, Encoding.UTF8.GetBytes(name, bytes.AsSpan(sizeof(int))));
+        return bytes;
+    }
+
+    /// <summary><c>struct cpg_address</c>.</summary>
+    private readonly record struct Address(uint Node, int Pid, uint Reason);
+}

@@ -1,0 +1,57 @@
+using System.Runtime.CompilerServices;
+using static Ocf.Native.CorosyncImports;
+
+namespace Ocf.Native;
+
+/// <summary>Membership and groups of a running Corosync. Its own connection reads the names of nodes.</summary>
+internal sealed class CorosyncStack : CorosyncConnection, IStack
+{
+    /// <summary>In place of a socket's path.</summary>
+    public const string Address = "corosync:";
+
+    public Task<bool> AwaitConnectedAsync(CancellationToken cancellation) => CallAsync(() => true, cancellation);
+
+    public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
+    {
+        await foreach (var view in CorosyncViews.ReadAsync(cancellation))
+            yield return await CallAsync(() => Named(view), cancellation);
+    }
+
+    public IAsyncEnumerable<bool> WatchQuorumAsync(CancellationToken cancellation) =>
+        CorosyncViews.ReadAsync(cancellation).Select(view => view.IsQuorate);
+
+    public Task RunMemberAsync(
+        string name, bool isPrimaryOnly, IGroupListener listener, CancellationToken cancellation) => isPrimaryOnly
+        ? throw new ErrnoException(Errno.ENOTSUP, "corosync: groups have no quorum; omit OCF_GROUP_PRIMARY_ONLY")
+        : new CorosyncMember(name, listener).RunAsync(cancellation);
+
+    protected override int Initialize(out ulong handle)
+    {
+        Load();
+        return CmapInitialize(out handle);
+    }
+
+    protected override int GetFd(out int fd) => CmapFdGet(Handle, out fd);
+
+    protected override int Dispatch() => CmapDispatch(Handle, DispatchOne);
+
+    protected override void Close() => CmapFinalize(Handle);
+
+    private NodeView Named(NodeView view)
+    {
+        Check(CmapGetUint32(Handle, "runtime.votequorum.this_node_id", out var local));
+        var names = new Dictionary<uint, string>();
+        for (var i = 0; (Text($"nodelist.node.{i}.name") ?? Text($"nodelist.node.{i}.ring0_addr")) is { } name; i++)
+            if (CmapGetUint32(Handle, $"nodelist.node.{i}.nodeid", out var id) == Ok)
+                names[id] = name;
+        var members = view.Members.Select(node => node with { Name = names.GetValueOrDefault(node.Id, node.Name) });
+        return view with { Local = local, Members = [.. members] };
+    }
+
+    private string? Text(string key)
+    {
+        var result = CmapGetString(Handle, key, out var text);
+        if (result != NotExist) Check(result);
+        return text;
+    }
+}

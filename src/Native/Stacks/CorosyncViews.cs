@@ -1,0 +1,87 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Threading.Channels;
+using static Ocf.Native.CorosyncImports;
+
+namespace Ocf.Native;
+
+/// <summary>The views that Corosync's quorum service reports. Their nodes are named by their ids.</summary>
+internal sealed class CorosyncViews : CorosyncConnection
+{
+    private const int Model = 1, Capacity = 1024;
+    private const uint TrackCurrentAndChanges = 3;
+
+    private readonly Channel<NodeView> _views = Channel.CreateBounded<NodeView>(Capacity);
+    private (Ring Ring, uint Quorate) _last;
+    private uint[] _rejoined = [];
+    private uint _providers;
+
+    public static async IAsyncEnumerable<NodeView> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    {
+        using var done = new CancellationTokenSource();
+        var source = new CorosyncViews();
+        source.Start(done.Token);
+        try
+        {
+            await source.RetryAsync(source.Track, cancellation);
+            await foreach (var view in source._views.Reader.ReadAllAsync(cancellation)) yield return view;
+            await source.Ended.WaitAsync(cancellation);
+        }
+        finally
+        {
+            done.Cancel();
+        }
+    }
+
+    protected override unsafe int Initialize(out ulong handle)
+    {
+        var data = stackalloc void*[]
+        {
+            (void*)Model,
+            (delegate* unmanaged<ulong, uint, Ring, int, uint*, void>)&OnQuorum,
+            (delegate* unmanaged<ulong, Ring, int, uint*, int, uint*, int, uint*, void>)&OnNodes,
+        };
+        return QuorumModelInitialize(out handle, Model, data, out _providers, 0);
+    }
+
+    protected override int GetFd(out int fd) => QuorumFdGet(Handle, out fd);
+
+    protected override int Dispatch() => QuorumDispatch(Handle, DispatchOne);
+
+    protected override void Close()
+    {
+        _views.Writer.TryComplete();
+        QuorumFinalize(Handle);
+    }
+
+    [UnmanagedCallersOnly]
+    private static unsafe void OnNodes(
+        ulong handle, Ring ring, int count, uint* members, int joinedCount, uint* joined, int leftCount, uint* left)
+    {
+        if (Current is CorosyncViews self)
+            self._rejoined = [.. self._rejoined.Union(new Span<uint>(left, leftCount).ToArray())];
+    }
+
+    [UnmanagedCallersOnly]
+    private static unsafe void OnQuorum(ulong handle, uint quorate, Ring ring, int count, uint* members) =>
+        (Current as CorosyncViews)?.Report(ring, quorate, new Span<uint>(members, count).ToArray());
+
+    private void Report(Ring ring, uint quorate, uint[] ids)
+    {
+        if (_last == (ring, quorate)) return;
+        ViewNode[] members = [.. ids.Order().Select(id => new ViewNode(id, $"{id}", 0))];
+        var view = new NodeView(ring.Sequence, ring.Node, 0, quorate != 0, members);
+        if (_last.Ring != ring) (view, _rejoined) = (view with { Rejoined = [.. _rejoined.Intersect(ids)] }, []);
+        _last = (ring, quorate);
+        if (!_views.Writer.TryWrite(view))
+            _views.Writer.TryComplete(new ErrnoException(Errno.ENOBUFS, $"{Capacity} views were left unread"));
+    }
+
+    private int Track() => _providers > 0
+        ? QuorumTrackstart(Handle, TrackCurrentAndChanges)
+        : throw new ErrnoException(
+            Errno.ENOTSUP, "corosync: no views are reported; set quorum.provider to corosync_votequorum");
+
+    /// <summary><c>struct quorum_ring_id</c>.</summary>
+    private readonly record struct Ring(uint Node, ulong Sequence);
+}

@@ -1,0 +1,71 @@
+using System.Runtime.CompilerServices;
+using Ocf.Client;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary>Membership and groups of an Ocf node.</summary>
+internal sealed class OcfStack(Cluster cluster) : IStack
+{
+    /// <summary>The node knows the numbers itself, so it need not wait for the status of other members.</summary>
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromMilliseconds(1);
+
+    public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
+    {
+        var ids = new Dictionary<string, uint>();
+        IReadOnlyList<MemberTold> previous = [];
+        await foreach (var view in ReadAsync(cancellation))
+        {
+            // A node that joins may be new, or have been removed and added under another number.
+            if (ids.Count == 0 || view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any())
+                foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, null, cancellation)).Nodes)
+                    ids[node.Name] = IdOf(node.Number);
+            previous = view.Members;
+            yield return new NodeView(
+                view.View, IdOf(ViewId.FromPacked(view.View).Founder.Index), ids[view.Node], view.IsQuorate,
+                [.. view.Members.Select(member => new ViewNode(ids[member.Name], member.Name, member.Incarnation))]);
+        }
+    }
+
+    public IAsyncEnumerable<bool> WatchQuorumAsync(CancellationToken cancellation) =>
+        ReadAsync(cancellation).Select(view => view.IsQuorate);
+
+    public async Task RunMemberAsync(
+        string name, bool isPrimaryOnly, IGroupListener listener, CancellationToken cancellation)
+    {
+        var options = new GroupOptions { IsPrimaryOnly = isPrimaryOnly };
+        await using var group = await cluster.JoinAsync(name, options, cancellation);
+        listener.OnConnected((content, how, limit) => group.SendAsync(content, how).WaitAsync(limit));
+        var isMember = false;
+        await foreach (var next in group.ReadAsync(cancellation))
+        {
+            if (next is GroupMessage message && isMember)
+                listener.OnMessage(PeerOf(message.Call, message.Sender), message.Content);
+            if (next is not GroupMembers change || change.Joined.Count + change.Gone.Count == 0) continue;
+            // The first events list those that were there, which Corosync does not report as joined.
+            var joined = isMember ? change.Joined : change.Joined.Except(change.Met);
+            isMember |= change.Joined.Contains(group.Own);
+            if (isMember)
+                listener.OnMembers(
+                    [.. change.Members.Select(member => PeerOf(member.Call, member))],
+                    [.. joined.Select(member => PeerOf(member.Call, member))],
+                    [.. change.Gone.Select(gone => PeerOf(gone.Member.Call, gone.Member).Gone(gone.Because))]);
+        }
+
+        GroupPeer PeerOf(Groups.ProgramCall call, GroupMember? member) =>
+            new(IdOf(call.Node.Index), member?.Process?.Id ?? 0, call.Number, call == group.Own?.Call ? 1 : 0);
+    }
+
+    private async IAsyncEnumerable<MembershipTold> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    {
+        // The client's own watch would reconnect, and so hide a gap.
+        using var connection = await cluster.ConnectAsync(cancellation);
+        await connection.AskAsync(new WatchMembership(), cancellation);
+        while (await connection.ReadAsync(cancellation) is { Answer: MembershipTold view }) yield return view;
+        throw new NodeUnavailableException("the node has ended, or this client did not read its views in time");
+    }
+
+    /// <summary>As in alerts: Corosync has no node 0.</summary>
+    private static uint IdOf(int number) => (uint)number + 1;
+}
