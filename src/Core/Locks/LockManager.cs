@@ -25,6 +25,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly OwnLocks _locks = new();
     private readonly LockWishes _wishes;
     private readonly LockPrograms _programs;
+    private readonly PendingReleases _releases;
     private readonly LockPurges _purges;
     private readonly LockReport _report;
     private readonly LockLists _lists = new();
@@ -42,8 +43,9 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         _post = new LockPost(self);
         _search = new MasterSearch();
         _wishes = new LockWishes(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
-        _programs = new LockPrograms(_locks, _wishes, _node);
-        _purges = new LockPurges(_locks, _wishes, _node);
+        _releases = new PendingReleases(_post);
+        _programs = new LockPrograms(_locks, _wishes, _releases, _node);
+        _purges = new LockPurges(_locks, _wishes, _releases, _node);
         _report = new LockReport(self, _locks, _delegated, _node);
     }
 
@@ -151,6 +153,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
         TakeOwnPost(effects);
+        _releases.Advance(effects);
     }
 
     public void Describe(StateText state)
@@ -198,6 +201,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     {
         Invariant.That(view.Contains(_self));
         _post.Clear();
+        _releases.OnNewView(effects);
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
         // The others may have granted locks without a node that leaves, or whose lease has ended.
         var legacy = _programs.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];

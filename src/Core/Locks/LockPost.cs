@@ -18,10 +18,17 @@ internal sealed class LockPost(NodeId self)
     private Box?[]? _boxes;
     private NodeSet _to;
     private bool _isDue;
+    private ViewId _view;
+
+    // The masters that have given no receipt for the last release that was sent to them.
+    private NodeSet _unconfirmed;
 
     public NodeId Self => self;
 
     public bool IsCongested => _boxes?.Any(box => box?.Ready.Count > Link.MaxQueued) == true;
+
+    /// <summary>Nothing waits for <see cref="Send"/>.</summary>
+    public bool IsFlushed => _to.IsEmpty;
 
     /// <summary>For the master of a name.</summary>
     public void Add(NodeId master, LockOrder order, Effects effects) => SendSoon(master, effects).Orders.Add(order);
@@ -54,12 +61,13 @@ internal sealed class LockPost(NodeId self)
     }
 
     /// <summary>A new view begins. What was not said is found out anew in it.</summary>
-    public void Clear() => (_boxes, _to) = (null, NodeSet.Empty);
+    public void Clear() => (_boxes, _to, _unconfirmed) = (null, NodeSet.Empty, NodeSet.Empty);
 
     /// <param name="last">See <see cref="LocksOrdered.Last"/>.</param>
     public void Send(ViewId view, ulong last, Effects effects)
     {
         Invariant.That(_isDue && !_to.Contains(self));
+        _view = view;
         foreach (var node in _to)
         {
             var box = BoxOf(node);
@@ -68,6 +76,8 @@ internal sealed class LockPost(NodeId self)
             foreach (var message in box.Others) box.Ready.Enqueue(message);
             foreach (var some in box.Orders.Chunk(LockLimits.Parts))
                 box.Ready.Enqueue(new LocksOrdered(view, some, last));
+            if (box.Orders.Exists(order => order.Kind is LockOrderKind.Release or LockOrderKind.Abandon))
+                (box.LastRelease, _unconfirmed) = (box.Sent + (ulong)box.Ready.Count, _unconfirmed + node);
             box.Clear();
             Transmit(node, effects);
         }
@@ -90,10 +100,27 @@ internal sealed class LockPost(NodeId self)
 
     public void OnReceipt(NodeId from, LockReceipt receipt, Effects effects)
     {
-        Invariant.That(receipt.Count > BoxOf(from).Received && receipt.Count % Batch == 0);
-        BoxOf(from).Received = receipt.Count;
+        var box = BoxOf(from);
+        Invariant.That(receipt.Count > box.Received && receipt.Count <= box.Requested);
+        box.Received = receipt.Count;
+        if (box.Received >= box.LastRelease) _unconfirmed -= from;
         Transmit(from, effects);
     }
+
+    /// <summary>Has the masters confirm all releases so far.</summary>
+    public PostMark[] RequestReceipts(Effects effects)
+    {
+        Invariant.That(IsFlushed);
+        foreach (var node in _unconfirmed)
+        {
+            BoxOf(node).Awaited = BoxOf(node).LastRelease;
+            Transmit(node, effects);
+        }
+
+        return _unconfirmed.Select(node => new PostMark(node, BoxOf(node).LastRelease));
+    }
+
+    public bool HasReceipts(PostMark[] marks) => marks.All(mark => BoxOf(mark.Node).Received >= mark.Serial);
 
     private void Transmit(NodeId node, Effects effects)
     {
@@ -102,9 +129,12 @@ internal sealed class LockPost(NodeId self)
         while (box.Sent - box.Received < Window && box.Ready.TryDequeue(out var message))
         {
             effects.Send(node, message with { Serial = ++box.Sent });
-            if (box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(message.View, box.Sent));
+            if (box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(_view, box.Requested = box.Sent));
         }
 
+        // One extra request at a time, so that many releases do not double the messages on the link.
+        if (box.Awaited > box.Received && box.Requested == box.Received)
+            effects.Send(node, new LockReceiptWanted(_view, box.Requested = box.Sent));
         Invariant.That(box.Sent - box.Received <= Window);
     }
 
@@ -133,6 +163,15 @@ internal sealed class LockPost(NodeId self)
 
         public ulong Received { get; set; }
 
+        /// <summary>The serial of the last message for which a receipt was requested.</summary>
+        public ulong Requested { get; set; }
+
+        /// <summary>The serial of the last message with a release.</summary>
+        public ulong LastRelease { get; set; }
+
+        /// <summary>The serial of the last message for whose receipt a client waits.</summary>
+        public ulong Awaited { get; set; }
+
         /// <summary>How many messages of that node have come without a gap.</summary>
         public ulong Accepted { get; set; }
 
@@ -144,3 +183,6 @@ internal sealed class LockPost(NodeId self)
         }
     }
 }
+
+/// <summary>The messages to a node up to a serial.</summary>
+internal readonly record struct PostMark(NodeId Node, ulong Serial);

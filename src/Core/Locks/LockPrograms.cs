@@ -7,7 +7,8 @@ namespace Ocf.Locks;
 /// Takes the requests of the programs on this node (paper 4.5). Parents, children and orphans are a matter of this node
 /// alone: to a master they are locks like all others.
 /// </summary>
-internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ComponentContext context)
+internal sealed class LockPrograms(
+    OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
 {
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
@@ -27,7 +28,9 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ComponentC
             ReleaseLock release => Release(release, effects),
             _ => throw new InvariantViolation("every request about a lock has a handler"),
         };
-        if (told is not null) effects.Answer(request.Call, told);
+        if (told is null) return;
+        if (request is ReleaseLock) releases.Answer(request.Call, told);
+        else effects.Answer(request.Call, told);
     }
 
     /// <summary>A program wants no more answers, or has died.</summary>

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>Has the members release orphans, when a program asks for that (paper 4.5).</summary>
-internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ComponentContext context)
+internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
 {
     private const int MaxOpen = 64;
 
@@ -55,7 +55,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ComponentCon
         ];
         foreach (var orphan in orphans) wishes.Drop(orphan, isClean: false, effects);
         Invariant.That(orphans.All(orphan => orphan.IsOver));
-        effects.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
+        releases.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
     }
 
     public void OnDone(NodeId from, PurgeDone done, Effects effects)

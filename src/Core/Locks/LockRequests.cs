@@ -74,7 +74,10 @@ public sealed partial record ConvertLock(
 [Wire(13, 22), Since(2)]
 public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : LockRequest;
 
-/// <summary>A program releases a lock, or closes a lockspace, and says what becomes of the locks below it.</summary>
+/// <summary>
+/// A program releases a lock, or closes a lockspace, and says what becomes of the locks below it.
+/// The answer comes when the masters have all releases of this node, also if the call of the lock has ended before.
+/// </summary>
 /// <param name="Lock">The number of the call that took or opened it.</param>
 [Wire(13, 23), Since(2)]
 public sealed partial record ReleaseLock(ulong Lock, ReleaseScope Scope) : LockRequest;

@@ -1,0 +1,46 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Holds back the answers to releases and purges until the masters have all releases of this node (paper 4.5). Else a
+/// client could pass the news to another node, whose request would reach the master first and find the lock busy.
+/// </summary>
+internal sealed class PendingReleases(LockPost post)
+{
+    // Their releases are not in numbered messages yet.
+    private readonly List<Reply> _unsent = [];
+    private readonly Queue<(PostMark[] Marks, Reply[] Replies)> _sent = [];
+
+    public void Answer(ClientCall call, LockTold told) => _unsent.Add(new Reply(told, call, default));
+
+    public void Send(NodeId to, PurgeDone done) => _unsent.Add(new Reply(done, default, to));
+
+    /// <summary>Called at the end of each step.</summary>
+    public void Advance(Effects effects)
+    {
+        if (_unsent.Count > 0 && post.IsFlushed)
+        {
+            _sent.Enqueue((post.RequestReceipts(effects), [.. _unsent]));
+            _unsent.Clear();
+        }
+
+        while (_sent.TryPeek(out var first) && post.HasReceipts(first.Marks)) Emit(_sent.Dequeue().Replies, effects);
+    }
+
+    /// <summary>The masters of a new view learn only of the locks that still exist.</summary>
+    public void OnNewView(Effects effects)
+    {
+        while (_sent.TryDequeue(out var first)) Emit(first.Replies, effects);
+    }
+
+    private static void Emit(Reply[] replies, Effects effects)
+    {
+        foreach (var (message, call, to) in replies)
+            if (message is ClientAnswer answer) effects.Answer(call, answer);
+            else effects.Send(to, message);
+    }
+
+    /// <summary>For the call of a client, or for the member that has asked for a purge.</summary>
+    private readonly record struct Reply(Message Message, ClientCall Call, NodeId To);
+}
