@@ -1,0 +1,52 @@
+namespace Ocf.Native;
+
+/// <summary>The subscriptions with a callback. The draft has one loop for all those of a process.</summary>
+internal static class EventLoop
+{
+    private static readonly Lock Gate = new();
+    private static readonly HashSet<int> Subscriptions = [];
+
+    // It exists while there are subscriptions, so its disposal ends the loop on every thread.
+    private static Mailbox? _mailbox;
+
+    public static void Add(int subscription)
+    {
+        lock (Gate)
+        {
+            _mailbox ??= new();
+            Subscriptions.Add(subscription);
+        }
+    }
+
+    public static void Remove(int subscription)
+    {
+        lock (Gate)
+        {
+            if (!Subscriptions.Remove(subscription) || Subscriptions.Count > 0) return;
+            _mailbox?.Dispose();
+            _mailbox = null;
+        }
+    }
+
+    public static void Post(Action callback) => Current()?.Post(callback);
+
+    public static void Run()
+    {
+        if (Current() is null)
+            throw new ErrnoException(Errno.ENOENT, "no subscription has a callback; use oc_ev_get_event");
+        while (Current() is { } mailbox)
+            try
+            {
+                mailbox.Dispatch(Timeout.Infinite);
+            }
+            catch (ErrnoException closed) when (closed.Errno == Errno.EBADF)
+            {
+                // The last subscription has ended, but its callback may have made another.
+            }
+    }
+
+    private static Mailbox? Current()
+    {
+        lock (Gate) return _mailbox;
+    }
+}

@@ -1,0 +1,109 @@
+using System.Collections.Concurrent;
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// An event descriptor of the draft (paper 4.8.3). Unlike an <see cref="EventFeed"/> it takes any source, ends with its
+/// session, keeps its file descriptor after a failure, and lets a signal end a wait.
+/// </summary>
+internal sealed class EventSubscription(
+    Session session, bool ownsSession, IEventSource source, Action<nint>? callback, nint context)
+    : SessionHandle(session)
+{
+    private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Given = [];
+
+    private readonly Mailbox _pending = new();
+    private readonly Lock _delivering = new();
+
+    // One field is enough, because the next event is posted only when this one is done.
+    private nint _taken;
+
+    public IEventSource Source => source;
+
+    public int Fd => _pending.Fd;
+
+    public static void Complete(nint given)
+    {
+        ServiceArguments.Check(Given.TryRemove(given, out var held), "this is no event, or it is already done");
+        held.Memory.Dispose();
+        held.Done.SetResult();
+    }
+
+    public nint Get(int milliseconds) => callback is null
+        ? Take(milliseconds)
+        : throw new ErrnoException(Errno.EEXIST, "this subscription has a callback; use oc_ev_handle_events");
+
+    /// <summary>By the draft no event comes afterwards, so this waits for a callback on another thread.</summary>
+    public void Unsubscribe()
+    {
+        lock (_delivering) Close();
+    }
+
+    protected override void OnOpened()
+    {
+        if (callback is not null) EventLoop.Add(Id);
+    }
+
+    protected override async Task HoldAsync()
+    {
+        await foreach (var next in Source.ReadAsync(Stopped))
+        {
+            var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _pending.Post(() => Give(next, done));
+            Notify();
+            await done.Task.WaitAsync(Stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!done.Task.IsCompleted) return;
+            // The cursor passes an event that is done, even if the program unsubscribes right afterwards.
+            using var limit = new CancellationTokenSource();
+            using var closing = Stopped.Register(() => limit.CancelAfter(CloseTimeout));
+            await Source.AcknowledgeAsync(next, limit.Token);
+            Stopped.ThrowIfCancellationRequested();
+        }
+    }
+
+    protected override void OnLost(Exception fault)
+    {
+        _pending.Fail(fault);
+        Notify();
+    }
+
+    protected override void OnClosed()
+    {
+        _pending.Dispose();
+        EventLoop.Remove(Id);
+        if (ownsSession) Session.Dispose();
+    }
+
+    private nint Take(int milliseconds) => _pending.Dispatch(milliseconds, atMost: 1) > 0
+        ? _taken
+        : throw new TimeoutException($"no event within {milliseconds} ms");
+
+    private void Give(TopicEvent next, TaskCompletionSource done)
+    {
+        var arena = new Arena();
+        _taken = CEvent.Write(next, Id, context, arena);
+        Given[_taken] = (arena, done);
+    }
+
+    private void Notify()
+    {
+        if (callback is null) return;
+        var deliver = WhileOpen(() =>
+        {
+            try
+            {
+                callback(Take(0));
+            }
+            catch
+            {
+                EventLoop.Remove(Id);
+                throw;
+            }
+        });
+        EventLoop.Post(() =>
+        {
+            lock (_delivering) deliver();
+        });
+    }
+}

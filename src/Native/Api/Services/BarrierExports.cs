@@ -1,0 +1,28 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/barrier.h</c>.</summary>
+internal static unsafe class BarrierExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "ocf_barrier_join")]
+    public static int Join(int handle, byte* name, CBarrierOptions* options, int timeout) => Posix.Call(() =>
+    {
+        var (session, limit) = (Handles.Get<Session>(handle), Arguments.Timeout(timeout));
+        var (barrier, rules) = (Arguments.Text(name), ServiceArguments.Sized(options).Read());
+        var joined = session.Ask(stop => session.Cluster.JoinBarrierAsync(barrier, rules, stop), limit);
+        return new BarrierHandle(session, joined).Open();
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_barrier_wait")]
+    public static int Wait(int barrier, byte* text, CBarrierPass** pass, int timeout) => Posix.Call(() =>
+    {
+        var passed = Handles.Get<BarrierHandle>(barrier)
+            .Enter(ServiceArguments.OptionalText(text) ?? "", Arguments.Timeout(timeout));
+        if (pass is not null) *pass = Results.Give<CBarrierPass>(arena => [CBarrierPass.Of(passed, arena)]);
+        return passed.IsSerial ? 1 : 0;
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_barrier_leave")]
+    public static int Leave(int barrier) => Posix.Do(() => Handles.Remove<BarrierHandle>(barrier).Close());
+}

@@ -1,0 +1,26 @@
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>What <c>ocf_barrier_join</c> returns.</summary>
+internal sealed class BarrierHandle(Session session, ClusterBarrier barrier) : SessionHandle(session)
+{
+    public BarrierPass Enter(string text, TimeSpan timeout)
+    {
+        try
+        {
+            return Guard(() => Session.Ask(stop => barrier.EnterAsync(text, stop), timeout));
+        }
+        catch (ErrnoException fault) when (fault.Errno is Errno.EPIPE or Errno.ECONNRESET)
+        {
+            Lose(fault);
+            throw;
+        }
+    }
+
+    protected override async Task HoldAsync()
+    {
+        await using var leaving = barrier;
+        await Task.Delay(Timeout.Infinite, Stopped);
+    }
+}

@@ -1,0 +1,44 @@
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>What <c>ocf_election_join</c> returns.</summary>
+internal sealed class Candidate(
+    Session session, Func<CancellationToken, Task<Hold>> lead, CElectionOptions callbacks, nint context)
+    : SessionHandle(session)
+{
+    private volatile Term? _term;
+
+    public ulong GetToken()
+    {
+        if (_term is { } term) return IsOver(term) ? throw LeadLost() : term.Token;
+        ThrowIfOver();
+        throw new ErrnoException(Errno.EAGAIN, "this candidate does not lead yet");
+    }
+
+    protected override async Task HoldAsync()
+    {
+        await using var hold = await lead(Stopped);
+        var term = _term = new Term(hold.Token, hold.Lost);
+        Session.Mailbox.Post(WhileOpen(() => Announce(term)));
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(Stopped, term.Lost);
+        await Task.Delay(Timeout.Infinite, over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Lose(LeadLost());
+    }
+
+    // A leader must stop at once, so there is no time to probe the node for the cause.
+    protected override unsafe void OnLost(Exception fault) =>
+        PostLoss(_term is null ? fault : LeadLost(), callbacks.Lost, context);
+
+    private static ErrnoException LeadLost() =>
+        new(Errno.ECONNRESET, "the lead is lost: its node or lease has ended, or an administrator has removed it");
+
+    private bool IsOver(Term term) => term.Lost.IsCancellationRequested || Session.Ended.IsCancellationRequested;
+
+    private unsafe void Announce(Term term)
+    {
+        if (!IsOver(term)) callbacks.Elected(Id, term.Token, context);
+    }
+
+    private sealed record Term(ulong Token, CancellationToken Lost);
+}

@@ -1,0 +1,52 @@
+using System.Runtime.InteropServices;
+using Ocf.Client;
+using Ocf.Groups;
+using static Ocf.Native.ServiceArguments;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/election.h</c>.</summary>
+internal static unsafe class ElectionExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "ocf_election_join")]
+    public static int Join(int handle, byte* name, CElectionOptions* options, nint context) => Posix.Call(() =>
+    {
+        var (session, election, given) = (Handles.Get<Session>(handle), Arguments.Text(name), Sized(options));
+        var text = OptionalText(given.Text, "text") ?? "";
+        // The client would refuse these only in the background.
+        Check(election != "", "an election needs a name");
+        TextLimit.Check(election, StateLimits.Key - "elections/".Length, "the name of an election");
+        TextLimit.Check(text, StateLimits.Value, "the text of a leader");
+        Check(given.Lease is 0 or (>= 100 and <= 3_600_000), "a lease is from 100 ms to an hour, or 0 for none");
+        Arguments.Require(given.Elected, "on_elected");
+        Arguments.Require(given.Lost, "on_lost");
+        if (session.Ended.IsCancellationRequested) throw session.EndedFault();
+        var cluster = session.Cluster;
+        return new Candidate(session, LeadAsync, given, context).Open();
+
+        Task<Hold> LeadAsync(CancellationToken stop) => given.Lease == 0
+            ? cluster.LeadAsync(election, text, stop)
+            : cluster.LeadAsync(election, TimeSpan.FromMilliseconds(given.Lease), text, stop);
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_election_token")]
+    public static int Token(int election, ulong* token) => Posix.Do(() =>
+    {
+        Arguments.Require(token);
+        *token = Handles.Get<Candidate>(election).GetToken();
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_election_leave")]
+    public static int Leave(int election) => Posix.Do(() => Handles.Remove<Candidate>(election).Close());
+}
+
+/// <summary><c>struct ocf_election_options</c></summary>
+[StructLayout(LayoutKind.Sequential)]
+internal unsafe struct CElectionOptions
+{
+    private readonly nuint _size;
+    public delegate* unmanaged<int, ulong, nint, void> Elected;
+    public delegate* unmanaged<int, Errno, nint, void> Lost;
+    public byte* Text;
+    public long Lease;
+}

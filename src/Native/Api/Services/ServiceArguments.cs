@@ -1,0 +1,42 @@
+using System.Runtime.CompilerServices;
+
+namespace Ocf.Native;
+
+/// <summary>Reads the kinds of argument that <c>ocf/service.h</c> describes.</summary>
+internal static unsafe class ServiceArguments
+{
+    /// <summary>Either text, for the length <c>OCF_TEXT</c>, or bytes.</summary>
+    public static (string? Text, byte[]? Bytes) Data(
+        byte* data, nuint length, [CallerArgumentExpression(nameof(data))] string name = "") =>
+        length == nuint.MaxValue
+            ? (Arguments.Text(data, name), null)
+            : (null, Arguments.Bytes(data, length, name).ToArray());
+
+    /// <summary>A copy of a struct that begins with its size.</summary>
+    public static T Sized<T>(T* given, [CallerArgumentExpression(nameof(given))] string name = "") where T : unmanaged
+    {
+        Arguments.Require(given, name);
+        Check(*(nuint*)given == (nuint)sizeof(T), $"set {name}->size to the struct's sizeof, which is {sizeof(T)}");
+        return *given;
+    }
+
+    public static string? OptionalText(byte* text, [CallerArgumentExpression(nameof(text))] string name = "") =>
+        text is null ? null : Arguments.Text(text, name);
+
+    public static List<string> Texts(byte** texts, int most, string name)
+    {
+        var list = new List<string>();
+        for (; texts is not null && *texts is not null; texts++)
+        {
+            Check(list.Count < most, $"{name} has at most {most} items, and ends with NULL");
+            list.Add(Arguments.Text(*texts, name));
+        }
+
+        return list;
+    }
+
+    public static void Check(bool holds, string rule)
+    {
+        if (!holds) throw new ErrnoException(Errno.EINVAL, rule);
+    }
+}

@@ -1,0 +1,68 @@
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Native;
+
+/// <summary>Blocking calls that tell a lost quorum from a lost node, which the client's exceptions do not.</summary>
+internal static class ServiceCalls
+{
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Changes the replicated state, and waits for quorum for as long as the program has asked.</summary>
+    public static T Change<T>(this Session session, Func<CancellationToken, Task<T>> change, TimeSpan timeout) =>
+        session.Wait(async cancellation =>
+        {
+            while (true)
+                try
+                {
+                    return await change(cancellation);
+                }
+                catch (NodeUnavailableException)
+                {
+                    // Nothing was changed. If the node is gone, the session ends and cancels the delay.
+                    await Task.Delay(RetryDelay, cancellation);
+                }
+        }, timeout);
+
+    /// <summary>A request at a barrier or voting group.</summary>
+    public static T Ask<T>(this Session session, Func<CancellationToken, Task<T>> call, TimeSpan timeout) =>
+        session.Wait(async cancellation =>
+        {
+            try
+            {
+                return await call(cancellation);
+            }
+            catch (Exception fault)
+            {
+                throw await session.ExplainAsync(fault);
+            }
+        }, timeout);
+
+    public static async Task<Exception> ExplainAsync(this Session session, Exception fault)
+    {
+        if (fault is OutcomeUnknownException && await HasNodeEndedAsync(session))
+            return session.EndedFault();
+        Errno? errno = fault switch
+        {
+            OutcomeUnknownException => Errno.ECONNRESET,
+            BarrierBrokenException => Errno.EPIPE,
+            RequestRefusedException { Reason: RefusalReason.Busy } => Errno.EBUSY,
+            RequestRefusedException { Reason: RefusalReason.Full } => Errno.ENOBUFS,
+            RequestRefusedException { Reason: RefusalReason.OtherRules } => Errno.EEXIST,
+            RequestRefusedException { Reason: RefusalReason.Expelled or RefusalReason.NotAdmitted } => Errno.EPERM,
+            _ => null,
+        };
+        return errno is { } known ? new ErrnoException(known, fault.Message) : fault;
+    }
+
+    /// <summary>The connections of a node that dies close in any order, so the session may not know yet.</summary>
+    private static async Task<bool> HasNodeEndedAsync(Session session)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.Ended);
+        limit.CancelAfter(ProbeTimeout);
+        Task probe = session.Cluster.GetMembershipAsync(limit.Token);
+        await probe.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return session.Ended.IsCancellationRequested || probe.Exception?.InnerException is NodeUnavailableException;
+    }
+}

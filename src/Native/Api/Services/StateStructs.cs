@@ -1,0 +1,37 @@
+using System.Text;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Native;
+
+/// <summary><c>struct ocf_state_entry</c></summary>
+internal readonly record struct CStateEntry(
+    nint Key, nint Value, nint Length, ulong Revision, ulong Created, nint Holder, StateType Type)
+{
+    public static CStateEntry[] Of(IEnumerable<Entry> entries, Arena arena) =>
+        [.. entries.Select(entry => Of(entry, arena))];
+
+    private static unsafe CStateEntry Of(Entry entry, Arena arena)
+    {
+        var value = entry.Bytes ?? Encoding.UTF8.GetBytes(entry.Value);
+        return new(
+            (nint)arena.Text(entry.Key), (nint)arena.Copy<byte>(value), value.Length, entry.Revision, entry.Created,
+            (nint)arena.Text(entry.Holder), entry.Type);
+    }
+}
+
+/// <summary><c>struct ocf_state_update</c></summary>
+internal readonly record struct CStateUpdate(
+    ulong Revision, nint Entries, nint EntryCount, nint Deleted, nint DeletedCount, int IsSnapshot)
+{
+    public static unsafe CStateUpdate Of(StateUpdate update, Arena arena) => new(
+        update.Revision, (nint)arena.Copy<CStateEntry>(CStateEntry.Of(update.Entries, arena)), update.Entries.Count,
+        (nint)arena.Copy<nint>([.. update.Removed.Select(key => (nint)arena.Text(key))]), update.Removed.Count,
+        update.IsWhole ? 1 : 0);
+}
+
+internal unsafe struct StateCallbacks
+{
+    public delegate* unmanaged<int, CStateUpdate*, nint, void> Changed;
+    public delegate* unmanaged<int, Errno, nint, void> Lost;
+}

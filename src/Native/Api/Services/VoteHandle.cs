@@ -1,0 +1,90 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Native;
+
+/// <summary>What <c>ocf_vote_join</c> returns.</summary>
+internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOptions callbacks, nint context)
+    : SessionHandle(session)
+{
+    private readonly Lock _proposing = new();
+    private bool _hasProposal;
+
+    public void Propose(Proposal proposal, Action<Errno, VoteDecided?> done)
+    {
+        lock (_proposing)
+        {
+            ThrowIfOver();
+            if (_hasProposal) throw new ErrnoException(Errno.EBUSY, "the last proposal is not done; dispatch first");
+            _ = FinishAsync(group.ProposeAsync(proposal, Stopped), done);
+            _hasProposal = true;
+        }
+    }
+
+    public void Cast(Ballot ballot, TimeSpan timeout)
+    {
+        if (!Guard(() => Session.Ask(stop => group.VoteAsync(ballot, stop), timeout)))
+            throw new ErrnoException(
+                Errno.ESTALE, $"phase {ballot.Phase} of proposal {ballot.Number} does not wait for this voter");
+    }
+
+    protected override void OnOpened() => Session.Mailbox.Post(WhileOpen(() => Deliver(group.Joined)));
+
+    protected override async Task HoldAsync()
+    {
+        await using var leaving = group;
+        try
+        {
+            await foreach (var answer in group.ReadAsync(Stopped))
+                await PostAsync(() => Deliver(answer));
+        }
+        catch (Exception fault)
+        {
+            // Before the group is disposed, or a call in between would fail as if the program had left.
+            Lose(await Session.ExplainAsync(fault));
+        }
+    }
+
+    protected override unsafe void OnLost(Exception fault) => PostLoss(fault, callbacks.Lost, context);
+
+    private async Task FinishAsync(Task<VoteDecided> proposed, Action<Errno, VoteDecided?> done)
+    {
+        try
+        {
+            var decided = await proposed;
+            Finish(() => done(0, decided));
+        }
+        catch (Exception fault)
+        {
+            var explained = await Session.ExplainAsync(fault);
+            if (fault is RequestRefusedException { Reason: not RefusalReason.Expelled })
+                Finish(() => done(Posix.Report(explained), null));
+            else
+                Lose(explained);
+        }
+    }
+
+    private void Finish(Action callback) => Session.Mailbox.Post(WhileOpen(() =>
+    {
+        lock (_proposing) _hasProposal = false;
+        callback();
+    }));
+
+    private unsafe void Deliver(ClientAnswer answer)
+    {
+        using var arena = new Arena();
+        switch (answer)
+        {
+            case VotersTold told when callbacks.Members is not null:
+                callbacks.Members(Id, CVoteMembers.Write(told, arena), context);
+                break;
+            case VoteAsked asked when callbacks.Asked is not null:
+                callbacks.Asked(Id, CVoteRound.Write(asked, arena), context);
+                break;
+            case VoteDecided decided when callbacks.Decided is not null:
+                callbacks.Decided(Id, CVoteRound.Write(decided, arena), context);
+                break;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using System.Runtime.InteropServices;
+using Ocf.Groups;
+using static Ocf.Native.ServiceArguments;
+
+namespace Ocf.Native;
+
+/// <summary><c>struct ocf_vote_options</c></summary>
+[StructLayout(LayoutKind.Sequential)]
+internal unsafe struct CVoteOptions
+{
+    private readonly nuint _size;
+    public delegate* unmanaged<int, CVoteMembers*, nint, void> Members;
+    public delegate* unmanaged<int, CVoteRound*, nint, void> Asked;
+    public delegate* unmanaged<int, CVoteRound*, nint, void> Decided;
+    public delegate* unmanaged<int, Errno, nint, void> Lost;
+    public byte* Text;
+    public long Weight;
+}
+
+/// <summary><c>struct ocf_vote_proposal</c></summary>
+internal readonly record struct CProposal(
+    nuint Size, nint Text, nint State, ulong Expel, int PhaseTimeout, int Needed, int Quorum, uint Flags)
+{
+    private const uint Majority = 1, DefaultApprove = 2, NoVote = 4;
+
+    public unsafe Proposal Read()
+    {
+        if (Flags > (Majority | DefaultApprove | NoVote))
+            throw new ErrnoException(Errno.ENOTSUP, $"flags has an unknown bit: 0x{Flags:x}");
+        Check(Has(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0,
+            "a proposal has either a phase_timeout above zero, or OCF_PROPOSAL_NO_VOTE");
+        return new(
+            OptionalText((byte*)Text, "text") ?? "", Has(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout),
+            OptionalText((byte*)State, "state"), Has(DefaultApprove), Has(Majority), Needed, Quorum, Expel);
+    }
+
+    private bool Has(uint flag) => (Flags & flag) != 0;
+}
+
+/// <summary><c>struct ocf_voter</c></summary>
+internal readonly record struct CVoter(ulong Id, nint Node, nint Text, int Weight)
+{
+    public static unsafe CVoter Of(Voter voter, Arena arena) =>
+        new(voter.Id, (nint)arena.Text(voter.Node), (nint)arena.Text(voter.Text), voter.Weight);
+}
+
+/// <summary><c>struct ocf_vote_members</c></summary>
+internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voters, nint VoterCount)
+{
+    public static unsafe CVoteMembers* Write(VotersTold told, Arena arena)
+    {
+        var voters = (nint)arena.Copy<CVoter>([.. told.Voters.Select(voter => CVoter.Of(voter, arena))]);
+        return arena.Copy<CVoteMembers>([new(told.Own, (nint)arena.Text(told.State), voters, told.Voters.Count)]);
+    }
+}
+
+/// <summary><c>struct ocf_vote_round</c></summary>
+internal readonly unsafe record struct CVoteRound(
+    ulong Number, int Phase, int Outcome, nint Text, nint State, ulong Expel, nint Applicant, nint Ballots,
+    nint BallotCount)
+{
+    private const int Open = 0, Approved = 1, Rejected = 2, NoQuorum = 3;
+
+    public static CVoteRound* Write(VoteAsked asked, Arena arena) => Write(asked, Open, asked.Proposal.State, arena);
+
+    public static CVoteRound* Write(VoteDecided decided, Arena arena) => Write(
+        new(decided.Number, decided.Phase, decided.Proposal, decided.Votes),
+        decided.IsApproved ? Approved : decided.LacksQuorum ? NoQuorum : Rejected, decided.State, arena);
+
+    private static CVoteRound* Write(VoteAsked phase, int outcome, string? state, Arena arena)
+    {
+        var ballots = phase.Votes.Select(
+            vote => new CBallot(CVoter.Of(vote.Voter, arena), (nint)arena.Text(vote.Message), vote.Vote, vote.Source));
+        var applicant = phase.Applicant is { } voter ? arena.Copy([CVoter.Of(voter, arena)]) : null;
+        var round = new CVoteRound(
+            phase.Number, phase.Phase, outcome, (nint)arena.Text(phase.Proposal.Text), (nint)arena.Text(state),
+            phase.Proposal.Expel, (nint)applicant, (nint)arena.Copy<CBallot>([.. ballots]), phase.Votes.Count);
+        return arena.Copy([round]);
+    }
+
+    private readonly record struct CBallot(CVoter Voter, nint Message, Vote Choice, VoteSource Source);
+}

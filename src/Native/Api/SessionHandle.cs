@@ -1,0 +1,129 @@
+namespace Ocf.Native;
+
+/// <summary>A handle that holds something in the background, until it is closed or lost, or its session ends.</summary>
+internal abstract class SessionHandle(Session session)
+{
+    /// <summary>A program may exit right after a close, which must therefore reach a node that answers.</summary>
+    protected static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lock _losing = new();
+    private CancellationTokenRegistration _onEnded;
+    private CancellationTokenRegistration _onClosed;
+    private volatile Exception? _loss;
+    private volatile bool _isSilent;
+    private bool _isClosed;
+
+    public int Id { get; private set; }
+
+    protected Session Session => session;
+
+    protected CancellationToken Stopped => _stop.Token;
+
+    public int Open()
+    {
+        Id = Handles.Add(this);
+        OnOpened();
+        _onClosed = session.Closed.Register(Cancel);
+        _onEnded = session.Ended.Register(() => Lose(session.EndedFault()));
+        _ = HoldUntilLostAsync();
+        return Id;
+    }
+
+    public void Close()
+    {
+        Cancel();
+        _released.Task.Wait(CloseTimeout);
+    }
+
+    /// <summary>Releases what it holds when it is stopped. An exception is the loss of the handle.</summary>
+    protected abstract Task HoldAsync();
+
+    protected virtual void OnOpened()
+    {
+    }
+
+    protected virtual void OnLost(Exception fault)
+    {
+    }
+
+    protected virtual void OnClosed()
+    {
+    }
+
+    protected void Lose(Exception fault)
+    {
+        // The session's end waits here, so that its mailbox fails only after the callback is posted.
+        lock (_losing)
+        {
+            if (_loss is not null || _isClosed) return;
+            _loss = fault;
+            OnLost(fault);
+        }
+
+        _ = _stop.CancelAsync();
+    }
+
+    protected void ThrowIfOver()
+    {
+        if (_isClosed) throw new ErrnoException(Errno.EBADF, "the handle was closed");
+        if (_loss is { } loss) throw loss;
+    }
+
+    /// <summary>A call that fails because the handle is closed or lost reports that.</summary>
+    protected T Guard<T>(Func<T> call)
+    {
+        try
+        {
+            ThrowIfOver();
+            return call();
+        }
+        catch
+        {
+            ThrowIfOver();
+            throw;
+        }
+    }
+
+    /// <summary>The callback is dropped once the handle is closed, or its loss was reported.</summary>
+    protected Action WhileOpen(Action callback) => () =>
+    {
+        if (!_isSilent) callback();
+    };
+
+    protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WhileOpen(callback), Stopped);
+
+    protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> lost, nint context) =>
+        session.Mailbox.Post(WhileOpen(() =>
+        {
+            _isSilent = true;
+            lost(Id, Posix.Report(fault), context);
+        }));
+
+    private void Cancel()
+    {
+        _isSilent = true;
+        if (Interlocked.Exchange(ref _isClosed, true)) return;
+        Handles.TryRemove(Id);
+        _onClosed.Unregister();
+        _onEnded.Unregister();
+        _ = _stop.CancelAsync();
+        session.DelayClose(_released.Task);
+        OnClosed();
+    }
+
+    private async Task HoldUntilLostAsync()
+    {
+        try
+        {
+            await HoldAsync();
+        }
+        catch (Exception fault)
+        {
+            Lose(session.Ended.IsCancellationRequested ? session.EndedFault() : fault);
+        }
+
+        _released.SetResult();
+    }
+}
