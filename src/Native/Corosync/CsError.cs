@@ -14,6 +14,7 @@ internal enum CsError
     NameTooLong = 13,
     Exist = 14,
     NotSupported = 19,
+    BadFlags = 25,
     TooBig = 26,
     NoSections = 27,
 }

@@ -12,6 +12,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
         var created = create();
         try
         {
+            PacemakerGuard.Attach(created);
             start?.Invoke(created);
             *handle = created.Id = Handles.Add(created);
         }

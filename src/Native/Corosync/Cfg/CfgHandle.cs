@@ -1,0 +1,83 @@
+using System.Net;
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary>A <c>corosync_cfg_handle_t</c>. What is a shutdown for Corosync is a leave here.</summary>
+internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
+{
+    private const int ShutdownRequest = 0, ShutdownRegardless = 1;
+
+    private ulong? _watch;
+    private LeaveStepTold _step = new(LeaveStep.Staying, 0);
+
+    public CfgAddress[] GetAddresses(uint id) =>
+    [
+        .. from host in ReadConfiguration().Nodes[ReadNodes().Get(id).Number].Addresses
+           select new CfgAddress(Dns.GetHostAddresses(host)[0]),
+    ];
+
+    public CfgNodeStatus GetStatus(uint id, int version)
+    {
+        if (version != 1) throw new CsException(CsError.NotSupported, "only CFG_NODE_STATUS_V1 is known");
+        var (nodes, configured) = (ReadNodes(), ReadConfiguration().Nodes);
+        var node = nodes.Get(id);
+        var peer = Ask<LivenessTold>(new GetLiveness()).Peers.FirstOrDefault(each => each.Node == node.Name);
+        var isHeard = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;
+        var status = new CfgNodeStatus { Version = version, Id = NodeList.IdOf(node.Number), IsReachable = isHeard };
+        foreach (var (ring, address) in configured[node.Number].Addresses.Index())
+            status.Links[ring] = new CfgLink(
+                isHeard && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down,
+                configured[nodes.Self.Number].Addresses[ring], address);
+        return status;
+    }
+
+    public void StartTracking()
+    {
+        var hasAnswer = false;
+        lock (Gate)
+        {
+            if (_watch is not null || onShutdown == 0) return;
+            var program = string.Concat(PacemakerGuard.Program.Take(WatchLeave.MaxName / 3));
+            _watch = Begin(new WatchLeave(program), told =>
+            {
+                OnStep(AnswerOf<LeaveStepTold>(told));
+                hasAnswer = true;
+            });
+        }
+
+        Await(() => hasAnswer);
+    }
+
+    public void StopTracking()
+    {
+        lock (Gate)
+        {
+            ThrowIfFailed();
+            if (_watch is { } watch) Cancel(watch);
+            _watch = null;
+        }
+    }
+
+    public void Reply(bool agrees)
+    {
+        lock (Gate)
+        {
+            ThrowIfFailed();
+            if (_watch is not { } watch || _step.Step is not (LeaveStep.Validate or LeaveStep.Start))
+                throw new CsException(CsError.NotExist, "no shutdown waits for a reply");
+            Begin(new FinishLeaveStep(watch, _step.Number, agrees ? "" : "stop it first"), _ => { });
+        }
+    }
+
+    private void OnStep(LeaveStepTold told)
+    {
+        var wasAsked = _step.Step == LeaveStep.Validate;
+        _step = told;
+        if (told.Step == LeaveStep.Validate) Notify(ShutdownRequest);
+        else if (told.Step == LeaveStep.Start && wasAsked) Reply(agrees: true);
+        else if (told.Step == LeaveStep.Start) Notify(ShutdownRegardless);
+    }
+
+    private void Notify(int kind) => Post(() => ((delegate* unmanaged<long, int, void>)onShutdown)(Id, kind));
+}

@@ -1,0 +1,58 @@
+using System.Collections.Concurrent;
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>A <c>cmap_handle_t</c>. Each read asks the node, and an iteration shows one moment.</summary>
+internal sealed class CmapHandle : NodeHandle
+{
+    private readonly ConcurrentDictionary<long, ConcurrentQueue<CmapEntry>> _iterations = [];
+    private long _lastIteration;
+
+    public CmapEntry Get(string key) => Read().FirstOrDefault(entry => entry.Key == key)
+        ?? throw new CsException(CsError.NotExist, $"there is no key {key}");
+
+    public byte[] Get(string key, CmapType type) => Get(key) is var entry && entry.Type == type
+        ? entry.Value
+        : throw new CsException(CsError.InvalidParam, $"{key} has the type {entry.Type}");
+
+    public long BeginIteration(string prefix)
+    {
+        var iteration = Interlocked.Increment(ref _lastIteration);
+        _iterations[iteration] = new(Read().Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal))
+            .OrderBy(entry => entry.Key, StringComparer.Ordinal));
+        return iteration;
+    }
+
+    public CmapEntry Next(long iteration) =>
+        !_iterations.TryGetValue(iteration, out var rest) ? throw Unknown(iteration)
+        : rest.TryDequeue(out var entry) ? entry
+        : throw new CsException(CsError.NoSections, "there are no more keys");
+
+    public void EndIteration(long iteration)
+    {
+        if (!_iterations.TryRemove(iteration, out _)) throw Unknown(iteration);
+    }
+
+    private static CsException Unknown(long iteration) => new(CsError.BadHandle, $"there is no iteration {iteration}");
+
+    /// <summary>Lazy, so that the keys of the status cost no cluster file.</summary>
+    private IEnumerable<CmapEntry> Read()
+    {
+        var nodes = ReadNodes();
+        foreach (var entry in CmapKeys.Of(nodes)) yield return entry;
+        foreach (var entry in ReadIfAdministrator(nodes)) yield return entry;
+    }
+
+    private IEnumerable<CmapEntry> ReadIfAdministrator(NodeList nodes)
+    {
+        try
+        {
+            return CmapKeys.Of(ReadConfiguration(), nodes);
+        }
+        catch (RequestRefusedException refusal) when (refusal.IsForbidden)
+        {
+            return [];
+        }
+    }
+}

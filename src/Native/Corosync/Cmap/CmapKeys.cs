@@ -1,0 +1,61 @@
+using System.Text;
+using Ocf.Configuration;
+
+namespace Ocf.Native;
+
+/// <summary>The values of <c>cmap_value_types_t</c> that some key has.</summary>
+internal enum CmapType
+{
+    Other = 0,
+    UInt8 = 2,
+    UInt32 = 6,
+    String = 11,
+}
+
+/// <summary>A key, and its value as C stores it.</summary>
+internal sealed record CmapEntry(string Key, CmapType Type, byte[] Value);
+
+/// <summary>The keys of cmap_keys(7) that mean something under Ocf.</summary>
+internal static class CmapKeys
+{
+    public static IEnumerable<CmapEntry> Of(NodeList nodes)
+    {
+        yield return Text("totem.cluster_name", nodes.Details.Cluster);
+        // Programs ask this to learn whether libvotequorum answers.
+        yield return Text("quorum.provider", "corosync_votequorum");
+        yield return Number("runtime.votequorum.this_node_id", NodeList.IdOf(nodes.Self.Number));
+        foreach (var (place, node) in nodes.All.Index())
+        {
+            var id = NodeList.IdOf(node.Number);
+            if (node == nodes.Self) yield return Number("nodelist.local_node_pos", place);
+            yield return Text($"nodelist.node.{place}.name", node.Name);
+            yield return Number($"nodelist.node.{place}.nodeid", id);
+            yield return Text($"runtime.members.{id}.status", node.IsMember ? "joined" : "left");
+        }
+    }
+
+    public static IEnumerable<CmapEntry> Of(ClusterConfiguration cluster, NodeList nodes)
+    {
+        yield return Number("runtime.config.totem.token", (long)cluster.Timing.Token.TotalMilliseconds);
+        yield return Number("runtime.config.totem.consensus", (long)cluster.Timing.Consensus.TotalMilliseconds);
+        yield return Flag("quorum.two_node", cluster.Quorum.TwoNode);
+        yield return Flag("quorum.wait_for_all", cluster.Quorum.Waits);
+        foreach (var (place, node) in cluster.MemberNodes.Select(id => cluster.Nodes[id.Index]).Index())
+        {
+            yield return Number($"nodelist.node.{place}.quorum_votes", node.Votes);
+            foreach (var (ring, address) in node.Addresses.Index())
+            {
+                yield return Text($"nodelist.node.{place}.ring{ring}_addr", address);
+                if (node.Name == nodes.Self.Name) yield return Text($"totem.interface.{ring}.bindnetaddr", address);
+            }
+        }
+    }
+
+    private static CmapEntry Text(string key, string value) =>
+        new(key, CmapType.String, Encoding.UTF8.GetBytes(value + '\0'));
+
+    private static CmapEntry Number(string key, long value) =>
+        new(key, CmapType.UInt32, BitConverter.GetBytes((uint)value));
+
+    private static CmapEntry Flag(string key, bool value) => new(key, CmapType.UInt8, [Convert.ToByte(value)]);
+}

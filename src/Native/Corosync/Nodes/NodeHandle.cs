@@ -1,0 +1,40 @@
+using Ocf.Changes;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Native;
+
+/// <summary>A handle that describes the cluster's nodes, from the status and the cluster file.</summary>
+internal abstract class NodeHandle : CorosyncHandle
+{
+    // Nothing that the other members would add is needed.
+    private static readonly TimeSpan NoWait = TimeSpan.FromMilliseconds(1);
+
+    public NodeList ReadNodes() =>
+        StatusTold.Join(AskAll<StatusTold>(new GetStatus(IsDetailed: true, NoWait))) is { Details: { } details } status
+            ? new NodeList([.. status.Nodes.Where(node => !node.IsRemote)], details)
+            : throw new CsException(CsError.NotSupported, "the node runs an earlier release");
+
+    /// <summary>Only for administrators.</summary>
+    protected ClusterConfiguration ReadConfiguration()
+    {
+        var parts = AskAll<ConfigurationTold>(new GetConfiguration(0, TimeSpan.FromSeconds(30)));
+        return ClusterFileReader.Read([.. parts.SelectMany(each => each.Part.Bytes.ToArray())], "").Value?.Cluster
+            ?? throw new CsException(CsError.NotSupported, "this library cannot read the node's cluster file");
+    }
+
+    protected static T AnswerOf<T>(ClientTold told) where T : ClientAnswer =>
+        Connection.Accept(told)?.Answer as T ?? throw new NodeUnavailableException("an answer was lost");
+
+    private List<T> AskAll<T>(ClientRequest request) where T : ClientAnswer
+    {
+        List<ClientTold> parts = [];
+        Begin(request, parts.Add);
+        Await(() => parts is [.., { IsLast: true }]);
+        return parts.ConvertAll(AnswerOf<T>);
+    }
+}

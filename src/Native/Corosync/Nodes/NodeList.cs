@@ -1,0 +1,24 @@
+using Ocf.Resources;
+
+namespace Ocf.Native;
+
+/// <summary>The configured nodes that can be members, in the order of their numbers.</summary>
+internal sealed record NodeList(IReadOnlyList<NodeSummary> All, StatusDetails Details)
+{
+    public NodeSummary Self => Find(Details.Node)
+        ?? throw new CsException(CsError.NotSupported, "a remote node has no membership");
+
+    /// <summary>Unlike for Ocf's own clients, one node of a pair has quorum before it fences.</summary>
+    public bool IsQuorate => Details is { IsQuorate: true, HasLeft: false };
+
+    /// <summary>Corosync reserves the id 0.</summary>
+    public static uint IdOf(int number) => (uint)number + 1;
+
+    public NodeSummary? Find(string name) => All.Cast<NodeSummary?>().FirstOrDefault(node => node?.Name == name);
+
+    /// <param name="id">Zero for this node.</param>
+    public NodeSummary Get(uint id) => id == 0
+        ? Self
+        : All.Where(node => IdOf(node.Number) == id).Cast<NodeSummary?>().FirstOrDefault()
+            ?? throw new CsException(CsError.NotExist, $"no node has the id {id}");
+}

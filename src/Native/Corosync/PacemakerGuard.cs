@@ -1,0 +1,67 @@
+using System.Runtime.InteropServices;
+using Ocf.Client;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// Keeps Pacemaker off a cluster in which Ocf has fence devices or resources: two managers would fence each other's
+/// survivors, and start a resource twice. Other programs may use the libraries beside Ocf's manager.
+/// </summary>
+internal static partial class PacemakerGuard
+{
+    private const int DaemonCritical = 3 << 3 | 2;
+
+    private static readonly TimeSpan NoWait = TimeSpan.FromMilliseconds(1), Timeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    public static string Program { get; } = Path.GetFileName(Environment.ProcessPath) ?? "";
+
+    /// <summary>Refuses the handle now, or fails it after a later change.</summary>
+    public static void Attach(CorosyncHandle handle)
+    {
+        if (Program is not ("pacemakerd" or "pacemaker-controld" or "pacemaker-fenced")) return;
+        var cluster = new Cluster(handle.SocketPath);
+        _ = WatchAsync(cluster, handle, CheckAsync(cluster, handle.Ended).GetAwaiter().GetResult());
+    }
+
+    /// <summary>Returns the revision that was checked.</summary>
+    private static async Task<ulong> CheckAsync(Cluster cluster, CancellationToken ended)
+    {
+        var status = await cluster.GetStatusAsync(NoWait, null, ended).WaitAsync(Timeout, ended).ConfigureAwait(false);
+        var conflict = status.Details.Devices.Select(device => $"fences with '{device.Id}'")
+            .Concat(status.Resources.Select(resource => $"manages '{resource.Id}'")).FirstOrDefault();
+        if (conflict is null) return status.Details.Revision;
+        var reason = $"ocf: {Program} must not run here, because Ocf {conflict}; "
+            + "disable Pacemaker, or remove 'fencing' and 'resources' from the cluster file";
+        // Pacemaker would log only an error number, and its unit discards the standard error.
+        Syslog(DaemonCritical, "%s", reason);
+        Print(2, "%s\n", reason);
+        throw new CsException(CsError.Access, reason);
+    }
+
+    private static async Task WatchAsync(Cluster cluster, CorosyncHandle handle, ulong revision)
+    {
+        try
+        {
+            while (true)
+            {
+                // Only administrators hear of a change at once. The fencer is one.
+                await (Environment.IsPrivilegedProcess
+                    ? cluster.Configuration.WaitForAsync(revision + 1, Timeout, handle.Ended)
+                    : Task.CompletedTask).ConfigureAwait(false);
+                revision = await CheckAsync(cluster, handle.Ended).ConfigureAwait(false);
+                await Task.Delay(PollInterval, handle.Ended).ConfigureAwait(false);
+            }
+        }
+        catch (Exception fault)
+        {
+            handle.Fail(fault);
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "syslog", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial void Syslog(int priority, string format, string text);
+
+    [LibraryImport("libc", EntryPoint = "dprintf", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Print(int fd, string format, string text);
+}

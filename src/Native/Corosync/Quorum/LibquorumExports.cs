@@ -1,0 +1,49 @@
+using System.Runtime.InteropServices;
+using Calls = Ocf.Native.HandleCalls<Ocf.Native.QuorumHandle>;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>corosync/quorum.h</c>.</summary>
+internal static unsafe class LibquorumExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "quorum_initialize")]
+    public static CsError Initialize(long* handle, nint* callbacks, uint* type) => Open(handle, 0, callbacks, type, 0);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_model_initialize")]
+    public static CsError InitializeModel(long* handle, int model, nint* data, uint* type, nint context) =>
+        model is 0 or 1 ? Open(handle, model, data is null ? null : data + 1, type, context) : CsError.InvalidParam;
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_getquorate")]
+    public static CsError GetQuorate(long handle, int* quorate) =>
+        Calls.Get(handle, quorate, open => open.ReadNodes().IsQuorate ? 1 : 0);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_trackstart")]
+    public static CsError StartTracking(long handle, Tracking flags) =>
+        Calls.Do(handle, open => open.StartTracking(flags));
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_trackstop")]
+    public static CsError StopTracking(long handle) => Calls.Do(handle, open => open.StopTracking());
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_finalize")]
+    public static CsError Close(long handle) => Calls.Close(handle);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_fd_get")]
+    public static CsError GetFd(long handle, int* fd) => Calls.GetFd(handle, fd);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_dispatch")]
+    public static CsError Dispatch(long handle, DispatchMode mode) => Calls.Dispatch(handle, mode);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_context_get")]
+    public static CsError GetContext(long handle, nint* context) => Calls.GetContext(handle, context);
+
+    [UnmanagedCallersOnly(EntryPoint = "quorum_context_set")]
+    public static CsError SetContext(long handle, nint context) => Calls.SetContext(handle, context);
+
+    private static CsError Open(long* handle, int model, nint* callbacks, uint* type, nint context)
+    {
+        const uint quorumSet = 1;
+        if (type is not null) *type = quorumSet;
+        var (onQuorum, onMembers) = callbacks is null ? (0, 0) : (callbacks[0], model == 1 ? callbacks[1] : 0);
+        return Calls.Initialize(handle, () => new QuorumHandle(model, onQuorum, onMembers) { Context = context });
+    }
+}

@@ -1,0 +1,31 @@
+namespace Ocf.Native;
+
+/// <summary>A <c>quorum_handle_t</c>. Absent callbacks are zero.</summary>
+internal sealed unsafe class QuorumHandle(int model, nint onQuorum, nint onMembers) : TrackingHandle
+{
+    protected override bool HasMembersCallback => onMembers != 0;
+
+    protected override void NotifyMembers(QuorumView view, QuorumView before, ulong context)
+    {
+        using var arena = new Arena();
+        var (members, joined, left) = (view.Ids, view.Without(before), before.Without(view));
+        ((delegate* unmanaged<long, RingId, int, uint*, int, uint*, int, uint*, void>)onMembers)(
+            Id, view.Ring, members.Length, arena.Copy(members), joined.Length, arena.Copy(joined), left.Length,
+            arena.Copy(left));
+    }
+
+    protected override void NotifyQuorum(QuorumView view, NodeList nodes, ulong context)
+    {
+        if (onQuorum == 0) return;
+        var (quorate, count) = (view.IsQuorate ? 1 : 0, view.Members.Length);
+        fixed (uint* ids = view.Ids)
+        {
+            if (model == 0)
+                ((delegate* unmanaged<long, int, ulong, int, uint*, void>)onQuorum)(
+                    Id, quorate, view.Id.Epoch, count, ids);
+            else
+                ((delegate* unmanaged<long, int, RingId, int, uint*, void>)onQuorum)(
+                    Id, quorate, view.Ring, count, ids);
+        }
+    }
+}

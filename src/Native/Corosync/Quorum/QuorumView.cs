@@ -1,0 +1,36 @@
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary>A view in Corosync's terms.</summary>
+/// <param name="Members">In the order of their ids.</param>
+internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Incarnation)[] Members)
+{
+    public RingId Ring => new(NodeList.IdOf(Id.Founder.Index), Id.Epoch);
+
+    public uint[] Ids => [.. Members.Select(member => member.Id)];
+
+    /// <summary>Under Corosync a node is always in its own view.</summary>
+    public static QuorumView Of(NodeList nodes) => nodes.Details.View is { } view
+        ? new(
+            view.Id, nodes.IsQuorate,
+            [.. view.Members.Select(each => (NodeList.IdOf(each.Node.Index), each.Incarnation)).Order()])
+        : new(ViewId.None, false, [(NodeList.IdOf(nodes.Self.Number), 0)]);
+
+    /// <summary>Null if only a fresh status can tell: a member is new, or may be the survivor of a pair.</summary>
+    public static QuorumView? Of(MembershipTold told, NodeList nodes)
+    {
+        (uint, ulong)[] members =
+        [
+            .. from node in nodes.All
+               join member in told.Members on node.Name equals member.Name
+               select (NodeList.IdOf(node.Number), member.Incarnation),
+        ];
+        return members.Length < told.Members.Count || told is { IsQuorate: false, Members.Count: < 2 }
+            ? null
+            : new(ViewId.FromPacked(told.View), told.IsQuorate, members);
+    }
+
+    /// <summary>A node that has restarted between two views has both left and joined.</summary>
+    public uint[] Without(QuorumView other) => [.. Members.Except(other.Members).Select(member => member.Id)];
+}

@@ -1,0 +1,91 @@
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary><c>CS_TRACK_*</c>.</summary>
+[Flags]
+internal enum Tracking
+{
+    Current = 1,
+    Changes = 2,
+    ChangesOnly = 4,
+}
+
+/// <summary>What libquorum and libvotequorum share: a callback for the members, then one for their quorum.</summary>
+internal abstract class TrackingHandle : NodeHandle
+{
+    private ulong? _watch;
+
+    /// <summary>Without one, a view must not use up two dispatch calls.</summary>
+    protected abstract bool HasMembersCallback { get; }
+
+    public void StartTracking(Tracking flags, ulong context = 0)
+    {
+        if (flags is <= 0 or > (Tracking.Current | Tracking.Changes | Tracking.ChangesOnly))
+            throw new CsException(CsError.BadFlags, $"{flags} is no combination of CS_TRACK_* flags");
+        var track = new Track(this, context);
+        lock (Gate)
+        {
+            if (_watch is not null) throw new CsException(CsError.Exist, "the handle tracks already");
+            if (flags != Tracking.ChangesOnly) track.PostCurrent();
+            if (flags == Tracking.Current) return;
+            _watch = Begin(new WatchMembership(), told => track.PostChange(AnswerOf<MembershipTold>(told)));
+        }
+    }
+
+    /// <summary>False if the handle did not track.</summary>
+    public bool StopTracking()
+    {
+        lock (Gate)
+        {
+            ThrowIfFailed();
+            if (_watch is not { } watch) return false;
+            Cancel(watch);
+            _watch = null;
+            return true;
+        }
+    }
+
+    protected abstract void NotifyMembers(QuorumView view, QuorumView before, ulong context);
+
+    protected abstract void NotifyQuorum(QuorumView view, NodeList nodes, ulong context);
+
+    /// <summary>Views are completed in the dispatch call, because the handler of an answer cannot ask.</summary>
+    private sealed class Track
+    {
+        private readonly TrackingHandle _handle;
+        private readonly ulong _context;
+        private NodeList _nodes;
+        private QuorumView _view;
+        private (ulong View, bool IsQuorate) _posted;
+
+        public Track(TrackingHandle handle, ulong context)
+        {
+            (_handle, _context, _nodes) = (handle, context, handle.ReadNodes());
+            _view = QuorumView.Of(_nodes);
+            _posted = (_view.Id.Packed, _view.IsQuorate);
+        }
+
+        public void PostCurrent() => Post(() => _view, isNewView: true);
+
+        public void PostChange(MembershipTold told)
+        {
+            if (_posted == (told.View, told.IsQuorate)) return;
+            Post(() => Complete(told), isNewView: told.View != _posted.View);
+            _posted = (told.View, told.IsQuorate);
+        }
+
+        /// <summary>A status may have overtaken the watch, and rings must not go back.</summary>
+        private QuorumView Complete(MembershipTold told) => told.View < _view.Id.Packed
+            ? _view
+            : QuorumView.Of(told, _nodes) ?? QuorumView.Of(_nodes = _handle.ReadNodes());
+
+        private void Post(Func<QuorumView> complete, bool isNewView)
+        {
+            var change = new Lazy<(QuorumView Before, QuorumView View)>(() => (_view, _view = complete()));
+            if (isNewView && _handle.HasMembersCallback)
+                _handle.Post(() => _handle.NotifyMembers(change.Value.View, change.Value.Before, _context));
+            _handle.Post(() => _handle.NotifyQuorum(change.Value.View, _nodes, _context));
+        }
+    }
+}

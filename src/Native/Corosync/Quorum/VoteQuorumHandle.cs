@@ -1,0 +1,65 @@
+using Ocf.Configuration;
+
+namespace Ocf.Native;
+
+/// <summary><c>votequorum_callbacks_t</c>.</summary>
+internal readonly record struct VoteCallbacks(nint OnQuorum, nint OnExpectedVotes, nint OnMembers);
+
+/// <summary><c>struct votequorum_info</c>, up to the first bytes of the device's name.</summary>
+internal readonly record struct VoteInfo(
+    uint Id, uint State, int Votes, int Expected, int HighestExpected, int Total, int Quorum, int Flags,
+    int DeviceVotes = 0, int DeviceName = 0);
+
+/// <summary>A <c>votequorum_handle_t</c>.</summary>
+internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : TrackingHandle
+{
+    private const uint Member = 1, Dead = 2;
+    private const int TwoNode = 1, Quorate = 2, WaitForAll = 4, LastManStanding = 8, AutoTieBreaker = 16;
+
+    private int _expected;
+
+    protected override bool HasMembersCallback => callbacks.OnMembers != 0;
+
+    public void Start() => _expected = ReadTrackedVotes();
+
+    public VoteInfo GetInfo(uint id)
+    {
+        var (nodes, cluster) = (ReadNodes(), ReadConfiguration());
+        var (node, expected) = (nodes.Get(id), cluster.Nodes.Sum(each => each.Votes));
+        var total = nodes.All.Where(each => each.IsMember).Sum(each => cluster.Nodes[each.Number].Votes);
+        var majority = cluster.Quorum.TwoNode ? 1 : expected / 2 + 1;
+        var flags = (cluster.Quorum.TwoNode ? TwoNode : 0) | (nodes.IsQuorate ? Quorate : 0)
+            | (cluster.Quorum.Waits ? WaitForAll : 0) | (Has("quorum.last-man-standing") ? LastManStanding : 0)
+            | (Has("quorum.auto-tie-breaker") ? AutoTieBreaker : 0);
+        return new VoteInfo(
+            NodeList.IdOf(node.Number), node.IsMember ? Member : Dead, cluster.Nodes[node.Number].Votes, expected,
+            expected, total, nodes.IsQuorate ? Math.Min(majority, total) : majority, flags);
+
+        bool Has(string rule) => SettingList.Of(cluster).All.Any(each => each.Path == rule);
+    }
+
+    protected override void NotifyMembers(QuorumView view, QuorumView before, ulong context)
+    {
+        fixed (uint* ids = view.Ids)
+            ((delegate* unmanaged<long, ulong, RingId, int, uint*, void>)callbacks.OnMembers)(
+                Id, context, view.Ring, view.Members.Length, ids);
+    }
+
+    protected override void NotifyQuorum(QuorumView view, NodeList nodes, ulong context)
+    {
+        // Each change of the votes makes a view.
+        var expected = ReadTrackedVotes();
+        if (expected != _expected)
+            Post(() => ((delegate* unmanaged<long, ulong, int, void>)callbacks.OnExpectedVotes)(Id, context, expected));
+        _expected = expected;
+        if (callbacks.OnQuorum == 0) return;
+        var states = nodes.All.Select(node => NodeList.IdOf(node.Number))
+            .SelectMany(id => new[] { id, view.Ids.Contains(id) ? Member : Dead });
+        fixed (uint* pairs = states.ToArray())
+            ((delegate* unmanaged<long, ulong, int, int, uint*, void>)callbacks.OnQuorum)(
+                Id, context, view.IsQuorate ? 1 : 0, nodes.All.Count, pairs);
+    }
+
+    private int ReadTrackedVotes() =>
+        callbacks.OnExpectedVotes == 0 ? 0 : ReadConfiguration().Nodes.Sum(each => each.Votes);
+}
