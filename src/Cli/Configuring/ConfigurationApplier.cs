@@ -1,6 +1,7 @@
 using Ocf.Changes;
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -48,9 +49,30 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         where each.IsManaged && status.Nodes.Any(node => !node.IsInMaintenance && each.RunsOn.Contains(node.Name))
         select each.Id;
 
+    private static bool Manages(ClusterConfiguration each) => each.Fencing.Count > 0 || each.Resources.Count > 0;
+
+    /// <summary>Its libraries would disconnect Pacemaker after the change, in the middle of whatever it does.</summary>
+    private async Task RefuseBesidePacemakerAsync()
+    {
+        try
+        {
+            if (!(await cluster.Client.ListGroupsAsync(cluster.Stop)).ContainsKey(GroupName.Of("crmd\0"u8))) return;
+        }
+        catch (RequestRefusedException)
+        {
+            return; // A remote node has no groups.
+        }
+
+        terminal.Output.WriteLine(
+            "refused: Pacemaker runs on this cluster, and only one manager may fence and run resources; "
+            + "first stop Pacemaker on all nodes");
+        if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
+    }
+
     private async Task<Sent> SendAsync(ConfigurationRevision running, byte[] file, ClusterFile next, ulong expected)
     {
         var now = Read(running.File, "the running configuration");
+        if (!Manages(now.Cluster) && Manages(next.Cluster)) await RefuseBesidePacemakerAsync();
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
         string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
