@@ -6,8 +6,6 @@ namespace Ocf.Cli;
 /// <summary><c>ocf import</c>: a cluster of Pacemaker and Corosync as a <c>cluster.yaml</c>.</summary>
 internal static class ImportCommand
 {
-    private const string KeyFile = "cluster.key";
-
     public static Command Create(Terminal terminal)
     {
         var files = new Argument<string[]>("FILE")
@@ -16,12 +14,17 @@ internal static class ImportCommand
                 + "- reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
-        var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files };
+        var keep = new Option<bool>("--keep-pacemaker")
+        {
+            Description = "Replace only Corosync: leave resources and fencing to Pacemaker",
+        };
+        var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files, keep };
         command.SetAction(parsed =>
         {
-            var cluster = ClusterSource.Import(ClusterSource.Texts(parsed.GetValue(files) ?? [], terminal), terminal)
-                .Cluster;
-            var text = ClusterFileWriter.Write(cluster, KeyFile);
+            var cluster = ClusterSource.Import(ClusterSource.Texts(parsed.GetValue(files) ?? [], terminal), terminal);
+            var text = parsed.GetValue(keep)
+                ? ImportedFile.UnderPacemaker(cluster, terminal)
+                : ImportedFile.Of(cluster);
             terminal.Output.Write(text);
             // What an administrator has to mend by hand is said here, and not when the node starts.
             var again = ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");

@@ -6,12 +6,15 @@ namespace Ocf.Scenarios;
 public static class ClusterFileWriter
 {
     /// <param name="keyFile">The file with the key that the nodes share.</param>
-    public static string Write(ClusterConfiguration cluster, string keyFile)
+    public static string Write(ClusterConfiguration cluster, string keyFile) =>
+        YamlWriter.Write(Tree(cluster, keyFile));
+
+    internal static YamlMapping Tree(ClusterConfiguration cluster, string keyFile)
     {
         var text = new MappingBuilder().Add("name", cluster.Name).Add("key-file", keyFile);
         foreach (var (key, value) in ClusterWriter.Tree(cluster).Entries)
             if (key.Value != "name")
                 text.Add(key.Value, value);
-        return YamlWriter.Write(text.Mapping);
+        return text.Mapping;
     }
 }

@@ -25,6 +25,8 @@ internal sealed class ClusterImport(
     /// <summary>See <see cref="ImportedCluster.Names"/>; complete once the cluster is made.</summary>
     public Dictionary<string, string> Names { get; } = [];
 
+    public IReadOnlyDictionary<string, uint> CorosyncIds => _nodes.CorosyncIds;
+
     public ClusterConfiguration Make()
     {
         var (name, members) = (Name(), _nodes.All.Where(node => !node.IsRemote).ToList());

@@ -13,6 +13,9 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
     /// <summary>How long actions have taken, as far as the CIB has a history.</summary>
     public IReadOnlyList<RecordedAction> History { get; private init; } = [];
 
+    /// <summary>The <c>nodeid</c> of the nodes in <c>corosync.conf</c>, by their names in Ocf.</summary>
+    internal IReadOnlyDictionary<string, uint> CorosyncIds { get; private init; } = new Dictionary<string, uint>();
+
     /// <param name="cib">The name of the file with the CIB, and its text.</param>
     /// <param name="corosync">The same of <c>corosync.conf</c>; null if it is not there.</param>
     /// <exception cref="System.Xml.XmlException">The text is no CIB.</exception>
@@ -32,6 +35,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
         return new ImportedCluster(cluster, ledger.Close([.. file?.Sections ?? [], settings]))
         {
             Names = import.Names,
+            CorosyncIds = import.CorosyncIds,
             History = RecordedAction.In(cib.Text, cluster),
         };
     }

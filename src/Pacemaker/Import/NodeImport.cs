@@ -44,6 +44,9 @@ internal sealed class NodeImport
 
     public NodeSet Ids => NodeSet.FirstNodes(_nodes.Count);
 
+    /// <summary>See <see cref="ImportedCluster.CorosyncIds"/>.</summary>
+    public Dictionary<string, uint> CorosyncIds { get; } = [];
+
     public int Rings { get; }
 
     /// <summary>An address for documentation: no machine has it.</summary>
@@ -105,7 +108,7 @@ internal sealed class NodeImport
     {
         var (given, address) = (section.Take("name"), section.Take("ring0_addr") ?? "");
         var name = node?.Name ?? given ?? address;
-        section.Take("nodeid");
+        if (uint.TryParse(section.Take("nodeid") ?? node?.Id, out var id)) CorosyncIds[PlainName.Of(name)] = id;
         if (!AddressText.IsHost(address))
         {
             address = Placeholder;

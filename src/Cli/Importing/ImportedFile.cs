@@ -1,0 +1,57 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Pacemaker;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The <c>cluster.yaml</c> of each step of a migration. Both give a node the same number.</summary>
+internal static class ImportedFile
+{
+    public static string Of(ImportedCluster imported) => YamlWriter.Write(Tree(imported.Cluster, imported));
+
+    /// <summary>Only what Corosync did.</summary>
+    public static string UnderPacemaker(ImportedCluster imported, Terminal terminal)
+    {
+        var whole = imported.Cluster;
+        var members = whole.Nodes.Where(node => !node.IsRemote).ToList();
+        if (imported.CorosyncIds.Count == 0)
+            throw new CommandFailure(ExitCode.Usage, "--keep-pacemaker needs a corosync.conf with a nodelist");
+        foreach (var (former, name) in imported.Names)
+            if (former != name && members.Exists(node => node.Name == name))
+                throw new CommandFailure(
+                    ExitCode.BadConfiguration, $"Ocf cannot call a node '{former}'; first rename it in Pacemaker");
+        foreach (var (name, id) in imported.CorosyncIds.Where(_ => !KeepsIds(imported)))
+            terminal.Error.WriteLine(
+                $"warning: {name} gets the nodeid {whole.FindNode(name)?.Index + 1} for {id}, because Ocf has only the "
+                + $"ids 1 to {NodeSet.Capacity}; set its permanent attributes in Pacemaker again [setup]");
+        var cluster = new ClusterConfiguration(
+            whole.Name, [.. members.Select(node => node with { Attributes = [], Utilization = [] })], whole.Quorum,
+            whole.Timing, ClusterProperties.Default with { FencingEnabled = false }, [], [])
+        {
+            Networks = whole.Networks,
+        };
+        return YamlWriter.Write(Tree(cluster, imported).Put("access", "use", "haclient"));
+    }
+
+    /// <summary>All or none, because a tie-breaker may rely on their order.</summary>
+    private static bool KeepsIds(ImportedCluster imported) =>
+        imported.CorosyncIds.Values.Distinct().Count(id => id is > 0 and <= NodeSet.Capacity)
+        == imported.CorosyncIds.Count;
+
+    /// <summary>The CIB knows a node by its id, which Ocf's Corosync libraries derive from the number.</summary>
+    private static YamlMapping Tree(ClusterConfiguration cluster, ImportedCluster imported)
+    {
+        var file = ClusterFileWriter.Tree(cluster, "cluster.key");
+        if (!KeepsIds(imported) || file.Find("nodes") is not YamlMapping nodes) return file;
+        var ids = imported.CorosyncIds;
+        var free = new Queue<uint>(Enumerable.Sequence<uint>(1, NodeSet.Capacity, 1).Except(ids.Values));
+        foreach (var (place, name) in cluster.Names.Index())
+        {
+            var number = (ids.TryGetValue(name, out var id) ? id : free.Dequeue()) - 1;
+            if (number != place) nodes = nodes.Put(name, "number", $"{number}");
+        }
+
+        return file.Put("nodes", nodes);
+    }
+}
