@@ -18,6 +18,7 @@ internal enum Errno
     ERANGE = 34,
     EDEADLK = 35,
     ENAMETOOLONG = 36,
+    ENOLCK = 37,
     ENOSYS = 38,
     EL2HLT = 51,
     ELIBACC = 79,
@@ -27,6 +28,7 @@ internal enum Errno
     ENOBUFS = 105,
     ENOTCONN = 107,
     ETIMEDOUT = 110,
+    EINPROGRESS = 115,
     ESTALE = 116,
     ECANCELED = 125,
 }

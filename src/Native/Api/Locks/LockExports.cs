@@ -1,0 +1,94 @@
+using System.Runtime.InteropServices;
+using Ocf.Client;
+using Ocf.Kernel;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>ocf/lock.h</c>.</summary>
+internal static unsafe class LockExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_open")]
+    public static int Open(int session, byte* lockspace, int timeout) => Posix.Call(() => new LockspaceHandle(
+        Handles.Get<Session>(session), lockspace is null ? "" : Name(lockspace, LockLimits.Space),
+        Arguments.Timeout(timeout)).Id);
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_close")]
+    public static int Close(int lockspace) => Posix.Do(() => Handles.Get<LockspaceHandle>(lockspace).Close());
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_acquire")]
+    public static int Acquire(
+        int lockspace, byte* name, int mode, uint flags, int timeout, LockCallbacks* callbacks, nint context) =>
+        Posix.Call(() =>
+        {
+            var space = Handles.Get<LockspaceHandle>(lockspace);
+            if (callbacks is not null) CheckSize(callbacks);
+            return new LockHandle(space, Name(name, LockLimits.Name), callbacks is null ? default : *callbacks, context)
+                .Acquire(Mode(mode), Arguments.Timeout(timeout), IsAsync(flags));
+        });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_convert")]
+    public static int Convert(int handle, int mode, uint flags, int timeout, void* value, nuint length) =>
+        Posix.Do(() => Handles.Get<LockHandle>(handle)
+            .Convert(Mode(mode), Arguments.Timeout(timeout), IsAsync(flags), Value(value, length)));
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_cancel")]
+    public static int Cancel(int handle) => Posix.Do(() => Handles.Get<LockHandle>(handle).Cancel());
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_get")]
+    public static int Get(int handle, LockInfo* info) => Posix.Do(() =>
+    {
+        Arguments.Require(info);
+        CheckSize(info);
+        var grant = Handles.Get<LockHandle>(handle).Read();
+        var value = grant.Value.Content.Bytes.Span;
+        *info = new()
+        {
+            Size = info->Size,
+            Token = grant.Token,
+            Mode = grant.Mode,
+            IsStale = grant.Value.IsStale ? 1 : 0,
+            Length = (nuint)value.Length,
+        };
+        value.CopyTo(new(info->Value, LockLimits.Value));
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "ocf_lock_release")]
+    public static int Release(int handle, int timeout, void* value, nuint length) =>
+        Posix.Do(() => Handles.Get<LockHandle>(handle).Release(Arguments.Timeout(timeout), Value(value, length)));
+
+    private static string Name(byte* name, int limit)
+    {
+        var text = Arguments.Text(name);
+        TextLimit.Check(text, limit, "the name");
+        return text != "" ? text : throw new ErrnoException(Errno.EINVAL, "the name must not be empty");
+    }
+
+    private static LockMode Mode(int mode) => Enum.IsDefined((LockMode)mode)
+        ? (LockMode)mode
+        : throw new ErrnoException(Errno.EINVAL, $"a mode is one of OCF_LOCK_NL to OCF_LOCK_EX, not {mode}");
+
+    private static bool IsAsync(uint flags) =>
+        flags <= 1 ? flags == 1 : throw new ErrnoException(Errno.EINVAL, $"flags are 0 or OCF_LOCK_ASYNC, not {flags}");
+
+    private static Payload? Value(void* value, nuint length) =>
+        value is null && length == 0 ? null
+        : length <= LockLimits.Value ? new Payload(Arguments.Bytes(value, length).ToArray())
+        : throw new ErrnoException(Errno.EMSGSIZE, $"a value has at most {LockLimits.Value} bytes, not {length}");
+
+    private static void CheckSize<T>(T* sized) where T : unmanaged
+    {
+        if (*(nuint*)sized != (nuint)sizeof(T))
+            throw new ErrnoException(Errno.EINVAL, $"the struct's size must be {sizeof(T)}, not {*(nuint*)sized}");
+    }
+
+    internal struct LockInfo
+    {
+        public nuint Size;
+        public ulong Token;
+        public LockMode Mode;
+        public int IsStale;
+        public nuint Length;
+        public fixed byte Value[LockLimits.Value];
+    }
+}

@@ -1,0 +1,142 @@
+using Ocf.Kernel;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>What <c>ocf_lock_acquire</c> returns.</summary>
+internal sealed unsafe class LockHandle
+{
+    private readonly LockspaceHandle _space;
+    private readonly AsyncLock _lock;
+    private readonly LockCallbacks _callbacks;
+    private readonly nint _context;
+
+    public LockHandle(LockspaceHandle space, string name, LockCallbacks callbacks, nint context)
+    {
+        (_space, _callbacks, _context) = (space, callbacks, context);
+        _lock = new AsyncLock(space.Client, name, "", OnBlocking);
+    }
+
+    public int Id { get; private set; }
+
+    private object Gate => _space.Client.Gate;
+
+    public int Acquire(LockMode mode, TimeSpan timeout, bool isAsync)
+    {
+        var waiter = NewWaiter(isAsync);
+        lock (Gate)
+        {
+            _lock.Acquire(new(fault => OnCompleted(waiter, fault)) { Mode = mode, Wait = timeout });
+            Id = Handles.Add(this);
+            _space.Add(this);
+        }
+
+        if (waiter is null || Await(waiter, timeout, () => BeginRelease(null, null))) return Id;
+        throw Unanswered(Errno.ETIMEDOUT);
+    }
+
+    public void Convert(LockMode mode, TimeSpan timeout, bool isAsync, Payload? value)
+    {
+        var waiter = NewWaiter(isAsync);
+        lock (Gate)
+            _lock.Convert(new(fault => OnCompleted(waiter, fault)) { Mode = mode, Wait = timeout, Value = value });
+        if (waiter is not null && !Await(waiter, timeout)) throw Unanswered(Errno.EINPROGRESS);
+    }
+
+    public void Release(TimeSpan timeout, Payload? value)
+    {
+        var waiter = new TaskCompletionSource<ErrnoException?>();
+        lock (Gate) BeginRelease(waiter, value);
+        if (!Await(waiter, timeout)) throw Unanswered(Errno.ETIMEDOUT);
+    }
+
+    public void Cancel()
+    {
+        lock (Gate)
+        {
+            _space.Client.ThrowIfFailed();
+            _lock.Cancel(Errno.ECANCELED);
+        }
+    }
+
+    public LockTold Read()
+    {
+        lock (Gate)
+        {
+            _space.Client.ThrowIfFailed();
+            return _lock.Grant ?? throw new ErrnoException(Errno.EBUSY, $"'{_lock.Name}' is not granted");
+        }
+    }
+
+    public void OnLost(ErrnoException failure) =>
+        Post(_callbacks.Lost, (int)failure.Errno, () => _lock.Grant is not null);
+
+    private void OnBlocking(LockMode wanted) => Post(_callbacks.Blocking, (int)wanted, () => _lock.Blocks(wanted));
+
+    private void OnCompleted(TaskCompletionSource<ErrnoException?>? waiter, ErrnoException? fault)
+    {
+        var hasEnded = _lock.IsEnding;
+        if (waiter?.TrySetResult(fault) == true)
+        {
+            if (hasEnded) _space.Remove(this);
+            return;
+        }
+
+        Post(_callbacks.Completed, (int?)fault?.Errno ?? 0, () =>
+        {
+            if (hasEnded) _space.Remove(this);
+            if (fault is not null) Posix.Report(fault);
+            return true;
+        });
+    }
+
+    private void BeginRelease(TaskCompletionSource<ErrnoException?>? waiter, Payload? value)
+    {
+        try
+        {
+            _lock.Release(new(fault => waiter?.TrySetResult(fault)) { Value = value });
+        }
+        finally
+        {
+            if (_lock.IsEnding) _space.Remove(this);
+        }
+    }
+
+    private TaskCompletionSource<ErrnoException?>? NewWaiter(bool isAsync) =>
+        !isAsync ? new()
+        : _callbacks.Completed != 0 ? null
+        : throw new ErrnoException(Errno.EINVAL, "OCF_LOCK_ASYNC needs the callback 'completed'");
+
+    /// <summary>False if the node has not even answered the withdrawal.</summary>
+    private bool Await(TaskCompletionSource<ErrnoException?> waiter, TimeSpan timeout, Action? giveUp = null)
+    {
+        if (!waiter.Task.Wait(timeout)) waiter.Task.Wait(LockspaceClient.AnswerTimeout);
+        lock (Gate)
+        {
+            if (!waiter.TrySetCanceled()) return waiter.Task.Result is { } fault ? throw fault : true;
+            giveUp?.Invoke();
+            return false;
+        }
+    }
+
+    /// <param name="callback">Zero for none.</param>
+    /// <param name="argument">Its second one.</param>
+    /// <param name="prepare">Runs at dispatch, and returns false if the news is outdated.</param>
+    private void Post(nint callback, int argument, Func<bool> prepare)
+    {
+        if (callback == 0) return;
+        _space.Mailbox.Post(() =>
+        {
+            lock (Gate)
+                if (!_space.Contains(this) || !prepare())
+                    return;
+            ((delegate* unmanaged<int, int, nint, void>)callback)(Id, argument, _context);
+        });
+    }
+
+    private ErrnoException Unanswered(Errno errno) =>
+        new(errno, $"'{_lock.Name}': the cluster has not answered in time; see 'ocf status'");
+}
+
+/// <summary><c>struct ocf_lock_callbacks</c>.</summary>
+internal readonly record struct LockCallbacks(nuint Size, nint Completed, nint Blocking, nint Lost);

@@ -1,0 +1,66 @@
+namespace Ocf.Native;
+
+/// <summary>What <c>ocf_lock_open</c> returns.</summary>
+internal sealed class LockspaceHandle
+{
+    private readonly HashSet<LockHandle> _locks = [];
+    private readonly CancellationTokenRegistration _ended;
+    private readonly CancellationTokenRegistration _closed;
+
+    public LockspaceHandle(Session session, string name, TimeSpan timeout)
+    {
+        Mailbox = session.Mailbox;
+        Client = session.Wait(cancellation => OpenAsync(session, name, cancellation), timeout);
+        Client.Failed += failure =>
+        {
+            foreach (var each in _locks) each.OnLost(failure);
+        };
+        Id = Handles.Add(this);
+        // Else dispatch could report the end of the session before the lost locks.
+        _ended = session.Ended.Register(() => Client.Fail(new(Errno.ENOTCONN, "the node has ended")));
+        _closed = session.Closed.Register(Close);
+    }
+
+    public int Id { get; }
+
+    public LockspaceClient Client { get; }
+
+    public Mailbox Mailbox { get; }
+
+    public void Add(LockHandle added) => _locks.Add(added);
+
+    public bool Contains(LockHandle handle) => _locks.Contains(handle);
+
+    public void Remove(LockHandle removed)
+    {
+        Handles.TryRemove(removed.Id);
+        _locks.Remove(removed);
+    }
+
+    public void Close()
+    {
+        if (!Handles.TryRemove(Id)) return;
+        _ended.Unregister();
+        _closed.Unregister();
+        lock (Client.Gate)
+            foreach (var each in _locks.ToArray())
+                Remove(each);
+        Client.Dispose();
+    }
+
+    private static async Task<LockspaceClient> OpenAsync(Session session, string name, CancellationToken cancellation)
+    {
+        var client = new LockspaceClient(await session.Cluster.ConnectAsync(cancellation).ConfigureAwait(false), name);
+        try
+        {
+            if (!await client.TryOpenAsync().WaitAsync(cancellation).ConfigureAwait(false))
+                await client.CreateAsync(isRestricted: false).WaitAsync(cancellation).ConfigureAwait(false);
+            return client;
+        }
+        catch
+        {
+            client.Channel.Dispose();
+            throw;
+        }
+    }
+}

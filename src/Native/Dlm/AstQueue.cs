@@ -1,0 +1,111 @@
+using System.Collections.Concurrent;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// Runs the ASTs of one lockspace handle in order: on its thread, in <c>dlm_dispatch</c>, or in a synchronous call.
+/// </summary>
+internal sealed unsafe class AstQueue : IDisposable
+{
+    /// <summary>What glibc usually gives a thread.</summary>
+    private const int StackBytes = 8 << 20;
+
+    private static readonly ConcurrentDictionary<int, AstQueue> ByFd = [];
+
+    private readonly Mailbox _mailbox = new();
+    private readonly object _gate;
+    private Thread? _thread;
+    private Thread? _lastDispatcher;
+    private int _pending;
+    private bool _isClosed;
+
+    public AstQueue(object gate)
+    {
+        _gate = gate;
+        ByFd[Fd] = this;
+    }
+
+    public int Fd => _mailbox.Fd;
+
+    public static AstQueue Of(int fd) =>
+        ByFd.GetValueOrDefault(fd) ?? throw new ErrnoException(Errno.EBADF, $"{fd} is no descriptor of a lockspace");
+
+    /// <param name="prepare">Runs under the monitor when its turn has come, and returns the routine or zero.</param>
+    public void Post(Func<(nint Routine, nint Argument)> prepare)
+    {
+        _pending++;
+        _mailbox.Post(() =>
+        {
+            (nint Routine, nint Argument) ast;
+            lock (_gate)
+            {
+                _pending--;
+                ast = _isClosed ? default : prepare();
+                Monitor.PulseAll(_gate);
+            }
+
+            if (ast.Routine != 0) ((delegate* unmanaged<nint, void>)ast.Routine)(ast.Argument);
+        });
+        Monitor.PulseAll(_gate);
+    }
+
+    public void Fail(ErrnoException failure) => _mailbox.Fail(failure);
+
+    public void Dispatch()
+    {
+        lock (_gate) _lastDispatcher = Thread.CurrentThread;
+        _mailbox.Dispatch(0);
+    }
+
+    public void StartThread()
+    {
+        lock (_gate)
+        {
+            if (_thread is not null) throw new ErrnoException(Errno.EEXIST, "the lockspace has a thread already");
+            var thread = new Thread(() => RunUntil(() => false), StackBytes) { IsBackground = true, Name = "dlm-ast" };
+            thread.Start();
+            _thread = thread;
+        }
+    }
+
+    /// <summary>
+    /// Waits for a condition or the end of the handle. Unless that is another thread's job it runs ASTs meanwhile,
+    /// because the grant may depend on a BAST of this very program.
+    /// </summary>
+    public void RunUntil(Func<bool> isDone)
+    {
+        var self = Thread.CurrentThread;
+        while (true)
+        {
+            lock (_gate)
+            {
+                while (!_isClosed && !isDone() && (_pending == 0 || (_thread ?? _lastDispatcher ?? self) != self))
+                    Monitor.Wait(_gate);
+                if (_isClosed || isDone()) return;
+            }
+
+            try
+            {
+                _mailbox.Dispatch(0, atMost: 1);
+            }
+            catch (ErrnoException)
+            {
+                // Another thread has closed the handle, or taken the last AST of a failed one.
+            }
+        }
+    }
+
+    /// <summary>Waits for an AST that runs on the handle's thread.</summary>
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            _isClosed = true;
+            ByFd.TryRemove(new(Fd, this));
+            _mailbox.Dispose();
+            Monitor.PulseAll(_gate);
+        }
+
+        if (_thread != Thread.CurrentThread) _thread?.Join();
+    }
+}

@@ -1,0 +1,54 @@
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// Reports the one result of a request, also to the cancellations and forced unlocks that have overlapped it.
+/// </summary>
+/// <param name="request">The first call.</param>
+/// <param name="readsValue">Whether a grant copies the value block to the program.</param>
+internal sealed unsafe class Completion(DlmRequest request, bool readsValue)
+{
+    private readonly HashSet<nint> _blocks = [(nint)request.Block];
+
+    public nint Ast { get; set; }
+
+    public nint Argument { get; set; }
+
+    /// <summary>Null until the result is in the status blocks.</summary>
+    public int? Status { get; private set; }
+
+    public void Join(DlmRequest later)
+    {
+        _blocks.Add((nint)later.Block);
+        if (later.Argument != 0) Argument = later.Argument;
+    }
+
+    public void Write(uint id, int status, LockTold? grant)
+    {
+        var flags = grant?.WasDemoted == true ? StatusBlock.Demoted : 0;
+        if (status == 0 && grant is not null)
+        {
+            if (grant.Mode != request.Mode) flags |= StatusBlock.AlternativeMode;
+            if (request.Has(DlmFlags.ValueBlock) && grant.Value.IsStale) flags |= StatusBlock.ValueNotValid;
+            if (readsValue) CopyValue(grant.Value.Content.Bytes.Span, request.Block->Value);
+        }
+
+        foreach (var address in _blocks)
+        {
+            var block = (StatusBlock*)address;
+            (block->LockId, block->Flags) = (id, (byte)flags);
+            // Last, because programs poll it.
+            Volatile.Write(ref block->Status, status);
+        }
+
+        Status = status;
+    }
+
+    /// <summary>Other clients write values of any length.</summary>
+    private static void CopyValue(ReadOnlySpan<byte> value, Span<byte> target)
+    {
+        target.Clear();
+        value[..Math.Min(value.Length, target.Length)].CopyTo(target);
+    }
+}

@@ -1,0 +1,91 @@
+using System.Runtime.InteropServices;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// The functions of <c>libdlm.h</c> for locks. It declares two arguments as unused: the parent, which is <c>_</c> here,
+/// and the range, which comes last and is left out.
+/// </summary>
+internal static unsafe class DlmLockExports
+{
+    [UnmanagedCallersOnly(EntryPoint = "dlm_lock")]
+    public static int LockDefault(
+        LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast, nint argument,
+        nint bast) => Posix.Do(() => Lockspaces.Default.Lock(
+        new(mode, block, flags) { Ast = ast, Argument = argument, Bast = bast }, name, length));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_lock_wait")]
+    public static int LockDefaultWait(
+        LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint argument, nint bast) =>
+        Posix.Do(() => Lockspaces.Default.Lock(
+            new(mode, block, flags | DlmFlags.Wait) { Argument = argument, Bast = bast }, name, length));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lock")]
+    public static int Lock(
+        nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast,
+        nint argument, nint bast) => Posix.Do(() => Lockspaces.Of(handle).Lock(
+        new(mode, block, flags) { Ast = ast, Argument = argument, Bast = bast }, name, length));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lock_wait")]
+    public static int LockWait(
+        nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint argument,
+        nint bast) => Posix.Do(() => Lockspaces.Of(handle).Lock(
+        new(mode, block, flags | DlmFlags.Wait) { Argument = argument, Bast = bast }, name, length));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_lockx")]
+    public static int LockExtended(
+        nint handle, LockMode mode, StatusBlock* block, DlmFlags flags, void* name, uint length, uint _, nint ast,
+        nint argument, nint bast, ulong* xid, ulong* timeout) => Posix.Do(() =>
+    {
+        var request = new DlmRequest(mode, block, flags)
+        {
+            Ast = ast,
+            Argument = argument,
+            Bast = bast,
+            Owner = xid is null || *xid == 0 ? "" : $"xid {*xid}",
+            Centiseconds = timeout is null ? null : *timeout,
+        };
+        Lockspaces.Of(handle).Lock(request, name, length);
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_unlock")]
+    public static int UnlockDefault(uint id, DlmFlags flags, StatusBlock* block, nint argument) =>
+        Posix.Do(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_unlock_wait")]
+    public static int UnlockDefaultWait(uint id, DlmFlags flags, StatusBlock* block) =>
+        Posix.Do(() => Lockspaces.Default.Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_unlock")]
+    public static int Unlock(nint handle, uint id, DlmFlags flags, StatusBlock* block, nint argument) =>
+        Posix.Do(() => Lockspaces.Of(handle).Unlock(id, new(LockMode.Null, block, flags) { Argument = argument }));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_unlock_wait")]
+    public static int UnlockWait(nint handle, uint id, DlmFlags flags, StatusBlock* block) =>
+        Posix.Do(() => Lockspaces.Of(handle).Unlock(id, new(LockMode.Null, block, flags | DlmFlags.Wait)));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_deadlock_cancel")]
+    public static int CancelDeadlock(nint handle, uint id, DlmFlags flags) => Posix.Do(() =>
+    {
+        if ((flags & ~DlmFlags.Cancel) != 0) throw new ArgumentException("the only flag of this call is CANCEL");
+        Lockspaces.Of(handle).CancelDeadlock(id);
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "lock_resource")]
+    public static int LockResource(byte* name, LockMode mode, DlmFlags flags, uint* id) => Posix.Do(() =>
+    {
+        Arguments.Require(id);
+        var block = new StatusBlock { LockId = *id };
+        var length = (uint)MemoryMarshal.CreateReadOnlySpanFromNullTerminated(name).Length;
+        Lockspaces.Default.Lock(new(mode, &block, flags | DlmFlags.Wait), name, length);
+        *id = block.LockId;
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "unlock_resource")]
+    public static int UnlockResource(uint id) => Posix.Do(() =>
+    {
+        var block = default(StatusBlock);
+        Lockspaces.Default.Unlock(id, new(LockMode.Null, &block, DlmFlags.Wait));
+    });
+}

@@ -1,0 +1,140 @@
+using Ocf.Client;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>What a <c>dlm_lshandle_t</c> names.</summary>
+internal sealed unsafe class DlmLockspace : IDisposable
+{
+    private readonly Dictionary<uint, DlmLock> _locks = [];
+    private readonly NodeLockspace _node;
+
+    // The id of a lock of a closed handle must not name a lock of its successor.
+    private uint _lastId = (uint)Random.Shared.Next();
+
+    /// <param name="name">Empty for the default lockspace.</param>
+    /// <param name="open">Opens or creates it.</param>
+    public DlmLockspace(string name, Func<NodeLockspace, Task> open)
+    {
+        var (grace, cluster) = (LossGuard.ReadGrace(), new Cluster(NodeSocket.Find()));
+        Client = new LockspaceClient(cluster.ConnectAsync(default).GetAwaiter().GetResult(), name);
+        (Guard, _node) = (new LossGuard(Client, grace), new NodeLockspace(cluster, Client));
+        try
+        {
+            Asts = new AstQueue(Client.Gate);
+            Client.Failed += OnFailed;
+            Await(() => Guard.WatchLeaveAsync(cluster));
+            Await(() => open(_node));
+        }
+        catch
+        {
+            Asts?.Dispose();
+            Guard.Dispose();
+            Client.Dispose();
+            throw;
+        }
+    }
+
+    public LockspaceClient Client { get; }
+
+    public AstQueue Asts { get; }
+
+    public LossGuard Guard { get; }
+
+    public void Lock(DlmRequest request, void* name, uint length)
+    {
+        request.CheckLock();
+        Completion completion;
+        lock (Client.Gate)
+            completion = request.Has(DlmFlags.Convert)
+                ? Find(request.Block->LockId).Request(request)
+                : Add(LockName.Of(Arguments.Bytes(name, Math.Min(length, int.MaxValue))), request);
+        if (request.IsSynchronous) Await(completion, success: 0);
+    }
+
+    public void Unlock(uint id, DlmRequest request)
+    {
+        request.CheckUnlock();
+        Completion? completion;
+        lock (Client.Gate) completion = Find(id).Unlock(request);
+        if (request.IsSynchronous && completion is not null) Await(completion, StatusBlock.Unlocked);
+    }
+
+    public void CancelDeadlock(uint id)
+    {
+        lock (Client.Gate)
+        {
+            Client.ThrowIfFailed();
+            Find(id).Cancel(Errno.EDEADLK);
+        }
+    }
+
+    public void Purge(int nodeId, int processId) => Await(() => _node.PurgeAsync(nodeId, processId));
+
+    public void Forget(uint id)
+    {
+        _locks.Remove(id);
+        Guard.SetHeld(id, false);
+    }
+
+    public void CheckUnused()
+    {
+        if (Client.Failure is null) Await(_node.CheckUnusedAsync);
+    }
+
+    /// <summary>Closes the handle and removes the lockspace from this node, which a failure has done already.</summary>
+    public void Release()
+    {
+        using (Client)
+        {
+            Asts.Dispose();
+            Guard.Dispose();
+            Client.AbandonLocks();
+            if (Client.Failure is null) Await(_node.ReleaseAsync);
+        }
+    }
+
+    public void Dispose()
+    {
+        Asts.Dispose();
+        Guard.Dispose();
+        Client.Dispose();
+    }
+
+    private Completion Add(string name, DlmRequest request)
+    {
+        do _lastId = _lastId % int.MaxValue + 1;
+        while (_locks.ContainsKey(_lastId));
+        var added = new DlmLock(this, _lastId, name, request);
+        var completion = added.Request(request);
+        _locks[_lastId] = added;
+        return completion;
+    }
+
+    private DlmLock Find(uint id) => _locks.GetValueOrDefault(id)
+        ?? throw Client.Failure ?? new ErrnoException(id == 0 ? Errno.EINVAL : Errno.ENOENT, $"there is no lock {id}");
+
+    private void Await(Completion completion, int success)
+    {
+        Asts.RunUntil(() => completion.Status is not null);
+        var status = completion.Status ?? (int)Errno.EBADF;
+        if (status != 0 && status != success) throw new ErrnoException((Errno)status, "the request has failed");
+    }
+
+    private void Await(Func<Task> call)
+    {
+        Client.ThrowIfFailed();
+        var task = call();
+        Task.WaitAny(task);
+        Client.ThrowIfFailed();
+        task.GetAwaiter().GetResult();
+    }
+
+    /// <summary>A BAST is the only way to ask a program to give up a lock.</summary>
+    private void OnFailed(ErrnoException failure)
+    {
+        Guard.OnFailed(failure);
+        foreach (var each in _locks.Values) each.PostBast(LockMode.Exclusive);
+        Asts.Fail(failure);
+    }
+}

@@ -1,0 +1,92 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Native;
+
+/// <summary>The functions of <c>libdlm.h</c> for lockspaces, dispatch and versions.</summary>
+internal static unsafe class DlmLockspaceExports
+{
+    private const uint TimeWarnings = 2, FileSystem = 4, Exclusive = 8;
+    private const uint GroupAndOthers = 0b000_110_110;
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_create_lockspace")]
+    public static nint Create(byte* name, uint mode) => Add(name, node => CreateAsync(node, mode, 0));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_new_lockspace")]
+    public static nint New(byte* name, uint mode, uint flags) => Add(name, node => CreateAsync(node, mode, flags));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_open_lockspace")]
+    public static nint Open(byte* name) => Add(name, node => node.OpenAsync());
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_close_lockspace")]
+    public static int Close(nint handle) => Posix.Do(() => Lockspaces.Close(handle));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_release_lockspace")]
+    public static int Release(byte* name, nint handle, int force) => Posix.Do(() =>
+    {
+        var space = Lockspaces.Of(handle);
+        if (Name(name) != space.Client.Name) throw new ArgumentException("the handle is of another lockspace");
+        if (force == 0) space.CheckUnused();
+        Handles.Remove<DlmLockspace>(handle).Release();
+    });
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_purge")]
+    public static int Purge(nint handle, int nodeId, int processId) =>
+        Posix.Do(() => Lockspaces.Of(handle).Purge(nodeId, processId));
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_get_fd")]
+    public static int GetDefaultFd() => Posix.Call(() => Lockspaces.Default.Asts.Fd);
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_get_fd")]
+    public static int GetFd(nint handle) => Posix.Call(() => Lockspaces.Of(handle).Asts.Fd);
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_dispatch")]
+    public static int Dispatch(int fd) => Posix.Do(() => AstQueue.Of(fd).Dispatch());
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_pthread_init")]
+    public static int StartDefaultThread() => Posix.Do(() => Lockspaces.Default.Asts.StartThread());
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_ls_pthread_init")]
+    public static int StartThread(nint handle) => Posix.Do(() => Lockspaces.Of(handle).Asts.StartThread());
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_pthread_cleanup")]
+    public static int CloseDefault() => Posix.Do(Lockspaces.CloseDefault);
+
+    [UnmanagedCallersOnly(EntryPoint = "dlm_library_version")]
+    public static void LibraryVersion(uint* major, uint* minor, uint* patch) =>
+        Posix.Do(() => WriteVersion(major, minor, patch));
+
+    /// <summary>Programs call it to learn whether there is a lock manager.</summary>
+    [UnmanagedCallersOnly(EntryPoint = "dlm_kernel_version")]
+    public static int KernelVersion(uint* major, uint* minor, uint* patch) => Posix.Do(() =>
+    {
+        Client.Connection.OpenAsync(Client.NodeSocket.Find(), default).GetAwaiter().GetResult().Dispose();
+        WriteVersion(major, minor, patch);
+    });
+
+    /// <summary>That of the interface in <c>linux/dlm_device.h</c>.</summary>
+    private static void WriteVersion(uint* major, uint* minor, uint* patch)
+    {
+        Arguments.Require(major);
+        Arguments.Require(minor);
+        Arguments.Require(patch);
+        (*major, *minor, *patch) = (6, 0, 2);
+    }
+
+    private static nint Add(byte* name, Func<NodeLockspace, Task> open) =>
+        Math.Max(0, Posix.Call(() => Handles.Add(new DlmLockspace(Name(name), open))));
+
+    private static Task CreateAsync(NodeLockspace node, uint mode, uint flags) => (flags & ~Exclusive) switch
+    {
+        0 => node.CreateAsync(isRestricted: (mode & GroupAndOthers) == 0, isExclusive: flags != 0),
+        TimeWarnings or FileSystem or (TimeWarnings | FileSystem) =>
+            throw new ErrnoException(Errno.ENOTSUP, "DLM_LSFL_TIMEWARN and DLM_LSFL_FS need the kernel's DLM"),
+        _ => throw new ErrnoException(Errno.EINVAL, $"unknown flags: {flags}"),
+    };
+
+    private static string Name(byte* name) => Arguments.Text(name) switch
+    {
+        "" => throw new ErrnoException(Errno.EINVAL, "the name of a lockspace must not be empty"),
+        "default" => "",
+        var other => other,
+    };
+}

@@ -1,0 +1,85 @@
+using Ocf.Kernel;
+using Ocf.Locks;
+using static Ocf.Native.DlmFlags;
+
+namespace Ocf.Native;
+
+/// <summary>The arguments of a call that locks, converts, unlocks or cancels.</summary>
+internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFlags flags)
+{
+    /// <summary>A timer of .NET ends within 49 days.</summary>
+    private const ulong MaxCentiseconds = 49 * TimeSpan.SecondsPerDay * 100;
+
+    private static readonly (DlmFlags Given, LockFlags Meant)[] Translations =
+    [
+        (QueueConversion, LockFlags.QueueConversion), (InvalidateValue, LockFlags.InvalidateValue),
+        (ConversionDeadlock, LockFlags.DemoteOnDeadlock), (Persistent, LockFlags.Persistent),
+        (NoDeadlockWait, LockFlags.NoDeadlockWait), (NoDeadlockBlock, LockFlags.NoDeadlockBlock),
+        (Expedite, LockFlags.Expedite), (NoQueueBast, LockFlags.NotifyHolders), (HeadOfQueue, LockFlags.HeadOfQueue),
+        (NoOrder, LockFlags.NoOrder), (Orphan, LockFlags.Adopt), (AlternativePr, LockFlags.OrProtectedRead),
+        (AlternativeCw, LockFlags.OrConcurrentWrite),
+    ];
+
+    private static readonly DlmFlags OfLocking = Translations.Aggregate(
+        NoQueue | DlmFlags.Convert | ValueBlock | DlmFlags.Timeout | Wait, (all, each) => all | each.Given);
+
+    public LockMode Mode => mode;
+
+    public StatusBlock* Block => block;
+
+    public nint Ast { get; init; }
+
+    public nint Bast { get; init; }
+
+    public nint Argument { get; init; }
+
+    public string Owner { get; init; } = "";
+
+    public ulong? Centiseconds { get; init; }
+
+    /// <summary>The call returns the result, and no AST runs. An adoption is always like that.</summary>
+    public bool IsSynchronous => Has(Wait | Orphan);
+
+    public bool Has(DlmFlags any) => (flags & any) != 0;
+
+    /// <summary>The node checks most of this too, but a wrong call has to fail without an AST.</summary>
+    public void CheckLock()
+    {
+        Check(OfLocking);
+        Refuse(!Enum.IsDefined(mode), "the mode is unknown");
+        Refuse(Ast == 0 && !IsSynchronous, "an asynchronous call needs an AST");
+        Refuse(Has(DlmFlags.Convert) && Has(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");
+        Refuse(
+            !Has(DlmFlags.Convert) && Has(QueueConversion | ConversionDeadlock | InvalidateValue),
+            "QUECVT, CONVDEADLK and IVVALBLK need CONVERT");
+        Refuse(Has(NoQueue) && Has(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
+        Refuse(Has(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
+        Refuse(Has(AlternativePr) && Has(AlternativeCw), "ALTPR excludes ALTCW");
+        Refuse(
+            Has(DlmFlags.Timeout) && Centiseconds is null or > MaxCentiseconds,
+            "TIMEOUT needs dlm_ls_lockx with a timeout of at most 49 days");
+    }
+
+    public void CheckUnlock() => Check(Wait | ValueBlock | (Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock));
+
+    public LockOperation ToOperation(bool mayWrite, Action<ErrnoException?> completed) => new(completed)
+    {
+        Mode = mode,
+        Flags = Translations.Aggregate(LockFlags.None, (all, each) => Has(each.Given) ? all | each.Meant : all),
+        Value = mayWrite && Has(ValueBlock) ? new Payload(block->Value.ToArray()) : null,
+        Wait = TimeSpan.FromMilliseconds(
+            Has(NoQueue | Orphan) ? 0 : Has(DlmFlags.Timeout) ? Math.Max(1, 10 * (long)(Centiseconds ?? 0)) : -1),
+    };
+
+    private void Check(DlmFlags allowed)
+    {
+        Arguments.Require(block, "lksb");
+        Refuse(Has(~allowed), "a flag does not apply to this call");
+        Refuse(Has(ValueBlock) && block->Value.IsEmpty, "VALBLK needs sb_lvbptr");
+    }
+
+    private static void Refuse(bool isWrong, string why)
+    {
+        if (isWrong) throw new ErrnoException(Errno.EINVAL, why);
+    }
+}

@@ -1,0 +1,37 @@
+namespace Ocf.Native;
+
+/// <summary>Finds the lockspace of a call.</summary>
+internal static class Lockspaces
+{
+    private static readonly Lock Gate = new();
+    private static DlmLockspace? _default;
+
+    /// <summary>Opened by its first use.</summary>
+    public static DlmLockspace Default
+    {
+        get
+        {
+            lock (Gate) return _default ??= new DlmLockspace("", node => node.OpenAsync());
+        }
+    }
+
+    public static DlmLockspace Of(nint handle)
+    {
+        try
+        {
+            return Handles.Get<DlmLockspace>(handle);
+        }
+        catch (ErrnoException unknown)
+        {
+            throw new ErrnoException(Errno.EINVAL, unknown.Message);
+        }
+    }
+
+    public static void Close(nint handle)
+    {
+        var space = Of(handle);
+        if (Handles.TryRemove((int)handle)) space.Dispose();
+    }
+
+    public static void CloseDefault() => Interlocked.Exchange(ref _default, null)?.Dispose();
+}

@@ -1,0 +1,98 @@
+using Ocf.Client;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// What a lockspace has beyond one handle. In libdlm it stays on a node from its creation to its release, whoever has
+/// it open. An orphan for each node, the anchor, provides that.
+/// </summary>
+internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
+{
+    private const string AnchorProgram = "libdlm";
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    public async Task OpenAsync()
+    {
+        if (!await client.TryOpenAsync().ConfigureAwait(false))
+            throw new ErrnoException(Errno.ENOENT, $"there is no lockspace '{client.Name}'");
+    }
+
+    public async Task CreateAsync(bool isRestricted, bool isExclusive)
+    {
+        await client.CreateAsync(isRestricted).ConfigureAwait(false);
+        var isNew = client.Name != "" && await TryAnchorAsync().ConfigureAwait(false);
+        if (isExclusive && !isNew) throw new ErrnoException(Errno.EEXIST, "the lockspace exists on this node");
+    }
+
+    public async Task CheckUnusedAsync()
+    {
+        if ((await ListAsync(await NameOfAsync(0).ConfigureAwait(false)).ConfigureAwait(false)).Any())
+            throw new ErrnoException(Errno.EBUSY, "the lockspace has locks on this node");
+    }
+
+    /// <summary>Releases the anchor and all other orphans of this node.</summary>
+    public async Task ReleaseAsync()
+    {
+        // The orphans of the default lockspace may be those of clients that know nothing of libdlm.
+        if (client.Name == "") return;
+        await PurgeAsync(await NameOfAsync(0).ConfigureAwait(false), "").ConfigureAwait(false);
+    }
+
+    /// <param name="nodeId">Zero for this node.</param>
+    /// <param name="processId">Zero for all processes.</param>
+    public async Task PurgeAsync(int nodeId, int processId)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(processId);
+        var node = await NameOfAsync(nodeId).ConfigureAwait(false);
+        var label = processId == 0 ? "" : LockspaceClient.ProcessLabel(processId);
+        var purged = new HashSet<string>();
+        // A list shows only the first locks of each name.
+        for (var before = -1; before < purged.Count;)
+        {
+            before = purged.Count;
+            foreach (var each in await ListAsync(node).ConfigureAwait(false))
+                if (each.IsOrphan && each.Program.EndsWith(label, StringComparison.Ordinal) && purged.Add(each.Program))
+                    await PurgeAsync(node, each.Program).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>False if this node has its anchor already.</summary>
+    private async Task<bool> TryAnchorAsync()
+    {
+        // No program of libdlm can use a name as long as this.
+        var name = await NameOfAsync(0).ConfigureAwait(false)
+            + " keeps this lockspace of libdlm until a call of dlm_release_lockspace";
+        var take = new TakeLock(
+            name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, "", (uint)LockFlags.Persistent, client.Root);
+        while (true)
+        {
+            var told = await client.AskAsync(take).ConfigureAwait(false);
+            lock (client.Gate) client.Channel.Abandon(told.Call);
+            if (LockFaults.Of(told, client.Name) is not { } fault) return true;
+            if (told.Answer is LockTold { Outcome: LockOutcome.Busy }) return false;
+            if (fault.Errno != Errno.EAGAIN) throw fault;
+            // As in the kernel, a creation waits for the end of a recovery.
+            await Task.Delay(Pause).ConfigureAwait(false);
+        }
+    }
+
+    private async Task PurgeAsync(string node, string program)
+    {
+        var told = await client.AskAsync(new PurgeLocks(client.Root, "", node, program)).ConfigureAwait(false);
+        if (LockFaults.Of(told, node) is { } fault) throw fault;
+    }
+
+    private async Task<IEnumerable<LockEntry>> ListAsync(string node) =>
+        (await cluster.Locks.FindAsync(new LockFilter(Space: client.Name)).ConfigureAwait(false)).Entries
+        .Where(each => each.Node == node && each.Program != AnchorProgram);
+
+    private async Task<string> NameOfAsync(int nodeId)
+    {
+        if (nodeId == 0) return (await cluster.GetMembershipAsync().ConfigureAwait(false)).Node;
+        var status = await cluster.GetStatusAsync().ConfigureAwait(false);
+        return status.Nodes.FirstOrDefault(each => each.Number + 1 == nodeId).Name
+            ?? throw new ErrnoException(Errno.EINVAL, $"no node has the id {nodeId}");
+    }
+}

@@ -1,0 +1,198 @@
+using Ocf.Hosting;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// One lock from its request to its release, with at most one pending operation. All members need the monitor of its
+/// lockspace. An operation either throws at once or completes later.
+/// </summary>
+/// <param name="space">Its lockspace.</param>
+/// <param name="name">Its name.</param>
+/// <param name="owner">The transaction, for deadlock detection; empty for none.</param>
+/// <param name="blocking">Gets the mode of a request that the lock keeps waiting.</param>
+internal sealed class AsyncLock(LockspaceClient space, string name, string owner, Action<LockMode> blocking)
+{
+    private LockOperation? _pending;
+    private ErrnoException? _withdrawal;
+    private Timer? _timer;
+    private ulong _call;
+    private bool _isPersistent;
+
+    public string Name => name;
+
+    public string Owner => owner;
+
+    /// <summary>The mode, token and value after the last operation; null unless the lock is granted.</summary>
+    public LockTold? Grant { get; private set; }
+
+    public bool IsPending => _pending is not null;
+
+    /// <summary>Its release has begun, or it was never granted.</summary>
+    public bool IsEnding { get; private set; }
+
+    /// <summary>Whether a conversion to that mode waits for no other client.</summary>
+    public bool Covers(LockMode mode) =>
+        mode <= Grant?.Mode && (mode, Grant.Mode) != (LockMode.ConcurrentWrite, LockMode.ProtectedRead);
+
+    public bool MayWrite(LockMode next) => Grant?.Mode >= LockMode.ProtectedWrite && Covers(next);
+
+    public bool Blocks(LockMode wanted) => !IsEnding && Grant?.Mode.Allows(wanted) == false;
+
+    public void Acquire(LockOperation operation)
+    {
+        space.Add(this);
+        _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
+        Begin(operation);
+        _call = Take(operation.Mode, operation.Patience, operation.Flags, told => OnAnswer(operation, told));
+    }
+
+    public void Convert(LockOperation operation)
+    {
+        space.ThrowIfFailed();
+        CheckIdle(operation);
+        var becomesPersistent = operation.Flags.HasFlag(LockFlags.Persistent) && !_isPersistent;
+        if (becomesPersistent && Grant?.Mode != LockMode.Null)
+            throw Fault(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
+        Begin(operation);
+        if (!becomesPersistent) SendConversion(operation, told => OnAnswer(operation, told));
+        else
+            Take(
+                LockMode.Null, operation.Patience, LockFlags.Persistent | LockFlags.NoOrder,
+                told => OnReplacement(operation, told));
+    }
+
+    /// <summary>A pending operation is cancelled, unless the release is to change the value.</summary>
+    public void Release(LockOperation operation)
+    {
+        if (space.Failure is not null) Abandon();
+        space.ThrowIfFailed();
+        if (operation.ChangesValue) CheckIdle(operation);
+        IsEnding = true;
+        Finish(Fault(Errno.ECANCELED, "the lock was released"));
+        Begin(operation);
+        if (operation.ChangesValue) SendConversion(operation, told => SendRelease(LockFaults.Of(told, name)));
+        else SendRelease(null);
+    }
+
+    /// <summary>The pending operation fails with this error, unless it is granted first.</summary>
+    public void Cancel(Errno reason)
+    {
+        // A recovery can carry out a cancelled conversion to a weaker mode, and report it as cancelled all the same.
+        if (_pending is null || _withdrawal is not null || IsEnding || Covers(_pending.Mode)) return;
+        _withdrawal = Fault(reason, reason == Errno.ETIMEDOUT ? "not granted in time" : "the request was cancelled");
+        space.Channel.Ask(new CancelLock(_call));
+    }
+
+    public void Fail(ErrnoException failure)
+    {
+        if (Grant is null || IsEnding) Abandon();
+        else Finish(failure);
+    }
+
+    public void Abandon()
+    {
+        space.Channel.Abandon(_call);
+        End(space.Failure ?? Fault(Errno.EBADF, "the lockspace was closed"));
+    }
+
+    private void CheckIdle(LockOperation operation)
+    {
+        if (IsPending || IsEnding) throw Fault(Errno.EBUSY, "an earlier request has not completed");
+        if (operation.ChangesValue && !MayWrite(operation.Mode))
+            throw Fault(Errno.EINVAL, "only a holder of PW or EX changes the value, with a mode that is no stronger");
+    }
+
+    private void Begin(LockOperation operation)
+    {
+        (_pending, _withdrawal) = (operation, null);
+        if (operation.Wait > TimeSpan.Zero) _timer = new(OnTimeout, operation, operation.Wait, TimeSpan.Zero);
+    }
+
+    private void OnTimeout(object? operation)
+    {
+        lock (space.Gate)
+            if (_pending == operation)
+                Cancel(Errno.ETIMEDOUT);
+    }
+
+    private ulong Take(LockMode mode, TimeSpan patience, LockFlags flags, Action<ClientTold> answered)
+    {
+        var take = new TakeLock(name, mode, patience, LockspaceClient.Program, owner, (uint)flags, space.Root);
+        return space.Channel.Ask(take, told =>
+        {
+            if (told.Answer is LockTold { Outcome: LockOutcome.Wanted } wanted) blocking(wanted.Mode);
+            else answered(told);
+        });
+    }
+
+    /// <summary>Persistence is fixed when a lock is taken, but one lock in mode NL is as good as another.</summary>
+    private void OnReplacement(LockOperation operation, ClientTold told)
+    {
+        if (told.IsLast)
+        {
+            OnAnswer(operation, told);
+            return;
+        }
+
+        var isWanted = _pending == operation && _withdrawal is null;
+        space.Channel.Ask(new ReleaseLock(isWanted ? _call : told.Call, ReleaseScope.All));
+        if (isWanted)
+        {
+            (_call, _isPersistent) = (told.Call, true);
+            SendConversion(operation, answer => OnAnswer(operation, answer));
+        }
+        else if (_pending == operation)
+        {
+            Finish(_withdrawal);
+        }
+    }
+
+    private void SendConversion(LockOperation operation, Action<ClientTold> answered)
+    {
+        var patience = Covers(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.Patience;
+        var flags = (uint)(operation.Flags & ~LockFlags.Persistent);
+        space.Channel.Ask(new ConvertLock(_call, operation.Mode, patience, operation.Value, flags), answered);
+    }
+
+    private void SendRelease(ErrnoException? writeFault)
+    {
+        // A clean release would let the next holder trust the old value.
+        if (writeFault is not null) space.Channel.Abandon(_call);
+        space.Channel.Ask(new ReleaseLock(_call, ReleaseScope.All), _ => End(writeFault));
+    }
+
+    private void OnAnswer(LockOperation operation, ClientTold told)
+    {
+        var fault = LockFaults.Of(told, name);
+        if (fault?.Errno == Errno.ENOLCK) space.Fail(fault);
+        if (_pending != operation) return;
+        if (told.Answer is LockTold { Token: > 0 } granted) Grant = granted;
+        fault = fault?.Errno switch
+        {
+            Errno.ECANCELED => _withdrawal ?? fault,
+            // The node refuses to queue a request only if it revokes its locks.
+            Errno.EAGAIN when operation.Wait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
+            _ => fault,
+        };
+        if (fault?.Errno == Errno.ENOLCK) space.Fail(fault);
+        else if (Grant is null) End(fault);
+        else Finish(fault);
+    }
+
+    private void End(ErrnoException? fault)
+    {
+        (IsEnding, Grant) = (true, null);
+        space.Remove(this);
+        Finish(fault);
+    }
+
+    private void Finish(ErrnoException? fault)
+    {
+        _timer?.Dispose();
+        (var finished, _pending, _timer) = (_pending, null, null);
+        finished?.Complete(fault);
+    }
+
+    private ErrnoException Fault(Errno errno, string why) => new(errno, $"'{name}': {why}");
+}

@@ -1,0 +1,54 @@
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// The connection of one lockspace handle. Unlike <see cref="LockLine"/> it numbers and queues a request without a
+/// wait, so that a C call and the answers to it can change a lock under one monitor.
+/// </summary>
+internal sealed class LockChannel(Connection connection, object gate) : IDisposable
+{
+    private readonly Dictionary<ulong, Action<ClientTold>> _listeners = [];
+    private Task _writing = Task.CompletedTask;
+    private ulong _last;
+
+    /// <summary>Returns the number of the call. The listener gets each answer under the monitor.</summary>
+    public ulong Ask(ClientRequest request, Action<ClientTold>? listener = null)
+    {
+        Send(new ClientAsk(++_last, request));
+        if (listener is not null) _listeners[_last] = listener;
+        return _last;
+    }
+
+    /// <summary>Ends a call as the death of the client would.</summary>
+    public void Abandon(ulong call)
+    {
+        if (_listeners.Remove(call)) Send(new ClientAsk(call, HasFailed: true));
+    }
+
+    /// <summary>Until the connection ends.</summary>
+    public async Task ListenAsync()
+    {
+        while (await connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
+        {
+            lock (gate)
+            {
+                if (!_listeners.TryGetValue(told.Call, out var listener)) continue;
+                if (told.IsLast) _listeners.Remove(told.Call);
+                listener(told);
+            }
+        }
+    }
+
+    public void Dispose() => connection.Dispose();
+
+    private void Send(ClientAsk ask) => _writing = WriteAsync(_writing, ClientFrames.Encode(ask));
+
+    private async Task WriteAsync(Task previous, byte[] frame)
+    {
+        await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await connection.AskAsync([frame]).ConfigureAwait(false);
+    }
+}

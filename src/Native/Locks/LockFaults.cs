@@ -1,0 +1,41 @@
+using Ocf.Hosting;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>The answers of the lock manager as errno values.</summary>
+internal static class LockFaults
+{
+    /// <summary>Null if the request has succeeded.</summary>
+    public static ErrnoException? Of(ClientTold told, string name)
+    {
+        var (errno, why) = told switch
+        {
+            { Answer: LockTold answer } => Explain(answer),
+            { Status: ClientStatus.Answered } => default,
+            { Status: ClientStatus.Lost } => (Errno.ENOLCK, "the node has dropped answers; open the lockspace again"),
+            { Status: ClientStatus.Forbidden } => (Errno.EACCES, told.Why),
+            { Status: ClientStatus.TryAgain } => (Errno.ENOBUFS, told.Why),
+            _ => (Errno.EINVAL, told.Why),
+        };
+        return errno == default ? null : new(errno, $"'{name}': {why}");
+    }
+
+    private static (Errno, string) Explain(LockTold told) => told.Outcome switch
+    {
+        LockOutcome.Granted or LockOutcome.Done or LockOutcome.Released => default,
+        LockOutcome.Busy => (Errno.EAGAIN, "another client holds it"),
+        LockOutcome.TimedOut or LockOutcome.Unavailable => (Errno.EAGAIN, "no locks are granted now; see 'ocf status'"),
+        LockOutcome.Deadlock => (Errno.EDEADLK, "the request would deadlock"),
+        LockOutcome.Cancelled => (Errno.ECANCELED, "the request was cancelled"),
+        LockOutcome.NotFound => (Errno.ENOENT, "there is no such lockspace or orphan"),
+        LockOutcome.Mismatch => (Errno.EINVAL, "the lockspace exists with other options"),
+        LockOutcome.Forbidden => (Errno.EACCES, "the lockspace is restricted to administrators"),
+        LockOutcome.Full =>
+            (Errno.ENOBUFS, $"a node has at most {LockLimits.OnNode} locks, and {LockLimits.OnName} of one name"),
+        LockOutcome.Invalid => (Errno.EINVAL, told.Why),
+        LockOutcome.Lost or LockOutcome.ParentNotGranted =>
+            (Errno.ENOLCK, "the node has lost its lease or leaves the cluster; open the lockspace again"),
+        _ => (Errno.EIO, $"unexpected answer {told.Outcome}"),
+    };
+}

@@ -1,0 +1,144 @@
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Locks;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// One handle of a lockspace (paper 4.5), for both libocf and libdlm. A node revokes all its locks together, so the
+/// first loss fails the whole handle.
+/// </summary>
+internal sealed class LockspaceClient : IDisposable
+{
+    /// <summary>How long a call that must return waits for a frozen node.</summary>
+    public static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly TaskCompletionSource<ClientTold> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly HashSet<AsyncLock> _locks = [];
+
+    /// <param name="connection">To the node.</param>
+    /// <param name="name">Empty for the default lockspace.</param>
+    public LockspaceClient(Connection connection, string name)
+    {
+        (Channel, Name) = (new LockChannel(connection, Gate), name);
+        _ = ListenAsync();
+    }
+
+    /// <summary>Raised once under the monitor, after all pending requests have failed.</summary>
+    public event Action<ErrnoException>? Failed;
+
+    /// <summary>The name is cut so that the process id, by which orphans are purged, always fits.</summary>
+    public static string Program { get; } =
+        $"{string.Concat((Path.GetFileName(Environment.ProcessPath) ?? "").Take(15))} "
+        + ProcessLabel(Environment.ProcessId);
+
+    /// <summary>The monitor of this handle and its locks. No callback of the program runs under it.</summary>
+    public object Gate { get; } = new();
+
+    public LockChannel Channel { get; }
+
+    public string Name { get; }
+
+    /// <summary>The call that has opened the lockspace; zero for the default one.</summary>
+    public ulong Root { get; private set; }
+
+    public ErrnoException? Failure { get; private set; }
+
+    public static string ProcessLabel(int id) => $"(process {id})";
+
+    /// <summary>Opens the lockspace if it exists, whatever its rules are.</summary>
+    public async Task<bool> TryOpenAsync()
+    {
+        var fault = await OpenAsync(null, false).ConfigureAwait(false);
+        if (fault?.Errno == Errno.EACCES) fault = await OpenAsync(null, true).ConfigureAwait(false);
+        return fault is null or { Errno: Errno.ENOENT } ? fault is null : throw fault;
+    }
+
+    /// <summary>Creates the lockspace, or opens one that has the same rules.</summary>
+    public async Task CreateAsync(bool isRestricted)
+    {
+        if (await OpenAsync(new(LockLimits.Value, false, isRestricted, []), false).ConfigureAwait(false) is { } fault)
+            throw fault;
+    }
+
+    /// <summary>The first answer.</summary>
+    public Task<ClientTold> AskAsync(ClientRequest request)
+    {
+        var first = new TaskCompletionSource<ClientTold>(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (Gate)
+            Channel.Ask(request, told =>
+            {
+                if (!first.TrySetResult(told) && LockFaults.Of(told, Name) is { Errno: Errno.ENOLCK } loss) Fail(loss);
+            });
+        return Task.WhenAny(first.Task, _failed.Task).Unwrap();
+    }
+
+    public void ThrowIfFailed()
+    {
+        if (Failure is not null) throw Failure;
+    }
+
+    public void Add(AsyncLock added)
+    {
+        ThrowIfFailed();
+        if (_locks.Count == LockLimits.OnNode)
+            throw new ErrnoException(Errno.ENOBUFS, $"a node has at most {LockLimits.OnNode} locks");
+        _locks.Add(added);
+    }
+
+    public void Remove(AsyncLock removed) => _locks.Remove(removed);
+
+    /// <summary>What the node has not revoked stays granted until the program gives it up.</summary>
+    public void Fail(ErrnoException failure)
+    {
+        lock (Gate)
+        {
+            if (Failure is not null) return;
+            Failure = failure;
+            _failed.SetException(failure);
+            foreach (var each in _locks.ToArray()) each.Fail(failure);
+            Failed?.Invoke(failure);
+        }
+    }
+
+    /// <summary>As at the program's death, persistent locks become orphans, and values of writers stale.</summary>
+    public void AbandonLocks()
+    {
+        lock (Gate)
+            foreach (var each in _locks.ToArray())
+                each.Abandon();
+    }
+
+    public void Dispose()
+    {
+        Task confirmed;
+        lock (Gate)
+        {
+            AbandonLocks();
+            Channel.Abandon(Root);
+            // This releases nothing more, but is answered once the masters know, so the next try finds the locks free.
+            confirmed = AskAsync(new ReleaseLock(Root, ReleaseScope.Alone));
+        }
+
+        Task.WaitAny([confirmed], AnswerTimeout);
+        Fail(new(Errno.EBADF, "the lockspace was closed"));
+        Channel.Dispose();
+    }
+
+    private async Task<ErrnoException?> OpenAsync(LockspaceRules? rules, bool asAdministrator)
+    {
+        if (Name == "") return null;
+        TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
+        var told = await AskAsync(new OpenLockspace(Name, rules, false, asAdministrator, Program))
+            .ConfigureAwait(false);
+        Root = told.Call;
+        return LockFaults.Of(told, Name);
+    }
+
+    private async Task ListenAsync()
+    {
+        await Channel.ListenAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Fail(new(Errno.ENOTCONN, "the connection to the node has ended"));
+    }
+}
