@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 using System.Text;
 using Ocf.Client;
 using Ocf.Nodes;
@@ -10,7 +9,7 @@ namespace Ocf.Native;
 /// Ends a process that keeps a lost lock. A program of libdlm assumes that it is fenced before another gets its locks,
 /// but Ocf also passes them on when a lease expires, and when a node restarts or leaves.
 /// </summary>
-internal sealed partial class LossGuard(LockspaceClient client, TimeSpan grace) : IDisposable
+internal sealed class LossGuard(LockspaceClient client, TimeSpan grace) : IDisposable
 {
     private const string Variable = "OCF_DLM_GRACE_MS";
 
@@ -18,7 +17,6 @@ internal sealed partial class LossGuard(LockspaceClient client, TimeSpan grace) 
     private const int DefaultMilliseconds = 100;
 
     private const int ExitUnavailable = 69, StandardError = 2;
-    private const short Writable = 4;
 
     // The locks that the program knows to hold in a mode above NL.
     private readonly HashSet<uint> _held = [];
@@ -87,27 +85,14 @@ internal sealed partial class LossGuard(LockspaceClient client, TimeSpan grace) 
             Print($"ending {LockspaceClient.Program}, which has kept a lost lock for {grace.TotalMilliseconds} ms "
                 + $"({Variable}): {failure.Message}");
             // Not exit(), whose handlers might flush what the lock protects.
-            Exit(ExitUnavailable);
+            Libc.Exit(ExitUnavailable);
         }
     }
 
     /// <summary>Console would install signal handlers, and wait for a full pipe.</summary>
     private static string Print(string message)
     {
-        var line = Encoding.UTF8.GetBytes($"libdlm: {message}\n");
-        var entry = new PollEntry(StandardError, Writable, 0);
-        if (Poll(ref entry, 1, 0) > 0 && entry.Found == Writable) Write(StandardError, line, line.Length);
+        Libc.WriteIfReady(StandardError, Encoding.UTF8.GetBytes($"libdlm: {message}\n"));
         return message;
     }
-
-    [LibraryImport("libc", EntryPoint = "poll")]
-    private static partial int Poll(ref PollEntry entries, nuint count, int milliseconds);
-
-    [LibraryImport("libc", EntryPoint = "write")]
-    private static partial nint Write(int fd, ReadOnlySpan<byte> bytes, nint length);
-
-    [LibraryImport("libc", EntryPoint = "_exit")]
-    private static partial void Exit(int status);
-
-    private readonly record struct PollEntry(int Fd, short Wanted, short Found);
 }

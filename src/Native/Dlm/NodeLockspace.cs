@@ -21,7 +21,15 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     public async Task CreateAsync(bool isRestricted, bool isExclusive)
     {
-        await client.CreateAsync(isRestricted).ConfigureAwait(false);
+        try
+        {
+            await client.CreateAsync(isRestricted).ConfigureAwait(false);
+        }
+        catch (ErrnoException fault) when (fault.Errno == Errno.EACCES)
+        {
+            throw new ErrnoException(Errno.EPERM, fault.Message);
+        }
+
         var isNew = client.Name != "" && await TryAnchorAsync().ConfigureAwait(false);
         if (isExclusive && !isNew) throw new ErrnoException(Errno.EEXIST, "the lockspace exists on this node");
     }

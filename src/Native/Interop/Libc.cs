@@ -6,7 +6,7 @@ namespace Ocf.Native;
 internal static partial class Libc
 {
     private const int CloseOnExec = 0x80000, NonBlocking = 0x800;
-    private const short Readable = 1;
+    private const short Readable = 1, Writable = 4;
 
     public static int OpenEventFd() => EventFd(0, CloseOnExec | NonBlocking) is >= 0 and var fd ? fd : throw Fault();
 
@@ -24,6 +24,15 @@ internal static partial class Libc
         if (Poll(ref entries[0], 2, -1) < 0 && Fault() is { Errno: not Errno.EINTR } fault) throw fault;
     }
 
+    public static void WriteIfReady(int fd, ReadOnlySpan<byte> bytes)
+    {
+        var entry = new PollEntry(fd, Writable, 0);
+        if (Poll(ref entry, 1, 0) > 0 && entry.Found == Writable) Write(fd, bytes, bytes.Length);
+    }
+
+    [LibraryImport("libc", EntryPoint = "_exit")]
+    public static partial void Exit(int status);
+
     [LibraryImport("libc", EntryPoint = "eventfd_write")]
     public static partial int EventFdWrite(int fd, ulong value);
 
@@ -38,6 +47,9 @@ internal static partial class Libc
 
     [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]
     private static partial int Poll(ref PollEntry entries, nuint count, int milliseconds);
+
+    [LibraryImport("libc", EntryPoint = "write")]
+    private static partial nint Write(int fd, ReadOnlySpan<byte> bytes, nint length);
 
     private static ErrnoException Fault() =>
         new((Errno)Marshal.GetLastPInvokeError(), Marshal.GetLastPInvokeErrorMessage());
