@@ -22,8 +22,8 @@ internal static unsafe class LockExports
         Posix.Call(() =>
         {
             var space = Handles.Get<LockspaceHandle>(lockspace);
-            if (callbacks is not null) CheckSize(callbacks);
-            return new LockHandle(space, Name(name, LockLimits.Name), callbacks is null ? default : *callbacks, context)
+            var copied = callbacks is null ? default : ServiceArguments.Sized(callbacks);
+            return new LockHandle(space, Name(name, LockLimits.Name), copied, context)
                 .Acquire(Mode(mode), Arguments.Timeout(timeout), IsAsync(flags));
         });
 
@@ -38,13 +38,11 @@ internal static unsafe class LockExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_get")]
     public static int Get(int handle, LockInfo* info) => Posix.Do(() =>
     {
-        Arguments.Require(info);
-        CheckSize(info);
         var grant = Handles.Get<LockHandle>(handle).Read();
         var value = grant.Value.Content.Bytes.Span;
         *info = new()
         {
-            Size = info->Size,
+            Size = ServiceArguments.Sized(info).Size,
             Token = grant.Token,
             Mode = grant.Mode,
             IsStale = grant.Value.IsStale ? 1 : 0,
@@ -75,12 +73,6 @@ internal static unsafe class LockExports
         value is null && length == 0 ? null
         : length <= LockLimits.Value ? new Payload(Arguments.Bytes(value, length).ToArray())
         : throw new ErrnoException(Errno.EMSGSIZE, $"a value has at most {LockLimits.Value} bytes, not {length}");
-
-    private static void CheckSize<T>(T* sized) where T : unmanaged
-    {
-        if (*(nuint*)sized != (nuint)sizeof(T))
-            throw new ErrnoException(Errno.EINVAL, $"the struct's size must be {sizeof(T)}, not {*(nuint*)sized}");
-    }
 
     internal struct LockInfo
     {
