@@ -10,7 +10,9 @@ namespace Ocf.Native;
 internal sealed class Session : IDisposable
 {
     public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>A program may exit right after a close, which must therefore reach a node that answers.</summary>
+    public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _ended = new();
     private readonly CancellationTokenSource _closed = new();

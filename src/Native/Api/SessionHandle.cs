@@ -3,9 +3,6 @@ namespace Ocf.Native;
 /// <summary>A handle that holds something in the background, until it is closed or lost, or its session ends.</summary>
 internal abstract class SessionHandle(Session session)
 {
-    /// <summary>A program may exit right after a close, which must therefore reach a node that answers.</summary>
-    protected static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
-
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _losing = new();
@@ -34,7 +31,7 @@ internal abstract class SessionHandle(Session session)
     public void Close()
     {
         Cancel();
-        _released.Task.Wait(CloseTimeout);
+        _released.Task.Wait(Session.CloseTimeout);
     }
 
     /// <summary>Releases what it holds when it is stopped. An exception is the loss of the handle.</summary>
@@ -95,13 +92,15 @@ internal abstract class SessionHandle(Session session)
     protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WhileOpen(callback), Stopped);
 
     protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> lost, nint context) =>
-        session.Mailbox.Post(WhileOpen(() =>
-        {
-            _isSilent = true;
-            lost(Id, Posix.Report(fault), context);
-        }));
+        PostLoss(fault, error => lost(Id, error, context));
 
-    private void Cancel()
+    protected void PostLoss(Exception fault, Action<Errno> lost) => session.Mailbox.Post(WhileOpen(() =>
+    {
+        _isSilent = true;
+        lost(Posix.Report(fault));
+    }));
+
+    protected void Cancel()
     {
         _isSilent = true;
         if (Interlocked.Exchange(ref _isClosed, true)) return;

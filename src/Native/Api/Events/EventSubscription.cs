@@ -56,7 +56,7 @@ internal sealed class EventSubscription(
             if (!done.Task.IsCompleted) return;
             // The cursor passes an event that is done, even if the program unsubscribes right afterwards.
             using var limit = new CancellationTokenSource();
-            using var closing = Stopped.Register(() => limit.CancelAfter(CloseTimeout));
+            using var closing = Stopped.Register(() => limit.CancelAfter(Session.CloseTimeout));
             await Source.AcknowledgeAsync(next, limit.Token);
             Stopped.ThrowIfCancellationRequested();
         }

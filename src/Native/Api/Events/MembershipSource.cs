@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Ocf.Client;
 using Ocf.Kernel;
 
@@ -10,6 +11,16 @@ internal sealed class MembershipSource(Session session) : IEventSource
     public const string Name = "#membership";
 
     public MembershipTopic Topic { get; } = new(session);
+
+    [UnmanagedCallersOnly(EntryPoint = "oc_member_request_events")]
+    public static int Request(MembershipDetail detail, int token) => DraftMembershipExports.WithNode(() =>
+    {
+        ServiceArguments.Check(
+            detail is >= MembershipDetail.None and <= MembershipDetail.Incremental, $"{detail} is no etype");
+        var source = Handles.Get<EventSubscription>(token).Source as MembershipSource
+            ?? throw new ErrnoException(Errno.EBADF, "the token is no subscription to OC_EV_MEMBERSHIP_TOPIC");
+        source.Topic.Request(detail);
+    });
 
     public IAsyncEnumerable<TopicEvent> ReadAsync(CancellationToken cancellation) => Topic.ReadAsync(cancellation)
         .Select(view => new TopicEvent(view.Sequence, "", 0, "", 0, "", "", null)

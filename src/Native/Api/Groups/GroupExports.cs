@@ -18,10 +18,7 @@ internal static unsafe class GroupExports
             if (text == "") throw new ErrnoException(Errno.EINVAL, "a group needs a name");
             if (Encoding.UTF8.GetByteCount(text) > GroupItem.MaxName)
                 throw new ErrnoException(Errno.ENAMETOOLONG, $"a group's name has at most {GroupItem.MaxName} bytes");
-            Arguments.Require(options);
-            if (options->Size != (nuint)sizeof(GroupJoinOptions))
-                throw new ErrnoException(Errno.EINVAL, "set options->size to sizeof(struct ocf_group_options)");
-            CheckFlags(options->Flags, GroupStream.PrimaryOnly);
+            CheckFlags(ServiceArguments.Sized(options).Flags, GroupStream.PrimaryOnly);
             var group = new GroupStream(Handles.Get<Session>(session), text, *options, context);
             return group.Open(Arguments.Timeout(timeout));
         });

@@ -4,7 +4,7 @@ using Ocf.Client;
 namespace Ocf.Native;
 
 /// <summary><c>struct ocf_group_options</c>.</summary>
-internal readonly record struct GroupJoinOptions(nuint Size, uint Flags, nint OnMessage, nint OnMembers, nint OnEnd);
+internal readonly record struct GroupJoinOptions(nuint Size, uint Flags, nint OnMessage, nint OnMembers, nint OnLost);
 
 /// <summary>What <c>ocf_group_join</c> returns.</summary>
 internal sealed class GroupStream(Session session, string name, GroupJoinOptions options, nint context)
@@ -15,26 +15,11 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
     private Func<byte[], GroupSend, CancellationToken, Task> _send =
         (_, _, _) => throw new ErrnoException(Errno.EBADF, "the group is not joined yet");
 
-    public void Send(byte[] content, GroupSend how, TimeSpan timeout)
+    public void Send(byte[] content, GroupSend how, TimeSpan timeout) => Guard(() => Session.Wait(async limit =>
     {
-        ThrowIfEnded();
-        try
-        {
-            Session.Wait(SendAsync, timeout);
-        }
-        catch
-        {
-            // The stack knows only that the member is gone, and not why.
-            ThrowIfEnded();
-            throw;
-        }
-
-        async Task<bool> SendAsync(CancellationToken limit)
-        {
-            await _send(content, how, limit);
-            return true;
-        }
-    }
+        await _send(content, how, limit);
+        return true;
+    }, timeout));
 
     public void OnConnected(Func<byte[], GroupSend, CancellationToken, Task> send) => _send = send;
 
@@ -44,7 +29,7 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
             if (options.OnMembers == 0) return;
             using var arena = new Arena();
             var change = arena.Copy([Sorted(members), Sorted(joined), Sorted(left)]);
-            ((delegate* unmanaged<int, void*, nint, void>)options.OnMembers)(Handle, change, context);
+            ((delegate* unmanaged<int, void*, nint, void>)options.OnMembers)(Id, change, context);
 
             CountedArray Sorted(GroupPeer[] peers) =>
                 arena.Counted([.. peers.OrderBy(peer => (peer.Node, peer.Pid, peer.Instance))]);
@@ -57,7 +42,7 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
         {
             using var arena = new Arena();
             var callback = (delegate* unmanaged<int, GroupPeer*, byte*, nint, nint, void>)options.OnMessage;
-            callback(Handle, arena.Copy([sender]), arena.Copy(content.Span), content.Length, context);
+            callback(Id, arena.Copy([sender]), arena.Copy(content.Span), content.Length, context);
         });
     }
 
@@ -66,6 +51,6 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
 
     protected override unsafe void OnEnd(Errno error)
     {
-        if (options.OnEnd != 0) ((delegate* unmanaged<int, Errno, nint, void>)options.OnEnd)(Handle, error, context);
+        if (options.OnLost != 0) ((delegate* unmanaged<int, Errno, nint, void>)options.OnLost)(Id, error, context);
     }
 }

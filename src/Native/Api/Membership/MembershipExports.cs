@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 
 namespace Ocf.Native;
@@ -6,23 +5,12 @@ namespace Ocf.Native;
 /// <summary>The functions of <c>ocf/membership.h</c>.</summary>
 internal static unsafe class MembershipExports
 {
-    private static readonly ConcurrentDictionary<nint, Arena> Results = [];
-
     [UnmanagedCallersOnly(EntryPoint = "ocf_membership_get")]
     public static int Get(int session, int timeout, void** membership) => Posix.Do(() =>
     {
         Arguments.Require(membership);
         var view = Read(Handles.Get<Session>(session), Arguments.Timeout(timeout));
-        var arena = new Arena();
-        *membership = Encode(new ViewHistory().Add(view), 0, arena);
-        Results[(nint)(*membership)] = arena;
-    });
-
-    [UnmanagedCallersOnly(EntryPoint = "ocf_membership_free")]
-    public static int Free(nint membership) => Posix.Do(() =>
-    {
-        if (Results.TryRemove(membership, out var arena)) arena.Dispose();
-        else if (membership != 0) throw new ErrnoException(Errno.EINVAL, "this is no result of ocf_membership_get");
+        *membership = Results.Give<Membership>(arena => [Encode(new ViewHistory().Add(view), 0, arena)]);
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_membership_watch")]
@@ -33,7 +21,7 @@ internal static unsafe class MembershipExports
         return new MembershipStream(Handles.Get<Session>(session), (delta, error) =>
         {
             using var arena = new Arena();
-            callback(Encode(delta, error, arena), context);
+            callback(arena.Copy([Encode(delta, error, arena)]), context);
         }).Open(Arguments.Timeout(timeout));
     });
 
@@ -43,12 +31,12 @@ internal static unsafe class MembershipExports
     public static NodeView Read(Session session, TimeSpan timeout) =>
         session.Wait(limit => session.Stack.WatchAsync(limit).FirstAsync(limit).AsTask(), timeout);
 
-    private static Membership* Encode(ViewDelta delta, Errno error, Arena arena)
+    private static Membership Encode(ViewDelta delta, Errno error, Arena arena)
     {
         var view = delta.View;
-        return arena.Copy([new Membership(
+        return new Membership(
             delta.Code, error, view.IsQuorate ? 1 : 0, view.Local, view.Number, view.Founder,
-            ListOf(view.Members), ListOf(delta.Joined), ListOf(delta.Left))]);
+            ListOf(view.Members), ListOf(delta.Joined), ListOf(delta.Left));
 
         CountedArray ListOf(ViewNode[] nodes) =>
             arena.Counted([.. nodes.Select(node => new Node(node.Id, node.Incarnation, (nint)arena.Text(node.Name)))]);

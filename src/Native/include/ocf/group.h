@@ -5,7 +5,7 @@
 #ifndef OCF_GROUP_H
 #define OCF_GROUP_H
 
-#include <ocf/session.h>
+#include <ocf/service.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -53,13 +53,16 @@ struct ocf_group_options {
     /* The first callback reports the member's own join. */
     void (*on_members)(ocf_group_t group, const struct ocf_group_change *change, void *context);
     /*
-     * The last callback: ENOTCONN if the node is lost, ENOBUFS if 64 MiB of callbacks were pending, EINVAL if the
-     * member was expelled. Sends fail with the same error, and the handle stays until ocf_group_leave.
+     * ENOTCONN if the node is lost, ENOBUFS if 64 MiB of callbacks were pending, ECONNRESET if the node has dropped a
+     * stalled process, EPERM if the member was expelled. Later sends fail with the same error.
      */
-    void (*on_end)(ocf_group_t group, int error, void *context);
+    ocf_lost_fn *on_lost;
 };
 
-/* Returns once the caller is a member. Fails with ENAMETOOLONG, and on Corosync with EEXIST if the process is one. */
+/*
+ * Returns once the caller is a member, with or without quorum. Fails with ENAMETOOLONG, and with EEXIST if the group
+ * has other rules or, on Corosync, if the process is a member already.
+ */
 ocf_group_t ocf_group_join(ocf_session_t session, const char *name, const struct ocf_group_options *options,
                            int timeout, void *context);
 

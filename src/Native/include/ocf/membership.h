@@ -2,7 +2,7 @@
 #ifndef OCF_MEMBERSHIP_H
 #define OCF_MEMBERSHIP_H
 
-#include <ocf/session.h>
+#include <ocf/service.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -48,11 +48,8 @@ struct ocf_membership {
 
 typedef void ocf_membership_fn(const struct ocf_membership *membership, void *context);
 
-/* Asks the node for the present view. The result outlives the session, until it is freed. */
+/* Asks the node for the present view. The result outlives the session, until ocf_result_free. */
 int ocf_membership_get(ocf_session_t session, int timeout, struct ocf_membership **membership);
-
-/* Accepts NULL. */
-int ocf_membership_free(struct ocf_membership *membership);
 
 /* Reports the present view, and each change of it or its quorum. Returns a handle once the first is pending. */
 int ocf_membership_watch(ocf_session_t session, int timeout, ocf_membership_fn *callback, void *context);
