@@ -21,7 +21,7 @@ internal enum DispatchMode
 internal abstract class CorosyncHandle : IDisposable
 {
     /// <summary>A node that leaves a call waiting for so long counts as lost.</summary>
-    private const int TimeoutMilliseconds = 60_000;
+    public const int TimeoutMilliseconds = 60_000;
 
     /// <summary>Under a flood a dispatch of all callbacks must still return.</summary>
     private const int MaxReadsPerDispatch = 16;

@@ -23,6 +23,9 @@ struct forward {
 
 entry_point ocf_private_resolve(struct forward *forward);
 
+/* Whether this process, and not only its parent, has made a call. */
+int ocf_private_is_loaded(void);
+
 #define FORWARD(function)                                                                                              \
     word function(WORDS)                                                                                               \
     {                                                                                                                  \

@@ -77,6 +77,8 @@ static void *load_copy(void)
     return loaded;
 }
 
+int ocf_private_is_loaded(void) { return runtime != NULL; }
+
 entry_point ocf_private_resolve(struct forward *forward)
 {
     if (forward->generation == generation)

@@ -1,0 +1,50 @@
+using Ocf.Client;
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary>Calls the program's functions with the events of a group, in the types of CPG.</summary>
+internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
+{
+    public bool WantsRings => model.RingChange != 0;
+
+    public bool WantsInitialRing => WantsRings && model.Flags == CpgModel.InitialRing;
+
+    public void Deliver(CpgName group, GroupMessage message)
+    {
+        var call = (delegate* unmanaged<long, CpgName*, int, int, byte*, nint, void>)model.Functions.Deliver;
+        if (call is null) return;
+        var (node, process) = (message.Call.Node.Index + 1, message.Sender?.Process?.Id ?? 0);
+        // Not even an empty message is NULL.
+        fixed (byte* content = message.Content.IsEmpty ? stackalloc byte[1] : message.Content.Span)
+            call(handle.Id, &group, node, process, content, message.Content.Length);
+    }
+
+    public void Change(CpgName group, GroupMembers change)
+    {
+        var call = (delegate* unmanaged<long, CpgName*, void*, nint, void*, nint, void*, nint, void>)
+            model.Functions.Change;
+        if (call is null) return;
+        var members = CpgAddress.Sorted(change.Members.Select(each => CpgAddress.Of(each)));
+        var left = CpgAddress.Sorted(change.Gone.Select(each => CpgAddress.Of(each.Member, ReasonOf(each.Because))));
+        var joined = CpgAddress.Sorted(change.Joined.Select(
+            each => CpgAddress.Of(each, change.Met.Contains(each) ? CpgReason.NodeUp : CpgReason.Join)));
+        using var arena = new Arena();
+        call(
+            handle.Id, &group, arena.Copy(members), members.Length, arena.Copy(left), left.Length, arena.Copy(joined),
+            joined.Length);
+    }
+
+    public void ChangeRing(ViewId view, int[] nodes)
+    {
+        var call = (delegate* unmanaged<long, CpgRing, int, int*, void>)model.RingChange;
+        fixed (int* first = nodes) call(handle.Id, new(view.Founder.Index + 1, view.Epoch), nodes.Length, first);
+    }
+
+    private static CpgReason ReasonOf(GoneBecause because) => because switch
+    {
+        GoneBecause.NodeLost => CpgReason.NodeDown,
+        GoneBecause.Died => CpgReason.ProcessDown,
+        _ => CpgReason.Leave,
+    };
+}

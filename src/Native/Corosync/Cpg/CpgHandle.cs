@@ -1,0 +1,158 @@
+using System.Collections.Concurrent;
+using Ocf.Groups;
+using Ocf.Nodes;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// A <c>cpg_handle_t</c>. The program's threads send and read. While they do not, a thread of the handle stands in, or
+/// accepted messages would wait for the next dispatch, and the node would evict a member that is merely busy.
+/// </summary>
+internal sealed class CpgHandle : CorosyncHandle
+{
+    private const int BusyMilliseconds = 2, IdleMilliseconds = 100;
+
+    // An address names a process, so a process can be in a group only once.
+    private static readonly ConcurrentDictionary<string, CpgHandle> Joined = [];
+
+    private readonly CpgCallbacks _callbacks;
+    private readonly ManualResetEventSlim _hasSent = new(initialState: false, spinCount: 0);
+    private CpgMember? _member;
+
+    public CpgHandle(CpgModel model)
+    {
+        _callbacks = new CpgCallbacks(this, model);
+        Rings = new CpgRings(this, _callbacks);
+    }
+
+    public CpgRings Rings { get; }
+
+    public CpgBuffers Buffers { get; } = new();
+
+    public bool IsCongested => _member is { IsBacklogged: true } or { Outbox.IsFull: true };
+
+    protected override bool IsCallbackImminent => _member is { Outbox.IsDeliveryDue: true };
+
+    private CpgMember? Current => _member is { IsOver: false } member && !Ended.IsCancellationRequested ? member : null;
+
+    /// <summary>The process is about to exit, so nobody could be told of an error.</summary>
+    public static void FlushAll()
+    {
+        foreach (var handle in Joined.Values) Cs.Do(handle.Flush);
+    }
+
+    public void Start()
+    {
+        // A user without rights learns it here.
+        Ask<MembershipTold>(new WatchMembership());
+        if (_callbacks.WantsRings) Rings.Watch();
+    }
+
+    public void Join(string group)
+    {
+        CpgMember member;
+        lock (Gate)
+        {
+            ThrowIfFailed();
+            lock (Joined)
+            {
+                if (Current is not null || Joined.GetValueOrDefault(group)?.Current?.Group == group)
+                    throw new CsException(CsError.Exist, "the handle is in a group, or the process is in this one");
+                Forget();
+                (_member, Joined[group]) = (member = new CpgMember(this, _callbacks, Rings, group), this);
+            }
+        }
+
+        Await(() => member.HasJoined || member.IsOver);
+        if (!member.HasJoined) throw new CsException(CsError.Access, $"this process may not join '{group}'");
+        new Thread(() => StandIn(member)) { IsBackground = true, Name = "libcpg" }.Start();
+    }
+
+    public void Leave()
+    {
+        CpgMember member;
+        lock (Gate)
+        {
+            (member = RequireMember()).IsLeaving = true;
+            member.Advance();
+            _hasSent.Set();
+        }
+
+        Await(() => member.IsOver);
+    }
+
+    public unsafe CsError Send(CpgGuarantee guarantee, ReadOnlySpan<IoVector> parts)
+    {
+        if (guarantee is < CpgGuarantee.Unordered or > CpgGuarantee.Safe) return CsError.InvalidParam;
+        var length = 0L;
+        foreach (var part in parts) length += Arguments.Bytes((void*)part.Start, part.Length).Length;
+        if (length > SayInGroup.MaxLength) return CsError.TooBig;
+        lock (Gate)
+        {
+            if (_member is { Outbox.IsFull: true, IsBacklogged: false }) Receive();
+            var outbox = RequireMember().Outbox;
+            if (IsCongested) return CsError.TryAgain;
+            var (content, end) = (GC.AllocateUninitializedArray<byte>((int)length), 0);
+            foreach (var part in parts)
+            {
+                Arguments.Bytes((void*)part.Start, part.Length).CopyTo(content.AsSpan(end));
+                end += (int)part.Length;
+            }
+
+            outbox.Add(content, guarantee == CpgGuarantee.Safe);
+            ThrowIfFailed();
+            if (!_hasSent.IsSet) _hasSent.Set();
+            return CsError.Ok;
+        }
+    }
+
+    /// <summary>Throws if accepted messages may be lost. The handle is closed all the same.</summary>
+    public override void Dispose()
+    {
+        try
+        {
+            Flush();
+        }
+        finally
+        {
+            base.Dispose();
+            Forget();
+            Buffers.Dispose();
+        }
+    }
+
+    private void Flush() => Await(() => _member is null or { Outbox.IsEmpty: true });
+
+    private void Forget()
+    {
+        if (_member is not null) Joined.TryRemove(new(_member.Group, this));
+    }
+
+    private CpgMember RequireMember()
+    {
+        ThrowIfFailed();
+        return Current is { IsLeaving: false } member
+            ? member
+            : throw new CsException(CsError.NotExist, "the handle is in no group");
+    }
+
+    private void StandIn(CpgMember member)
+    {
+        for (var seen = member.Answers; Current == member;)
+        {
+            bool hasRead, isIdle;
+            lock (Gate)
+            {
+                hasRead = member.Answers == seen && !member.IsBacklogged && Receive();
+                member.Advance();
+                isIdle = member.Answers == seen && member.Outbox.IsEmpty && !member.IsLeaving;
+                if (isIdle) _hasSent.Reset();
+                seen = member.Answers;
+            }
+
+            if (hasRead && member.Outbox.IsEmpty) continue;
+            if (isIdle) _hasSent.Wait(IdleMilliseconds);
+            Thread.Sleep(BusyMilliseconds);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Hosting;
+
+namespace Ocf.Native;
+
+/// <summary>A handle's stay in a group, which turns the node's answers into callbacks.</summary>
+internal sealed class CpgMember
+{
+    /// <summary>A message that waits for a dispatch counts with its length and this overhead.</summary>
+    private const int MaxPendingBytes = 64 << 20, Overhead = 256;
+
+    private readonly CorosyncHandle _handle;
+    private readonly CpgCallbacks _callbacks;
+    private readonly CpgRings _rings;
+    private readonly CpgName _name;
+    private readonly GroupReader _reader;
+    private readonly ulong _call;
+    private IReadOnlyList<GroupMember> _first = [];
+    private long _pendingBytes;
+    private bool _isLeaveAsked;
+
+    public CpgMember(CorosyncHandle handle, CpgCallbacks callbacks, CpgRings rings, string group)
+    {
+        (_handle, _callbacks, _rings, Group) = (handle, callbacks, rings, group);
+        _name = CpgName.Of(group).GetValueOrDefault();
+        _reader = new GroupReader(group, skipsOwn: false);
+        // A long list of members comes in parts, and the view marks its end.
+        _call = handle.Begin(new JoinGroup(group, "", IsMember: true, WantsViews: true), OnAnswer);
+        Outbox = new CpgOutbox(handle, group, _call);
+    }
+
+    public string Group { get; }
+
+    public CpgOutbox Outbox { get; }
+
+    public bool HasJoined { get; private set; }
+
+    public bool IsLeaving { get; set; }
+
+    /// <summary>It has left, or was refused or expelled.</summary>
+    public bool IsOver { get; private set; }
+
+    public long Answers { get; private set; }
+
+    public bool IsBacklogged => Volatile.Read(ref _pendingBytes) >= MaxPendingBytes;
+
+    /// <summary>Sends what is due, also if the node was too busy for it before.</summary>
+    public void Advance()
+    {
+        Outbox.Send();
+        if (!IsLeaving || _isLeaveAsked || IsOver || !Outbox.IsEmpty || _reader.Own is not { } own) return;
+        // A cancelled call would end at once. A member that expels itself receives all up to its place in the order.
+        _isLeaveAsked = true;
+        _handle.Begin(
+            new ActInGroup(Group, _call, GroupItemKind.Expelled, own.Call, default, IsPart: false),
+            told => _isLeaveAsked = told.Answer is SaidInGroup { Outcome: GroupOutcome.Done });
+    }
+
+    private void OnAnswer(ClientTold told)
+    {
+        Answers++;
+        (IsOver, Outbox.IsDeliveryDue) = (told.IsLast, false);
+        if (HasJoined && told is { IsLast: true, Answer: not SaidInGroup { Outcome: GroupOutcome.Expelled } })
+            throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
+        foreach (var happened in _reader.Read(told.Answer))
+            switch (happened)
+            {
+                case GroupMessage message:
+                    Post(message);
+                    break;
+                case GroupMembers part when !HasJoined:
+                    _first = part.Members;
+                    break;
+                case GroupView view when !HasJoined && _reader.Own is { } own:
+                    HasJoined = true;
+                    Post(new GroupMembers(_first, [own], [], view.View));
+                    if (_callbacks.WantsInitialRing) _rings.Post(view.View, view.Nodes);
+                    break;
+                case GroupMembers change when change.Joined.Count + change.Gone.Count > 0:
+                    Post(change);
+                    break;
+            }
+    }
+
+    private void Post(GroupMembers change) => _handle.Post(() => _callbacks.Change(_name, change));
+
+    private void Post(GroupMessage message)
+    {
+        Interlocked.Add(ref _pendingBytes, Overhead + message.Content.Length);
+        _handle.Post(() =>
+        {
+            Interlocked.Add(ref _pendingBytes, -Overhead - message.Content.Length);
+            _callbacks.Deliver(_name, message);
+        });
+    }
+}

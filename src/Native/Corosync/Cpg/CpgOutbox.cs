@@ -1,0 +1,88 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Native;
+
+/// <summary>
+/// A member's messages, from <c>CS_OK</c> until the node has ordered them. Only one request is under way, because a
+/// busy node could refuse it and take the next. Meanwhile later messages gather, and then travel in one request.
+/// </summary>
+/// <param name="member">The call that has joined the group.</param>
+internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong member)
+{
+    private const int MaxMessages = 4096, MaxBytes = 1 << 20;
+
+    /// <summary>Leaves room in a frame for the name of the group, and the length of each message.</summary>
+    private const int MaxBatchBytes = ClientFrames.MaxAsk - 2048;
+
+    private readonly Queue<(byte[] Content, bool IsSafe)> _waiting = [];
+    private int _bytes;
+    private bool _isAsking;
+    private bool _wasRefused;
+
+    // Where the next part begins, if the first message is a long one.
+    private int _offset;
+
+    public bool IsEmpty => _waiting.Count == 0;
+
+    public bool IsFull => _waiting.Count >= MaxMessages || _bytes >= MaxBytes;
+
+    /// <summary>A message has just been ordered, so its delivery is the node's next answer.</summary>
+    public bool IsDeliveryDue { get; set; }
+
+    public void Add(byte[] content, bool isSafe)
+    {
+        _waiting.Enqueue((content, isSafe));
+        _bytes += content.Length;
+        if (!_wasRefused) Send();
+    }
+
+    /// <summary>Sends the next request, or repeats a refused one.</summary>
+    public void Send()
+    {
+        if (_isAsking || !_waiting.TryPeek(out var first)) return;
+        var rest = first.Content.AsMemory(_offset);
+        var isPart = rest.Length > GroupItem.MaxContent;
+        var messages = isPart ? [new(rest[..GroupItem.MaxContent])] : _offset > 0 ? [new(rest)] : Batch(first.IsSafe);
+        var request = new SayInGroup(group, member, messages, first.IsSafe, isPart);
+        (_isAsking, _wasRefused) = (true, false);
+        handle.Begin(request, told => OnAnswer(request, (Connection.Accept(told)?.Answer as SaidInGroup)?.Outcome));
+    }
+
+    private List<Payload> Batch(bool isSafe)
+    {
+        var (batch, bytes) = (new List<Payload>(Math.Min(_waiting.Count, SayInGroup.MaxMessages)), 0);
+        foreach (var next in _waiting)
+        {
+            bytes += next.Content.Length;
+            if (bytes > MaxBatchBytes || batch.Count == SayInGroup.MaxMessages) break;
+            if (next.IsSafe != isSafe || next.Content.Length > GroupItem.MaxContent) break;
+            batch.Add(new Payload(next.Content));
+        }
+
+        return batch;
+    }
+
+    private void OnAnswer(SayInGroup request, GroupOutcome? outcome)
+    {
+        if (outcome is not (GroupOutcome.Done or GroupOutcome.Busy or GroupOutcome.TimedOut or GroupOutcome.NoQuorum))
+            throw new CsException(CsError.Library, $"messages to '{group}' may be lost: {outcome}");
+        _isAsking = false;
+        if (request.IsPart)
+        {
+            // The node refuses all further parts too, so an empty last one ends this attempt.
+            _offset = outcome == GroupOutcome.Done ? _offset + GroupItem.MaxContent : _waiting.Peek().Content.Length;
+        }
+        else
+        {
+            (_offset, _wasRefused) = (0, outcome != GroupOutcome.Done);
+            if (_wasRefused) return;
+            for (var left = request.Messages.Count; left > 0; left--) _bytes -= _waiting.Dequeue().Content.Length;
+            IsDeliveryDue = true;
+        }
+
+        Send();
+    }
+}

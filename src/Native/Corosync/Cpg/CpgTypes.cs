@@ -1,0 +1,80 @@
+using System.Buffers.Text;
+using System.Runtime.InteropServices;
+using System.Text;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Native;
+
+/// <summary><c>struct cpg_name</c>.</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal unsafe struct CpgName
+{
+    private const string Encoded = "base64:";
+
+    private uint _length;
+    private fixed byte _value[GroupItem.MaxName];
+
+    /// <summary>The name of the group in requests. Corosync also allows the empty name.</summary>
+    public static string Read(CpgName* name)
+    {
+        Arguments.Require(name);
+        if (name->_length > GroupItem.MaxName) throw new CsException(CsError.NameTooLong, "a name has 128 bytes");
+        return name->_length == 0 ? Encoded : GroupName.Of(new(name->_value, (int)name->_length));
+    }
+
+    /// <summary>Null for a group of other clients that no CPG name stands for.</summary>
+    public static CpgName? Of(string group)
+    {
+        var bytes = group.StartsWith(Encoded, StringComparison.Ordinal) && Base64.IsValid(group[Encoded.Length..])
+            ? Convert.FromBase64String(group[Encoded.Length..])
+            : Encoding.UTF8.GetBytes(group);
+        var name = new CpgName { _length = (uint)bytes.Length };
+        return bytes.AsSpan().TryCopyTo(new(name._value, GroupItem.MaxName)) && Read(&name) == group ? name : null;
+    }
+}
+
+/// <summary><c>cpg_reason_t</c>.</summary>
+internal enum CpgReason
+{
+    Undefined,
+    Join,
+    Leave,
+    NodeDown,
+    NodeUp,
+    ProcessDown,
+}
+
+/// <summary><c>struct cpg_address</c>.</summary>
+internal readonly record struct CpgAddress(int Node, int Process, CpgReason Reason)
+{
+    public static CpgAddress Of(GroupMember member, CpgReason reason = CpgReason.Undefined) =>
+        new(member.Call.Node.Index + 1, member.Process?.Id ?? 0, reason);
+
+    /// <summary>In Corosync's order, on which programs rely to pick the same member everywhere.</summary>
+    public static CpgAddress[] Sorted(IEnumerable<CpgAddress> addresses) =>
+        [.. addresses.OrderBy(each => each.Node).ThenBy(each => each.Process)];
+}
+
+/// <summary><c>cpg_guarantee_t</c>. The agreed order serves the weaker ones too.</summary>
+internal enum CpgGuarantee
+{
+    Unordered = 0,
+    Safe = 3,
+}
+
+/// <summary><c>cpg_callbacks_t</c>.</summary>
+internal readonly record struct CpgFunctions(nint Deliver, nint Change);
+
+/// <summary><c>cpg_model_v1_data_t</c>.</summary>
+internal readonly record struct CpgModel(int Version, CpgFunctions Functions, nint RingChange, uint Flags)
+{
+    public const int V1 = 1;
+    public const uint InitialRing = 1;
+}
+
+/// <summary><c>struct cpg_ring_id</c>.</summary>
+internal readonly record struct CpgRing(int Node, ulong Sequence);
+
+/// <summary><c>struct iovec</c>.</summary>
+internal readonly record struct IoVector(nint Start, nuint Length);
