@@ -171,6 +171,8 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
         _isOver = true;
         Ledger.Ended(plan.Path, this, isClean);
         workload.World.Truth.Changed |= Aspect.Operators;
+        // As Ocf.Client does, which has the node ask the master for a receipt.
+        if (isClean) Ask(new ReleaseLock(_call.Number, ReleaseScope.All) { Call = Later(1) });
         Disconnect(hasDied: !isClean);
         _sentinel?.End();
         workload.BeginAnother(dice);
