@@ -7,7 +7,9 @@ namespace Ocf.Scenarios;
 /// <summary>What the quorate views and stores of a run have looked like, as far as exemptions depend on it.</summary>
 internal sealed class QuorumHistory
 {
-    private View? _newest;
+    // Each was the only node with quorum, and has shared no quorate view since. View ids cannot show that, because the
+    // loser of a split pair may have the higher one.
+    private NodeSet _survivors;
 
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
@@ -30,7 +32,7 @@ internal sealed class QuorumHistory
     /// <summary>An operator has recovered or restored the cluster.</summary>
     public bool IsRevived { get; set; }
 
-    /// <summary>An operator has confirmed as off the only node of the newest view with quorum.</summary>
+    /// <summary>An operator has confirmed as off a node that has worked alone since it last met another.</summary>
     public bool IsSurvivorGivenUp { get; private set; }
 
     /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
@@ -41,8 +43,7 @@ internal sealed class QuorumHistory
     /// <summary>Whether <c>two-node</c> is in force, or may still be after a rule has replaced it.</summary>
     public bool MayBePair(ClusterConfiguration cluster) => cluster.Quorum.TwoNode || Winners is { MayBePair: true };
 
-    public void OnConfirmedOff(NodeId node) =>
-        IsSurvivorGivenUp |= _newest is { Nodes.Count: 1 } && _newest.Nodes.Contains(node);
+    public void OnConfirmedOff(NodeId node) => IsSurvivorGivenUp |= _survivors.Contains(node);
 
     public void Look(ITruth truth, Aspect changed)
     {
@@ -50,17 +51,20 @@ internal sealed class QuorumHistory
         if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
         Winners?.Look();
         if ((changed & Aspect.Views) == 0) return;
+        var quorate = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
-            if (_newest is null || view.Id.CompareTo(_newest.Id) > 0) _newest = view;
+            quorate |= view.Nodes;
             if (view.Nodes.Count == 1) WereAlone += node;
+            else _survivors -= node;
             IsFoundedAnew |= view.Newcomers == view.Nodes
                 && view.Members.Any(member => truth.DiskOf(member.Node, member.Incarnation) > 0);
         }
 
+        if (quorate.Count == 1) _survivors |= quorate;
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
     }
