@@ -3,15 +3,23 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Ocf.Client.Hosting;
 
 /// <summary>Healthy while this node's members have quorum.</summary>
-public sealed class QuorumHealthCheck(Cluster cluster) : IHealthCheck
+public sealed class QuorumHealthCheck : IHealthCheck
 {
+    private readonly ICluster _cluster;
+
+    /// <summary>Checks that cluster.</summary>
+    public QuorumHealthCheck(Cluster cluster) => _cluster = cluster;
+
+    // A container could not choose between two public constructors.
+    internal QuorumHealthCheck(ICluster cluster) => _cluster = cluster;
+
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         try
         {
-            var membership = await cluster.GetMembershipAsync(cancellationToken).ConfigureAwait(false);
+            var membership = await _cluster.GetMembershipAsync(cancellationToken).ConfigureAwait(false);
             return new HealthCheckResult(
                 membership.IsQuorate ? HealthStatus.Healthy : context.Registration.FailureStatus, $"{membership}");
         }

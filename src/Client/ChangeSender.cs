@@ -28,8 +28,8 @@ internal enum SessionScope
 /// </summary>
 internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
 {
-    /// <summary>A node answers by itself when the time is over. One that takes so much longer hangs.</summary>
-    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+    /// <summary>The node gets this share of the time, so that its own verdict arrives within the limit.</summary>
+    public const double NodeShare = 0.9;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -41,18 +41,29 @@ internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
         var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
         var began = Stopwatch.GetTimestamp();
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(timeout + Grace);
+        limit.CancelAfter(timeout);
+        var usable = timeout * NodeShare;
+        NodeUnavailableException? missing = null;
         try
         {
-            for (var rest = timeout; rest > TimeSpan.Zero; rest = timeout - Stopwatch.GetElapsedTime(began))
+            for (var rest = usable; rest > TimeSpan.Zero; rest = usable - Stopwatch.GetElapsedTime(began))
             {
-                if (await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false) is { } result)
+                try
                 {
-                    if (retry.Idle is { } free) _idle.Push(free);
-                    return result;
+                    missing = null;
+                    if (await AttemptAsync(retry, request, rest, limit.Token).ConfigureAwait(false) is { } result)
+                    {
+                        if (retry.Idle is { } free) _idle.Push(free);
+                        return result;
+                    }
+                }
+                catch (NodeUnavailableException fault)
+                {
+                    missing = fault;
+                    if (!retry.IsInDoubt && Stopwatch.GetElapsedTime(began) >= cluster.Node.QueryLimit) break;
                 }
 
-                await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+                await Task.Delay(Pause, limit.Token).ConfigureAwait(false);
             }
         }
         catch (RequestRefusedException refused) when (retry.IsInDoubt)
@@ -64,7 +75,7 @@ internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
             cancellation.ThrowIfCancellationRequested();
         }
 
-        return retry.AtTimeout;
+        return missing is null || retry.IsInDoubt ? retry.AtTimeout : throw missing;
     }
 
     private async Task<StateResult?> AttemptAsync(
@@ -72,8 +83,7 @@ internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
     {
         // The node may close an idle connection just as it is used again. Only a session makes the retry safe.
         var connection = (retry.NeedsSession ? null : _connections.Take())
-            ?? await cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
-        if (connection is null) return null;
+            ?? await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         try
         {
             return await ExchangeAsync(connection, retry, request, timeout, cancellation).ConfigureAwait(false);

@@ -6,15 +6,22 @@ namespace Ocf.Client;
 
 /// <summary>
 /// The cluster, as the node on this machine knows it (paper 3.3.2). Each watch has a connection, and connects again
-/// whenever the node does. Many groups share connections if they are joined through the same object.
+/// whenever the node does. Locks, elections and groups share connections if they use the same object.
 /// </summary>
-/// <param name="socket">
-/// The socket of the node; null for that of <c>OCF_SOCKET</c>, or else of the only node on this machine.
-/// </param>
-public sealed class Cluster(string? socket = null)
+public sealed class Cluster : ICluster
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
+    /// <summary>Has the default options. It connects with the first call.</summary>
+    /// <param name="socket">
+    /// The socket of the node; null for that of <c>OCF_SOCKET</c>, or else of the only node on this machine.
+    /// </param>
+    public Cluster(string? socket = null) => Options = new ClusterOptions { Socket = socket };
+
+    /// <summary>Has other timeouts. It connects with the first call.</summary>
+    [OverloadResolutionPriority(-1)] // A null argument stays a socket.
+    public Cluster(ClusterOptions options) => Options = options ?? throw new ArgumentNullException(nameof(options));
+
+    /// <summary>Its socket and timeouts.</summary>
+    public ClusterOptions Options { get; }
 
     /// <summary>How the node on this machine judges the other nodes, and why.</summary>
     public ClusterLiveness Liveness => field ??= new ClusterLiveness(this);
@@ -51,6 +58,15 @@ public sealed class Cluster(string? socket = null)
 
     /// <summary>Decodes the answers; null for those of all components.</summary>
     internal Ocf.Hosting.Codec? Codec { get; init; }
+
+    internal NodeConnector Node => field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec));
+
+    internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(Node));
+
+    internal LeaseTraffic Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this));
+
+    /// <summary>The message for a call whose connection has ended.</summary>
+    internal string WhyUnanswered => AtNode("the node ended before it answered, or is frozen");
 
     internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
@@ -188,7 +204,7 @@ public sealed class Cluster(string? socket = null)
         using var connection = await ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
         return await ReadAsync(connection, cancellation).ConfigureAwait(false)
-            ?? throw new NodeUnavailableException("the node ended before it answered");
+            ?? throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 
     /// <summary>
@@ -203,7 +219,7 @@ public sealed class Cluster(string? socket = null)
         while (true)
         {
             await Task.Delay(pause, cancellation).ConfigureAwait(false);
-            pause = Longer(pause);
+            pause = NodeConnector.Longer(pause);
             using var connection = await TryWatchAsync(cancellation).ConfigureAwait(false);
             if (connection is null)
             {
@@ -231,6 +247,7 @@ public sealed class Cluster(string? socket = null)
     /// <param name="cancellation">Ends the work and the wait.</param>
     public async Task WhileQuorateAsync(Func<CancellationToken, Task> work, CancellationToken cancellation = default)
     {
+        await EnsureNodeAsync(cancellation).ConfigureAwait(false);
         while (true)
         {
             await UntilAsync(isQuorate: true, cancellation).ConfigureAwait(false);
@@ -252,6 +269,58 @@ public sealed class Cluster(string? socket = null)
         }
     }
 
+    IClusterLiveness ICluster.Liveness => Liveness;
+
+    IOrders ICluster.Orders => Orders;
+
+    IClusterPreview ICluster.Preview => Preview;
+
+    IClusterState ICluster.State => State;
+
+    IConfigurationClient ICluster.Configuration => Configuration;
+
+    IClusterLocks ICluster.Locks => Locks;
+
+    IClusterTransactions ICluster.Transactions => Transactions;
+
+    IClusterHealth ICluster.Health => Health;
+
+    IClusterFencing ICluster.Fencing => Fencing;
+
+    IClusterTickets ICluster.Tickets => Tickets;
+
+    ITopic ICluster.Topic(string name) => Topic(name);
+
+    IClusterQueue ICluster.Queue(string name) => Queue(name);
+
+    async Task<IHold> ICluster.LeadAsync(string election, string text, CancellationToken cancellation) =>
+        await LeadAsync(election, text, cancellation).ConfigureAwait(false);
+
+    async Task<IHold> ICluster.LeadAsync(
+        string election, TimeSpan lease, string text, CancellationToken cancellation) =>
+        await LeadAsync(election, lease, text, cancellation).ConfigureAwait(false);
+
+    async Task<IGroup> ICluster.JoinAsync(string group, string text, CancellationToken cancellation) =>
+        await JoinAsync(group, text, cancellation).ConfigureAwait(false);
+
+    async Task<IGroup> ICluster.JoinAsync(string group, GroupOptions options, CancellationToken cancellation) =>
+        await JoinAsync(group, options, cancellation).ConfigureAwait(false);
+
+    async Task<IGroup> ICluster.ListenAsync(string group, CancellationToken cancellation) =>
+        await ListenAsync(group, cancellation).ConfigureAwait(false);
+
+    async Task<IClusterBarrier> ICluster.JoinBarrierAsync(
+        string barrier, BarrierOptions options, CancellationToken cancellation) =>
+        await JoinBarrierAsync(barrier, options, cancellation).ConfigureAwait(false);
+
+    async Task<IVotingGroup> ICluster.JoinVotingAsync(
+        string group, string text, int weight, CancellationToken cancellation) =>
+        await JoinVotingAsync(group, text, weight, cancellation).ConfigureAwait(false);
+
+    async Task<IVotingGroup> ICluster.JoinVotingAsync(
+        string group, GroupOptions options, int weight, CancellationToken cancellation) =>
+        await JoinVotingAsync(group, options, weight, cancellation).ConfigureAwait(false);
+
     /// <summary>Null if no node answers.</summary>
     internal async Task<Connection?> TryConnectAsync(CancellationToken cancellation)
     {
@@ -265,18 +334,18 @@ public sealed class Cluster(string? socket = null)
         }
     }
 
-    /// <summary>Connects as soon as a node answers.</summary>
-    internal async Task<Connection> WaitForNodeAsync(CancellationToken cancellation)
-    {
-        for (var pause = FirstPause; ; pause = Longer(pause))
-        {
-            if (await TryConnectAsync(cancellation).ConfigureAwait(false) is { } connection) return connection;
-            await Task.Delay(pause, cancellation).ConfigureAwait(false);
-        }
-    }
+    /// <summary>Connects as soon as a node answers, within <see cref="ClusterOptions.ConnectTimeout"/>.</summary>
+    internal Task<Connection> WaitForNodeAsync(CancellationToken cancellation) =>
+        Node.RetryAsync(Node.OpenSessionAsync, Node.WaitLimit, cancellation);
 
-    internal Task<Connection> ConnectAsync(CancellationToken cancellation) =>
-        Connection.OpenAsync(socket ?? NodeSocket.Find(), cancellation, Codec);
+    /// <summary>For a call that takes a missing node for one without quorum, and so would hide a wrong path.</summary>
+    internal Task EnsureNodeAsync(CancellationToken cancellation) => Node.WaitLimit == TimeSpan.MaxValue
+        ? Task.CompletedTask
+        : Node.RetryAsync(GetMembershipAsync, Node.WaitLimit, cancellation);
+
+    internal Task<Connection> ConnectAsync(CancellationToken cancellation) => Node.OpenAsync(cancellation);
+
+    internal string AtNode(string message) => $"{Node.Path}: {message}";
 
     private async Task UntilAsync(bool isQuorate, CancellationToken cancellation)
     {
@@ -285,16 +354,13 @@ public sealed class Cluster(string? socket = null)
                 return;
     }
 
-    private static TimeSpan Longer(TimeSpan pause) =>
-        pause == TimeSpan.Zero ? FirstPause : pause * 2 < LongestPause ? pause * 2 : LongestPause;
-
     /// <summary>Null if no node answers.</summary>
     private async Task<Connection?> TryWatchAsync(CancellationToken cancellation)
     {
         Connection? connection = null;
         try
         {
-            connection = await ConnectAsync(cancellation).ConfigureAwait(false);
+            connection = await Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new WatchMembership(), cancellation).ConfigureAwait(false);
             return connection;
         }

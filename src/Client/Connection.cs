@@ -13,14 +13,23 @@ internal sealed class Connection : IDisposable
 
     private readonly NetworkStream _stream;
     private readonly Codec _codec;
+    private readonly string _path;
+    private FreezeWatch? _watch;
+    private volatile bool _isFrozen;
 
     // What has come and is not read yet, by one reader at a time.
     private byte[] _bytes = new byte[512];
     private int _begin;
     private int _end;
 
-    private Connection(Socket socket, Codec codec) =>
-        (_stream, _codec) = (new NetworkStream(socket, ownsSocket: true), codec);
+    private Connection(Socket socket, string path, Codec codec) =>
+        (_stream, _path, _codec) = (new NetworkStream(socket, ownsSocket: true), path, codec);
+
+    /// <summary>This side has ended the connection, because the node answered nothing in time.</summary>
+    public bool IsFrozen => _isFrozen;
+
+    /// <summary>The message for a call that has got no answer.</summary>
+    public string WhyUnanswered => _isFrozen ? WhyFrozen(_path) : $"{_path}: the node ended before it answered";
 
     /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
     public bool ReadsInPlace { get; set; }
@@ -45,15 +54,17 @@ internal sealed class Connection : IDisposable
     }
 
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
-    public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation, Codec? codec = null)
+    public static async Task<Connection> OpenAsync(
+        string path, CancellationToken cancellation, Codec? codec = null, UnixDomainSocketEndPoint? from = null)
     {
         while (true)
         {
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             try
             {
+                if (from is not null) socket.Bind(from);
                 await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation).ConfigureAwait(false);
-                return new Connection(socket, codec ?? Composition.Codec);
+                return new Connection(socket, path, codec ?? Composition.Codec);
             }
             catch (SocketException fault)
             {
@@ -79,6 +90,12 @@ internal sealed class Connection : IDisposable
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }
     }
+
+    public static string WhyFrozen(string path) =>
+        $"{path}: the node has not answered in time; check whether its process is stopped or overloaded";
+
+    /// <summary>To reads and writes a node that is frozen for so long is one that has died.</summary>
+    public void EndWhenFrozen(NodeProbe probe, TimeSpan timeout) => _watch = new(probe, _path, timeout, OnFrozen);
 
     /// <summary>Asks the kernel to take so many bytes of requests, so that the node need not wait for them.</summary>
     public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
@@ -136,10 +153,12 @@ internal sealed class Connection : IDisposable
             if (ClientFrames.LengthOf(header.Span, ClientFrames.MaxTold) is not { } length) return null;
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
             LastLength = length;
+            _watch?.OnAnswer();
             return ClientFrames.TryDecode<ClientTold>(frame.Span, _codec, out var told) ? told : null;
         }
         catch (IOException)
         {
+            _watch?.Dispose();
             return null;
         }
     }
@@ -150,13 +169,30 @@ internal sealed class Connection : IDisposable
     {
         await AskAsync(new OpenClientSession(IsLocal: false), cancellation).ConfigureAwait(false);
         if (await ReadAnyAsync(cancellation).ConfigureAwait(false) is not { Answer: ClientSessionOpened })
-            throw new OutcomeUnknownException("the node ended before it answered, and might repeat the request");
+            throw new OutcomeUnknownException($"{_path}: the node has not answered, and might repeat the request");
     }
 
     /// <summary>Ends the connection as the death of the program would.</summary>
     public void Break() => _stream.Socket.Shutdown(SocketShutdown.Both);
 
-    public void Dispose() => _stream.Dispose();
+    public void Dispose()
+    {
+        _watch?.Dispose();
+        _stream.Dispose();
+    }
+
+    private void OnFrozen()
+    {
+        _isFrozen = true;
+        try
+        {
+            Break();
+        }
+        catch (Exception end) when (end is ObjectDisposedException or SocketException)
+        {
+            // It has ended meanwhile.
+        }
+    }
 
     /// <summary>Takes all that has come at once, which saves system calls for the next frames.</summary>
     private async ValueTask<ReadOnlyMemory<byte>> ReadAsync(int length, CancellationToken cancellation)

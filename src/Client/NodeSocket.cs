@@ -13,6 +13,10 @@ internal static class NodeSocket
         : Environment.GetEnvironmentVariable("HOME") is ['/', ..] home ? Path.Combine(home, ".local/state/ocf/dev")
         : null;
 
+    /// <summary>The socket is that of a node which is configured on this machine, running or not.</summary>
+    public static bool IsOfInstalledNode =>
+        string.IsNullOrEmpty(Environment.GetEnvironmentVariable("OCF_SOCKET")) && File.Exists(InstalledClusterFile);
+
     /// <summary>A link to the socket of one running node.</summary>
     public static string LinkIn(string developmentFolder) => Path.Combine(developmentFolder, "node.sock");
 

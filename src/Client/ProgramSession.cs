@@ -164,7 +164,7 @@ internal sealed class ProgramSession : IAsyncDisposable
             // The program leaves.
         }
 
-        _end ??= new ProgramRefused(RefusalReason.Lost, "the node has ended");
+        _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);
         foreach (var answers in _open.Values.Append(_news)) answers.Writer.TryComplete();
     }
 }

@@ -8,7 +8,10 @@ internal static class Faces
 {
     public static void Add(ParseResult parsed, Routes routes, List<Func<CancellationToken, Task>> work, TextWriter log)
     {
-        var cluster = new Cluster(parsed.GetValue(MonitorOptions.Socket));
+        var cluster = new Cluster(new ClusterOptions
+        {
+            Socket = parsed.GetValue(MonitorOptions.Socket), ConnectTimeout = Timeout.InfiniteTimeSpan,
+        });
         var stateDirectory = parsed.GetValue(MonitorOptions.StateDirectory);
         var observer = new ClusterObserver(cluster, stateDirectory, log);
         work.Add(observer.RunAsync);

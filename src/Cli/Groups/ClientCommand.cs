@@ -20,7 +20,7 @@ internal static class ClientCommand
             return await RunAsync(
                 async () =>
                 {
-                    await run(parsed, new Cluster(LocalNode.PathOf(parsed.GetValue(socket))), patience.Token);
+                    await run(parsed, ClusterAt(LocalNode.PathOf(parsed.GetValue(socket))), patience.Token);
                     return ExitCode.Success;
                 },
                 stop);
@@ -37,7 +37,7 @@ internal static class ClientCommand
         var command = new Command(name, description) { socket };
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction((parsed, stop) =>
-            RunAsync(() => run(parsed, new Cluster(parsed.GetValue(socket)), stop), stop));
+            RunAsync(() => run(parsed, ClusterAt(parsed.GetValue(socket)), stop), stop));
         return command;
     }
 
@@ -57,6 +57,10 @@ internal static class ClientCommand
                 return ExitCode.Interrupted;
             }
         }).With(options);
+
+    /// <summary>A command has its own timeout, or waits for the node to start.</summary>
+    private static Cluster ClusterAt(string? socket) =>
+        new(new ClusterOptions { Socket = socket, ConnectTimeout = Timeout.InfiniteTimeSpan });
 
     public static Command With(this Command command, params Option[] options)
     {

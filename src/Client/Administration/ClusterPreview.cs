@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// <exception cref="RequestRefusedException">A name is wrong, or the node runs an earlier release.</exception>
 /// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
 /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
-public sealed class ClusterPreview
+public sealed class ClusterPreview : IClusterPreview
 {
     private readonly Cluster _cluster;
 

@@ -3,7 +3,7 @@ using Ocf.Resources;
 namespace Ocf.Client;
 
 /// <summary>The tickets that arbiters lease to this cluster or to another site.</summary>
-public sealed class ClusterTickets
+public sealed class ClusterTickets : IClusterTickets
 {
     private readonly Cluster _cluster;
 
@@ -27,7 +27,7 @@ public sealed class ClusterTickets
     public async Task ChangeAsync(ChangeTicket change, CancellationToken cancellation = default)
     {
         var answer = (await _cluster.TryCallAsync<OrderAnswered>(change, cancellation).ConfigureAwait(false))?.Parts[0]
-            ?? throw new OutcomeUnknownException("the node ended before it answered");
+            ?? throw new OutcomeUnknownException(_cluster.WhyUnanswered);
         if (answer.Outcome == OperatorOutcome.Refused) throw new RequestRefusedException(answer.Why);
         if (answer.Outcome != OperatorOutcome.Done) throw new OutcomeUnknownException(answer.Why);
     }

@@ -15,17 +15,20 @@ namespace Ocf.Client;
 /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be. The message says why.</exception>
 /// <exception cref="OutcomeUnknownException">It may have been done, or may yet be.</exception>
 /// <exception cref="NodeUnavailableException">No node answers on this machine, so nothing was done.</exception>
-public sealed class Orders
+public sealed class Orders : IOrders
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>A node that runs answers by itself when the time is over, and says what it still waits for.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+
     private readonly Cluster _cluster;
 
-    internal Orders(Cluster cluster) => _cluster = cluster;
+    internal Orders(Cluster cluster) => (_cluster, Patience) = (cluster, cluster.Options.CommandTimeout);
 
     /// <summary>The time within which an order is answered: at most an hour.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan Patience { get; init; }
 
     /// <summary>Moves everything off a node and starts nothing there.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
@@ -171,14 +174,14 @@ public sealed class Orders
     private async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(ChangeSender.Grace);
+        limit.CancelAfter(Grace);
         try
         {
             return await _cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new NodeUnavailableException("the node has not answered in time");
+            throw new NodeUnavailableException(_cluster.AtNode("the node has not answered in time"));
         }
     }
 
@@ -188,15 +191,15 @@ public sealed class Orders
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, OrderGiven.MaxPatience);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(timeout + ChangeSender.Grace);
+        limit.CancelAfter(timeout + Grace);
         try
         {
-            return (await _cluster.TryCallAsync<OrderAnswered>(request, limit.Token).ConfigureAwait(false))?.Parts[0]
-                ?? throw new OutcomeUnknownException("the node ended before it answered");
+            var told = await _cluster.TryCallAsync<OrderAnswered>(request, limit.Token, timeout).ConfigureAwait(false);
+            return told?.Parts[0] ?? throw new OutcomeUnknownException(_cluster.WhyUnanswered);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new OutcomeUnknownException("the node has not answered in time");
+            throw new OutcomeUnknownException(_cluster.AtNode("the node has not answered in time"));
         }
     }
 
@@ -207,7 +210,7 @@ public sealed class Orders
         var order = new OrderGiven(action, node ?? "", subject, Patience, true, Guid.NewGuid().ToString("N"));
         var began = Stopwatch.GetTimestamp();
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(Patience + ChangeSender.Grace);
+        timeout.CancelAfter(Patience + Grace);
         try
         {
             for (var rest = Patience; rest > TimeSpan.Zero; rest = Patience - Stopwatch.GetElapsedTime(began))
@@ -233,10 +236,10 @@ public sealed class Orders
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            throw new OutcomeUnknownException("the node has not answered in time");
+            throw new OutcomeUnknownException(_cluster.AtNode("the node has not answered in time"));
         }
 
-        throw new OutcomeUnknownException("the node ended before it answered");
+        throw new OutcomeUnknownException(_cluster.WhyUnanswered);
     }
 
     /// <summary>Null if the node has ended.</summary>
@@ -244,11 +247,12 @@ public sealed class Orders
     {
         using var connection = order.IsRetry
             ? await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false)
-            : await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+            : await _cluster.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         if (connection is null) return null;
         if (order.IsRetry) await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
-        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as OrderAnswered;
+        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as OrderAnswered
+            ?? (connection.IsFrozen ? throw new OutcomeUnknownException(connection.WhyUnanswered) : null);
     }
 
     private static void Judge(OrderAnswered answer, bool mayBeDone)

@@ -11,14 +11,15 @@ internal static class WholeCall
         this Cluster cluster, ClientRequest request, CancellationToken cancellation)
         where T : ClientAnswer =>
         await cluster.TryCallAsync<T>(request, cancellation).ConfigureAwait(false)
-        ?? throw new NodeUnavailableException("the node ended before it answered");
+        ?? throw new NodeUnavailableException(cluster.WhyUnanswered);
 
     /// <summary>Null if the connection ends before the last answer.</summary>
     public static async Task<(IReadOnlyList<T> Parts, Standing Standing)?> TryCallAsync<T>(
-        this Cluster cluster, ClientRequest request, CancellationToken cancellation)
+        this Cluster cluster, ClientRequest request, CancellationToken cancellation, TimeSpan? timeout = null)
         where T : ClientAnswer
     {
-        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await cluster.Node.OpenAsync(timeout ?? TimeSpan.MaxValue, cancellation)
+            .ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
         for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } told;)
         {

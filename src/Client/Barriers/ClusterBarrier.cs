@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// A program's place at a barrier (paper 4.3.5), which it can pass again and again. A program that enters before its
 /// work and once more after it has a double barrier.
 /// </summary>
-public sealed class ClusterBarrier : IAsyncDisposable
+public sealed class ClusterBarrier : IClusterBarrier
 {
     /// <summary>A withdrawal waits so long for its answer. A new leader of the log takes a few seconds.</summary>
     private static readonly TimeSpan WithdrawalPatience = TimeSpan.FromSeconds(10);

@@ -9,7 +9,7 @@ namespace Ocf.Client;
 /// <summary>Reads and changes the cluster file of the running cluster. Only administrators may.</summary>
 /// <exception cref="NodeUnavailableException">No node answers on this machine, so nothing was done.</exception>
 /// <exception cref="RequestRefusedException">The user may not, or the node is of an earlier release.</exception>
-public sealed class ConfigurationClient
+public sealed class ConfigurationClient : IConfigurationClient
 {
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ReconnectDelay = TimeSpan.FromMilliseconds(100);
@@ -44,7 +44,7 @@ public sealed class ConfigurationClient
             $"{Environment.UserName}@{Environment.MachineName}");
         var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
         if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
-        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : "the node has not answered";
+        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : _cluster.WhyUnanswered;
         throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {why}");
     }
 
@@ -92,7 +92,7 @@ public sealed class ConfigurationClient
     private async Task<ConfigurationRevision> ReadAsync(GetConfiguration request, CancellationToken cancellation)
     {
         var parts = await AskAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
-        if (parts is not [var first, ..]) throw new NodeUnavailableException("the node has not answered");
+        if (parts is not [var first, ..]) throw new NodeUnavailableException(_cluster.WhyUnanswered);
         return new ConfigurationRevision(first.Revision, [.. parts.SelectMany(each => each.Part.Bytes.ToArray())])
         {
             Obstacle = first.Obstacle == "" ? null : first.Obstacle,
@@ -111,7 +111,7 @@ public sealed class ConfigurationClient
         limit.CancelAfter(timeout + Grace);
         try
         {
-            return (await _cluster.TryCallAsync<T>(request, limit.Token).ConfigureAwait(false))?.Parts ?? [];
+            return (await _cluster.TryCallAsync<T>(request, limit.Token, timeout).ConfigureAwait(false))?.Parts ?? [];
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {

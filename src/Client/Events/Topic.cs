@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Ocf.Events;
 using Ocf.Groups;
@@ -9,7 +10,7 @@ namespace Ocf.Client;
 /// A topic (paper 4.8.3): programs publish events, which the cluster keeps, and others read them in the same order
 /// everywhere, also later. The errors of all changes are those of a change of the <see cref="ClusterState"/>.
 /// </summary>
-public sealed class Topic
+public sealed class Topic : ITopic
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -98,6 +99,9 @@ public sealed class Topic
         }
     }
 
+    async Task<ITopic> ITopic.OpenAsync(CancellationToken cancellation) =>
+        await OpenAsync(cancellation).ConfigureAwait(false);
+
     /// <summary>Ends when it is decided with which event the reader begins.</summary>
     internal async Task<TopicReading> BeginAsync(Subscription wanted, CancellationToken cancellation)
     {
@@ -171,6 +175,8 @@ public sealed class Topic
 
     internal async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
+        var node = _cluster.Node;
+        var (answers, silentSince) = (node.Answers, Stopwatch.GetTimestamp());
         while (true)
         {
             try
@@ -181,6 +187,9 @@ public sealed class Topic
             {
                 // A reader outlives its node, and what it asks for does no harm if it is done twice.
                 await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+                if (node.Answers != answers) (answers, silentSince) = (node.Answers, Stopwatch.GetTimestamp());
+                else if (Stopwatch.GetElapsedTime(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
+                    throw fault as NodeUnavailableException ?? new(_cluster.WhyUnanswered);
             }
         }
     }

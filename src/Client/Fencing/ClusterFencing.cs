@@ -10,14 +10,14 @@ namespace Ocf.Client;
 public sealed record DeviceTest(string Device, string Target, string Problem);
 
 /// <summary>Cuts nodes off, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
-public sealed class ClusterFencing
+public sealed class ClusterFencing : IClusterFencing
 {
     private readonly Cluster _cluster;
 
-    internal ClusterFencing(Cluster cluster) => _cluster = cluster;
+    internal ClusterFencing(Cluster cluster) => (_cluster, Patience) = (cluster, cluster.Options.FenceTimeout);
 
     /// <summary>The time within which an order is answered: at most an hour.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+    public TimeSpan Patience { get; init; }
 
     /// <summary>
     /// The newest life of a node. An order that names it can be given again after an unknown outcome, because the order
@@ -31,7 +31,7 @@ public sealed class ClusterFencing
     internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
         var told = await AskAsync(new FenceNode(node, "", isOff, Patience), cancellation).ConfigureAwait(false)
-            ?? throw new NodeUnavailableException("the node ended before it answered");
+            ?? throw new NodeUnavailableException(_cluster.WhyUnanswered);
         return told.Life ?? throw new RequestRefusedException(told.Why);
     }
 
@@ -78,7 +78,7 @@ public sealed class ClusterFencing
         {
             var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (told is not { Answer: DeviceTested test })
-                throw new NodeUnavailableException("the node ended before it answered");
+                throw new NodeUnavailableException(_cluster.WhyUnanswered);
             yield return new DeviceTest(test.Device, test.Target, test.Problem);
             isLast = told.IsLast;
         }
@@ -86,7 +86,7 @@ public sealed class ClusterFencing
 
     private async Task<NodeFenced?> AskAsync(FenceNode order, CancellationToken cancellation)
     {
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await _cluster.Node.OpenAsync(Patience, cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
         return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as NodeFenced;
     }
@@ -103,7 +103,7 @@ public sealed class ClusterFencing
             case NodeFenced { Why: var why }:
                 throw new OutcomeUnknownException(why);
             default:
-                throw new OutcomeUnknownException("the node ended before it answered");
+                throw new OutcomeUnknownException(_cluster.WhyUnanswered);
         }
     }
 }

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Text;
-using System.Threading.Channels;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -11,30 +10,27 @@ namespace Ocf.Client;
 /// A program's place in a group (paper 4.3.1 and 4.3.3): it hears what all members hear, in the same order. Members
 /// that stay together in a view of the cluster hear exactly the same of it.
 /// </summary>
-public sealed class Group : IAsyncDisposable
+public sealed class Group : IGroup
 {
-    /// <summary>How much waits in this program before it has to wait itself.</summary>
-    private const int MaxWaiting = 4096;
-
     private readonly GroupPlace _place;
     private readonly string _name;
     private readonly GroupSender _sender;
     private readonly GroupReader _reader;
     private readonly StateWait? _stateWait;
-    private readonly Channel<GroupEvent> _events =
-        System.Threading.Channels.Channel.CreateBounded<GroupEvent>(MaxWaiting);
-
+    private readonly GroupInbox _inbox;
+    private readonly bool _isSendOnly;
     private readonly CancellationTokenSource _ending = new();
     private readonly Func<ReadOnlyMemory<byte>>? _state;
     private readonly Action<Group, GroupEvent>? _handler;
     private readonly Task _working;
     private volatile RequestRefusedException? _refusal;
 
-    private Group(GroupPlace place, string name, GroupOptions? options)
+    private Group(GroupPlace place, string name, GroupOptions? options, TimeSpan timeout)
     {
         (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
         _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false, isMember: options is not null);
-        _sender = new GroupSender(place, name);
+        (_inbox, _isSendOnly) = (new GroupInbox(timeout), options is { IsSendOnly: true });
+        _sender = new GroupSender(place, name, _inbox.Wake);
         _stateWait = options?.State is null ? null : new StateWait(_reader, options, GiveUp);
         if (_handler is null)
         {
@@ -92,12 +88,47 @@ public sealed class Group : IAsyncDisposable
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed) =>
         SayAsync(BufferChain.Of(buffers), how);
 
+    /// <summary>
+    /// Sends a message. A cancellation ends the wait, and the message may still be delivered, whole and in its order.
+    /// So the content is copied if the token can be cancelled.
+    /// </summary>
+    [OverloadResolutionPriority(-1)]
+    public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? SendAsync(Kept(content, cancellation), how).WaitAsync(cancellation);
+
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
+    [OverloadResolutionPriority(-1)]
+    public Task SendAsync(ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
+        SendAsync(content, GroupSend.Agreed, cancellation);
+
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
+    public Task SendAsync(string text, GroupSend how, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? SendAsync(text, how).WaitAsync(cancellation);
+
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
+    [OverloadResolutionPriority(-1)]
+    public Task SendAsync(string text, CancellationToken cancellation) =>
+        SendAsync(text, GroupSend.Agreed, cancellation);
+
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
+    public Task SendAsync(
+        ReadOnlyMemory<byte> content, MessageKey key, GroupSend how, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? SendAsync(Kept(content, cancellation), key, how).WaitAsync(cancellation);
+
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, GroupSend, CancellationToken)"/>
+    public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? SendAsync(BufferChain.Of(buffers).ToArray(), how).WaitAsync(cancellation);
+
     /// <summary>Answers a message with at most 32 KiB. Its sender alone gets a <see cref="GroupReply"/>.</summary>
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
         return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Call, about: message.Number);
     }
+
+    /// <summary>The same with a token, which ends only the wait.</summary>
+    public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? ReplyAsync(message, Kept(content, cancellation)).WaitAsync(cancellation);
 
     /// <summary>Tells the others something new about this member, in at most 128 bytes.</summary>
     public Task SetTextAsync(string text)
@@ -106,14 +137,30 @@ public sealed class Group : IAsyncDisposable
         return _sender.SendAsync(new(Encoding.UTF8.GetBytes(text)), GroupItemKind.Changed);
     }
 
+    /// <summary>The same with a token, which ends only the wait.</summary>
+    public Task SetTextAsync(string text, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? SetTextAsync(text).WaitAsync(cancellation);
+
     /// <summary>Sends another member away. It can join again.</summary>
     public Task ExpelAsync(GroupMember member) => AboutAsync(member, GroupItemKind.Expelled);
+
+    /// <summary>The same with a token, which ends only the wait.</summary>
+    public Task ExpelAsync(GroupMember member, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? ExpelAsync(member).WaitAsync(cancellation);
 
     /// <summary>Lets a program in that wants to join.</summary>
     public Task AdmitAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Allowed);
 
+    /// <summary>The same with a token, which ends only the wait.</summary>
+    public Task AdmitAsync(GroupMember program, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? AdmitAsync(program).WaitAsync(cancellation);
+
     /// <summary>Does not let a program in.</summary>
     public Task RefuseAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Refused);
+
+    /// <summary>The same with a token, which ends only the wait.</summary>
+    public Task RefuseAsync(GroupMember program, CancellationToken cancellation) =>
+        IfCancelled(cancellation) ?? RefuseAsync(program).WaitAsync(cancellation);
 
     /// <summary>What happens in the group, in order.</summary>
     /// <exception cref="NodeUnavailableException">
@@ -125,14 +172,24 @@ public sealed class Group : IAsyncDisposable
     public async IAsyncEnumerable<GroupEvent> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        await foreach (var happened in _events.Reader.ReadAllAsync(cancellation).ConfigureAwait(false))
-            if (!TryAnswer(happened))
-                yield return happened;
+        _inbox.BeginReading();
+        try
+        {
+            while (await _inbox.WaitToTakeAsync(cancellation).ConfigureAwait(false))
+                while (_inbox.Take() is { } happened)
+                    if (!TryAnswer(happened))
+                        yield return happened;
+        }
+        finally
+        {
+            _inbox.EndReading();
+        }
 
         if (_refusal is { } refusal) throw refusal;
-        if (!_ending.IsCancellationRequested)
-            throw new NodeUnavailableException(
-                $"the place in '{_name}' is lost: the node has ended, or this client did not read in time");
+        if (_ending.IsCancellationRequested) yield break;
+        if (_inbox.IsDiscarding) await _place.LeaveAsync(hasFailed: true).ConfigureAwait(false);
+        throw new NodeUnavailableException(
+            $"{_place.Cause}the place in '{_name}' is lost: the node has ended, or this client did not read in time");
     }
 
     /// <summary>Leaves the group.</summary>
@@ -152,6 +209,8 @@ public sealed class Group : IAsyncDisposable
         CheckName(name);
         if (options?.Admission is not null)
             throw new ArgumentException("only a voting group has an Admission; here use AsksMembers", nameof(options));
+        if (options is { IsSendOnly: true } and not { State: null, Handler: null })
+            throw new ArgumentException("a member with a State or Handler cannot be IsSendOnly", nameof(options));
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
         // A program that only listens has no options, and accepts all rules.
@@ -168,7 +227,7 @@ public sealed class Group : IAsyncDisposable
         };
         var hasHandler = options?.Handler is not null;
         var place = await cluster.GroupLines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
-        return new Group(place, name, options);
+        return new Group(place, name, options, cluster.Options.RequestTimeout);
     }
 
     internal static void CheckName(string name)
@@ -176,6 +235,12 @@ public sealed class Group : IAsyncDisposable
         if (string.IsNullOrEmpty(name)) throw new ArgumentException("a group needs a name", nameof(name));
         TextLimit.Check(name, GroupName.MaxText, "the name of a group");
     }
+
+    private static Task? IfCancelled(CancellationToken cancellation) =>
+        cancellation.IsCancellationRequested ? Task.FromCanceled(cancellation) : null;
+
+    private static ReadOnlyMemory<byte> Kept(ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
+        cancellation.CanBeCanceled ? content.ToArray() : content;
 
     private Task SayAsync(ReadOnlySequence<byte> content, GroupSend how)
     {
@@ -204,7 +269,7 @@ public sealed class Group : IAsyncDisposable
         catch (Exception fault)
         {
             // To the others the program has died.
-            _events.Writer.TryComplete(fault);
+            _inbox.Complete(fault);
             _place.Break();
             throw new OperationCanceledException();
         }
@@ -239,7 +304,8 @@ public sealed class Group : IAsyncDisposable
                 if (told.Answer is GroupStateTold) _stateWait?.Pause();
                 foreach (var happened in _reader.Read(told.Answer))
                     if (_handler is not null) Handle(_handler, happened);
-                    else await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
+                    else if (!_isSendOnly) _inbox.Add(happened);
+                if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
                 _stateWait?.Look();
                 if (_handler is not null && !_place.HasAnswer) _sender.Flush();
             }
@@ -256,7 +322,14 @@ public sealed class Group : IAsyncDisposable
         _stateWait?.Dispose();
         _reader.DropBacklog();
         _sender.End();
-        _events.Writer.TryComplete();
+        _inbox.Complete();
+    }
+
+    private async ValueTask WaitForReaderAsync()
+    {
+        await _inbox.WaitForRoomAsync(_sender, _ending.Token).ConfigureAwait(false);
+        // New members would ask this one for a state that it can no longer have.
+        if (_inbox.IsDiscarding && _state is not null) _ = _place.LeaveAsync(hasFailed: true);
     }
 
     /// <summary>The state does not come. To leave also ends a read that waits for the node.</summary>

@@ -69,7 +69,7 @@ public sealed record GroupState(ReadOnlyMemory<byte> Content) : GroupEvent;
 
 /// <summary>
 /// A program wants to join (<see cref="GroupOptions.AsksMembers"/>). The first answer of a member counts:
-/// <see cref="Group.AdmitAsync"/> or <see cref="Group.RefuseAsync"/>.
+/// <see cref="Group.AdmitAsync(GroupMember)"/> or <see cref="Group.RefuseAsync(GroupMember)"/>.
 /// </summary>
 public sealed record GroupApplication(GroupMember Program) : GroupEvent;
 

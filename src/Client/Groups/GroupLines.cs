@@ -19,7 +19,9 @@ internal sealed class GroupLines(Cluster cluster)
     /// <param name="cancellation">Ends the wait for a node.</param>
     public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
     {
-        var place = await TakePlaceAsync(readsInPlace, cancellation).ConfigureAwait(false);
+        var place = await cluster.Node
+            .RetryAsync(stop => TakePlaceAsync(readsInPlace, stop), cluster.Node.WaitLimit, cancellation)
+            .ConfigureAwait(false);
         await place.JoinAsync(join, cancellation).ConfigureAwait(false);
         return place;
     }
@@ -32,7 +34,7 @@ internal sealed class GroupLines(Cluster cluster)
             _lines.RemoveAll(line => line.IsOver);
             var shares = !readsInPlace && _lines.Count(line => !line.IsShared) >= MaxUnshared;
             if (shares && _lines.FindLast(line => line.TryReserve()) is { } roomy) return new GroupPlace(roomy);
-            var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            var connection = await cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
             connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
             connection.ReadsInPlace = readsInPlace;
             var opened = new GroupLine(connection, shares);

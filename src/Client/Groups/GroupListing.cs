@@ -14,7 +14,7 @@ internal static class GroupListing
             using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold told })
-                throw new NodeUnavailableException("the node ended before it answered");
+                throw new NodeUnavailableException(connection.WhyUnanswered);
             foreach (var (name, members) in told.Groups) groups[name] = members;
             if (told.Groups.Count < GroupsTold.MaxGroups) return groups;
             after = told.Groups[^1].Group;
@@ -35,6 +35,6 @@ internal static class GroupListing
             foreach (var happened in reader.Read(told.Answer))
                 if (happened is GroupMembers part) members = part.Members;
                 else return members;
-        throw new NodeUnavailableException("the node ended before it answered");
+        throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 }

@@ -42,6 +42,11 @@ public sealed record GroupOptions
     /// <summary>This program does not hear its own messages. That is its own choice, and no rule.</summary>
     public bool SkipsOwnMessages { get; init; }
 
+    /// <summary>
+    /// This member keeps no events, and so need not read. <see cref="Group.ReadAsync"/> only ends with its membership.
+    /// </summary>
+    public bool IsSendOnly { get; init; }
+
     /// <summary>This program is told each <see cref="GroupView"/>, also if no member comes or goes with it.</summary>
     public bool WantsViews { get; init; }
 

@@ -24,6 +24,9 @@ internal sealed class GroupPlace(GroupLine line)
 
     public bool IsOver => _ending.IsCancellationRequested;
 
+    /// <summary>Begins the message for a lost place; empty unless the node is frozen.</summary>
+    public string Cause => line.Connection.IsFrozen ? $"{line.Connection.WhyUnanswered}; " : "";
+
     /// <summary>On a line that is not shared: the next read needs no system call.</summary>
     public bool HasAnswer => line.Connection.HasAnswer;
 

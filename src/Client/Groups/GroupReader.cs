@@ -67,7 +67,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         _state.TrimExcess();
     }
 
-    private static long SizeOf(GroupEvent happened) => Overhead + happened switch
+    public static long SizeOf(GroupEvent happened) => Overhead + happened switch
     {
         GroupMessage message => message.Content.Length,
         GroupMembers members => Overhead * (members.Joined.Count + members.Gone.Count),

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// <summary>
 /// Sends messages to a group. While the node works on earlier ones, later ones gather and travel in one request.
 /// </summary>
-internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolWorkItem
+internal sealed class GroupSender(GroupPlace place, string group, Action? onWaiting = null) : IThreadPoolWorkItem
 {
     /// <summary>Requests without an answer yet.</summary>
     public const int MaxOpen = 32;
@@ -27,6 +27,9 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
 
     // The thread that has promised to flush; zero for none.
     private volatile int _gatherer;
+
+    /// <summary>A request waits for its answer.</summary>
+    public bool IsWaiting => Volatile.Read(ref _unanswered) > 0;
 
     private bool CanAsk => Volatile.Read(ref _unanswered) < MaxOpen && _waiting.Reader.Count > 0;
 
@@ -108,10 +111,10 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         while (_waiting.Reader.TryRead(out var item)) Fail([item]);
     }
 
-    private static NodeUnavailableException Lost() =>
-        new("the place in the group is lost; the message may have been delivered");
+    private NodeUnavailableException Lost() =>
+        new($"{place.Cause}the place in the group is lost; the message may have been delivered");
 
-    private static void Fail(Item[] items)
+    private void Fail(Item[] items)
     {
         foreach (var item in items) item.Done.TrySetException(Lost());
     }
@@ -166,6 +169,7 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
     {
         _open[call] = items;
         Interlocked.Increment(ref _unanswered);
+        onWaiting?.Invoke();
         var (content, _, kind, to, how, about, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(

@@ -35,6 +35,6 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
         await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
         return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: GroupServiceTold told }
             ? new GroupService(told.LargestAtomic, (long)told.MaxWaiting, (long)told.Waiting, told.IsBusy)
-            : throw new NodeUnavailableException("the node ended before it answered");
+            : throw new NodeUnavailableException(connection.WhyUnanswered);
     }
 }

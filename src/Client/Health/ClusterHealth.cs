@@ -5,7 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Client;
 
 /// <summary>The health of the resources on this machine's node (paper 4.4.2).</summary>
-public sealed class ClusterHealth
+public sealed class ClusterHealth : IClusterHealth
 {
     private readonly Cluster _cluster;
 
@@ -47,10 +47,14 @@ public sealed class ClusterHealth
         do
         {
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: ResourceTraced traced })
-                throw new NodeUnavailableException("the node has ended");
+                throw new NodeUnavailableException(connection.WhyUnanswered);
             if (!traced.Exists) throw new RequestRefusedException($"there is no resource '{resource}'");
             foreach (var entry in traced.Entries) yield return entry;
         }
         while (follow);
     }
+
+    IHealthReporter IClusterHealth.Of(string? resource) => Of(resource);
+
+    IHealthReporter IClusterHealth.Of(string resource, ulong token) => Of(resource, token);
 }

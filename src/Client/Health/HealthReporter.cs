@@ -3,7 +3,7 @@ using Ocf.Resources;
 namespace Ocf.Client;
 
 /// <summary>Tells the node how one instance of a resource is. Keeps no connection.</summary>
-public sealed class HealthReporter
+public sealed class HealthReporter : IHealthReporter
 {
     private readonly Cluster _cluster;
     private readonly string _resource;
@@ -59,12 +59,15 @@ public sealed class HealthReporter
         return new HealthReporter(_cluster, _resource, _token, noted.Instance);
     }
 
+    async Task<IHealthReporter> IHealthReporter.PinAsync(CancellationToken cancellation) =>
+        await PinAsync(cancellation).ConfigureAwait(false);
+
     private async Task<HealthNoted> AskAsync(ReportHealth report, CancellationToken cancellation)
     {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(report, cancellation).ConfigureAwait(false);
         if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: HealthNoted noted })
-            throw new NodeUnavailableException("the node ended before it answered");
+            throw new NodeUnavailableException(connection.WhyUnanswered);
         return noted.Outcome switch
         {
             HealthOutcome.NoSuchResource => throw new RequestRefusedException($"there is no resource '{_resource}'"),

@@ -7,7 +7,7 @@ namespace Ocf.Client;
 /// Locks for programs on all nodes (paper 4.5). A program has a lock until it releases it, dies, or loses its node. The
 /// locks of a lost node are free only when that node is known to be off.
 /// </summary>
-public sealed class ClusterLocks : LockScope
+public sealed class ClusterLocks : LockScope, IClusterLocks
 {
     private readonly Cluster _cluster;
     private readonly SemaphoreSlim _connecting = new(1);
@@ -57,20 +57,37 @@ public sealed class ClusterLocks : LockScope
         {
             await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed told })
-                throw new NodeUnavailableException("the node ended before it answered");
+                throw new NodeUnavailableException(connection.WhyUnanswered);
             all.AddRange(told.Locks.Select(LockEntry.Of));
             if (!told.IsMore) return new LockList(all, told.AwaitedNodes, told.IsTooEarly);
             after = told.Locks[^1].Key;
         }
     }
 
-    private protected override async ValueTask<LockLine> ConnectAsync(CancellationToken cancellation)
+    async Task<ILockspace> IClusterLocks.OpenSpaceAsync(
+        string name, LockspaceOptions? options, bool isNew, CancellationToken cancellation) =>
+        await OpenSpaceAsync(name, options, isNew, cancellation).ConfigureAwait(false);
+
+    async Task<ILockspace?> IClusterLocks.TryOpenSpaceAsync(
+        string name, bool asAdministrator, CancellationToken cancellation) =>
+        await TryOpenSpaceAsync(name, asAdministrator, cancellation).ConfigureAwait(false);
+
+    private protected override ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        if (_line is { } line && line.TryUse()) return new(line);
+        var node = _cluster.Node;
+        var limit = wait == Timeout.InfiniteTimeSpan ? node.WaitLimit : node.LimitOfTry(wait);
+        return new(node.RetryAsync(ConnectOnceAsync, limit, cancellation));
+    }
+
+    private async Task<LockLine> ConnectOnceAsync(CancellationToken cancellation)
     {
         await _connecting.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
             if (_line?.TryUse() != true)
-                _line = new LockLine(await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false));
+                _line = new LockLine(await _cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
             return _line;
         }
         finally
@@ -84,7 +101,7 @@ public sealed class ClusterLocks : LockScope
         TextLimit.Check(open.Name, LockLimits.Space, "the name of a lockspace", "name");
         while (true)
         {
-            var line = await ConnectAsync(cancellation).ConfigureAwait(false);
+            var line = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
             var hold = new LockHold(line, open.Name, LockOptions.Default);
             var outcome = await hold.TakeAsync(open, cancellation).ConfigureAwait(false);
             if (outcome == LockOutcome.Granted) return new Lockspace(hold);

@@ -8,9 +8,12 @@ namespace Ocf.Client;
 /// <summary>
 /// A lock that this program has, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
 /// </summary>
-public sealed class LockHold : IAsyncDisposable
+public sealed class LockHold : ILockHold
 {
     private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, 0, LockValue.None);
+
+    /// <summary>A cancelled request waits so long until it is out of the way of requests on other nodes.</summary>
+    private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(1);
 
     private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
@@ -68,6 +71,9 @@ public sealed class LockHold : IAsyncDisposable
     /// <summary>The call that lasts as long as the lock.</summary>
     internal ulong Call { get; private set; }
 
+    /// <summary>The options with this lock as their <see cref="LockOptions.Parent"/>.</summary>
+    public LockOptions AsParent(LockOptions? options = null) => (options ?? LockOptions.Default) with { Parent = this };
+
     /// <summary>
     /// Changes the mode, and may leave a value to others. While this waits, the program may rely only on what both
     /// modes allow.
@@ -111,7 +117,7 @@ public sealed class LockHold : IAsyncDisposable
             return outcome == LockOutcome.Granted;
         // If only the answer is lost, the program cannot know which mode it has.
         await DisposeAsync().ConfigureAwait(false);
-        throw new NodeUnavailableException($"'{Name}' is lost");
+        throw new NodeUnavailableException(Line.WhyFrozen ?? $"'{Name}' is lost");
     }
 
     /// <summary>Releases the lock, or the locks below it, or both.</summary>
@@ -134,12 +140,16 @@ public sealed class LockHold : IAsyncDisposable
 
     /// <summary>
     /// Releases the lock and its children. Persistent children become orphans instead, and keep this lock with them.
+    /// When the task ends, a request on any node finds them released.
     /// </summary>
     public async ValueTask DisposeAsync()
     {
         if (_lost.IsCancellationRequested) return;
         var stopping = _lost.CancelAsync();
         await Line.EndAsync(Call).ConfigureAwait(false);
+        // The end of a call has no answer. This finds no lock, and is answered when the masters have the release.
+        var receipt = await Line.AskAsync(new ReleaseLock(Call, ReleaseScope.Alone)).ConfigureAwait(false);
+        await receipt.First.ConfigureAwait(false);
         await stopping.ConfigureAwait(false);
     }
 
@@ -161,7 +171,9 @@ public sealed class LockHold : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            await DisposeAsync().ConfigureAwait(false); // It may have been granted just now.
+            // It may have been granted just now.
+            await DisposeAsync().AsTask().WaitAsync(WithdrawalTimeout, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
     }

@@ -5,7 +5,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// The connection that carries all locks of a <see cref="ClusterLocks"/>, so that one lock can name another as its
-/// parent. It is closed when no lock has needed it for a second.
+/// parent, or some candidates of elections. It is closed when no call has needed it for a second.
 /// </summary>
 internal sealed class LockLine
 {
@@ -28,6 +28,9 @@ internal sealed class LockLine
     }
 
     public bool IsOver => _isOver;
+
+    /// <summary>The error for a line that was ended because its node is frozen; else null.</summary>
+    public string? WhyFrozen => _connection.IsFrozen ? _connection.WhyUnanswered : null;
 
     /// <summary>Keeps the line open for a request that follows.</summary>
     /// <returns>False if it is closed.</returns>

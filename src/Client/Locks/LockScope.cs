@@ -1,9 +1,10 @@
+using System.Diagnostics;
 using Ocf.Locks;
 
 namespace Ocf.Client;
 
 /// <summary>Where a program takes locks: the default lockspace of the cluster, or another one (paper 4.5).</summary>
-public abstract class LockScope
+public abstract class LockScope : ILockScope
 {
     private protected static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -17,7 +18,7 @@ public abstract class LockScope
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="DeadlockException">The program would wait for ever.</exception>
     /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
-    /// <exception cref="NodeUnavailableException">The parent or the lockspace is lost with the node.</exception>
+    /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
     /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
     public async Task<LockHold> AcquireAsync(
         string name, LockMode mode = LockMode.Exclusive, LockOptions? options = null,
@@ -43,7 +44,7 @@ public abstract class LockScope
     /// <returns>Null if others have it, or the cluster grants no locks.</returns>
     /// <exception cref="DeadlockException">The program would wait for ever.</exception>
     /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
-    /// <exception cref="NodeUnavailableException">The parent or the lockspace is lost with the node.</exception>
+    /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
     /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
     public Task<LockHold?> TryAcquireAsync(
         string name, LockMode mode = LockMode.Exclusive, TimeSpan wait = default, LockOptions? options = null,
@@ -79,15 +80,29 @@ public abstract class LockScope
         string name = "", string node = "", string program = "", CancellationToken cancellation = default)
     {
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
-        var line = await ConnectAsync(cancellation).ConfigureAwait(false);
+        var line = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
         var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
         var told = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
         if (told?.Answer is LocksPurged purged) return purged.Count;
         LockCall.OutcomeOf(told, node == "" ? name : node);
-        throw new OutcomeUnknownException("the members have changed, and some orphans may be left: purge again");
+        throw new OutcomeUnknownException(
+            line.WhyFrozen ?? "the members have changed, and some orphans may be left: purge again");
     }
 
-    private protected abstract ValueTask<LockLine> ConnectAsync(CancellationToken cancellation);
+    async Task<ILockHold> ILockScope.AcquireAsync(
+        string name, LockMode mode, LockOptions? options, CancellationToken cancellation) =>
+        await AcquireAsync(name, mode, options, cancellation).ConfigureAwait(false);
+
+    async Task<ILockHold?> ILockScope.TryAcquireAsync(
+        string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation) =>
+        await TryAcquireAsync(name, mode, wait, options, cancellation).ConfigureAwait(false);
+
+    async Task<ILockHold?> ILockScope.TryAdoptAsync(
+        string name, LockMode mode, LockOptions? options, CancellationToken cancellation) =>
+        await TryAdoptAsync(name, mode, options, cancellation).ConfigureAwait(false);
+
+    /// <summary>For a request that waits so long for other clients.</summary>
+    private protected abstract ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation);
 
     private async Task<LockHold?> TakeAsync(
         string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
@@ -99,14 +114,18 @@ public abstract class LockScope
         LockHold.CheckKnown(mode, options.Flags);
         var parent = options.Parent ?? Root;
         var flags = options.Flags | (options.OnWaiter is null ? LockFlags.None : LockFlags.NotifyOfEach);
+        var began = Stopwatch.GetTimestamp();
+        var line = parent?.Line ?? await ConnectAsync(wait, cancellation).ConfigureAwait(false);
+        if (wait > TimeSpan.Zero) wait = new(Math.Max(1, (wait - Stopwatch.GetElapsedTime(began)).Ticks));
         var take = new TakeLock(
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
         // To give up an adoption would release the orphan, and the node answers at once.
         var giveUp = options.Flags.HasFlag(LockFlags.Adopt) ? default : cancellation;
-        var line = parent?.Line ?? await ConnectAsync(cancellation).ConfigureAwait(false);
         var hold = new LockHold(line, name, options);
         if (await hold.TakeAsync(take, giveUp).ConfigureAwait(false) == LockOutcome.Granted) return hold;
+        if (line.WhyFrozen is { } why && (parent is not null || wait >= TimeSpan.Zero))
+            throw new NodeUnavailableException(why);
         if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))
             throw new NodeUnavailableException($"'{parent.Name}' is lost, or was released");
         return null;

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 /// A lockspace that this program has open (paper 4.5). Its names have nothing to do with those of other lockspaces. It
 /// exists while a program on any node has it open, or has left an orphan in it.
 /// </summary>
-public sealed class Lockspace : LockScope, IAsyncDisposable
+public sealed class Lockspace : LockScope, ILockspace
 {
     private readonly LockHold _hold;
 
@@ -27,7 +27,8 @@ public sealed class Lockspace : LockScope, IAsyncDisposable
     /// <summary>Closes the lockspace. Persistent locks in it become orphans, and the others are released.</summary>
     public ValueTask DisposeAsync() => _hold.DisposeAsync();
 
-    private protected override ValueTask<LockLine> ConnectAsync(CancellationToken cancellation) => new(_hold.Line);
+    private protected override ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation) =>
+        new(_hold.Line);
 }
 
 /// <summary>The rules of a lockspace. All programs that state rules for it must state the same.</summary>

@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// How the node on this machine judges the other nodes, and why (paper 4.2.1). These are the observations of one node:
 /// good for routing requests and for alerts. Only the <see cref="Membership"/> is agreed on.
 /// </summary>
-public sealed class ClusterLiveness
+public sealed class ClusterLiveness : IClusterLiveness
 {
     private readonly Cluster _cluster;
 
@@ -24,7 +24,7 @@ public sealed class ClusterLiveness
         {
             await connection.AskAsync(request, cancellation, 1 + (ulong)index).ConfigureAwait(false);
             peers.AddRange(await ReadAsync(connection, cancellation).ConfigureAwait(false)
-                ?? throw new NodeUnavailableException("the node ended before it answered"));
+                ?? throw new NodeUnavailableException(connection.WhyUnanswered));
         }
 
         return peers;
@@ -43,7 +43,7 @@ public sealed class ClusterLiveness
         while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
             foreach (var peer in peers)
                 yield return peer;
-        throw new NodeUnavailableException("the node has ended, or changes were lost");
+        throw new NodeUnavailableException(_cluster.AtNode("the node has ended or is frozen, or changes were lost"));
     }
 
     private static async Task<IReadOnlyList<PeerEvidence>?> ReadAsync(

@@ -23,6 +23,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
     internal static async IAsyncEnumerable<NumberedMembership> WatchAsync(
         Cluster cluster, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        await cluster.EnsureNodeAsync(cancellation).ConfigureAwait(false);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var views = cluster.WatchMembershipAsync(ended.Token).GetAsyncEnumerator(ended.Token);
         await using var closing = views.ConfigureAwait(false);

@@ -5,7 +5,7 @@ namespace Ocf.Client;
 /// <summary>
 /// A durable queue (paper 4.3.3): programs put messages into it, and each message goes to one of its workers.
 /// </summary>
-public sealed class ClusterQueue
+public sealed class ClusterQueue : IClusterQueue
 {
     private readonly Cluster _cluster;
     private readonly string _name;
@@ -34,13 +34,16 @@ public sealed class ClusterQueue
     /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
     public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
         new(await ProgramSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
+
+    async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
+        await JoinAsync(cancellation).ConfigureAwait(false);
 }
 
 /// <summary>
 /// A worker of a queue, which has one message at a time. Its methods throw an <see cref="OutcomeUnknownException"/>
 /// once the node has ended or lost quorum. Another worker may then get the message, and the program joins anew.
 /// </summary>
-public sealed class QueueWorker : IAsyncDisposable
+public sealed class QueueWorker : IQueueWorker
 {
     private readonly ProgramSession _session;
 

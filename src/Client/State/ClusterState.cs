@@ -9,7 +9,7 @@ namespace Ocf.Client;
 /// told to be done is on the disks of most nodes. A method that gets no answer asks again until its time is over, and
 /// the cluster does the change at most once. Entries whose keys begin with <c>local/</c> are on this node only.
 /// </summary>
-public sealed class ClusterState
+public sealed class ClusterState : IClusterState
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -18,12 +18,12 @@ public sealed class ClusterState
 
     internal ClusterState(Cluster cluster)
     {
-        _cluster = cluster;
+        (_cluster, Patience) = (cluster, cluster.Options.RequestTimeout);
         _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(cluster, each));
     }
 
-    /// <summary>The time within which a change is done or given up.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
+    /// <summary>The limit of a change: <see cref="ClusterOptions.RequestTimeout"/>.</summary>
+    public TimeSpan Patience { get; init; }
 
     /// <summary>
     /// The entry of that key, with everything that was written before the call; null if there is none.
@@ -164,9 +164,11 @@ public sealed class ClusterState
         string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
     {
         TextLimit.Check(key, StateLimits.Key, "a key");
+        var node = _cluster.Node;
         while (true)
         {
-            using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            using var connection =
+                await node.RetryAsync(node.OpenAsync, node.QueryLimit, cancellation).ConfigureAwait(false);
             await connection.AskAsync(new ReadState(key, isPrefix, isNewest, false, 0), cancellation)
                 .ConfigureAwait(false);
             var parts = new List<StateTold>();
@@ -176,6 +178,7 @@ public sealed class ClusterState
                 if (!told.IsMore) return UpdateOf(parts);
             }
 
+            if (connection.IsFrozen) throw new NodeUnavailableException(connection.WhyUnanswered);
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }
     }
@@ -212,7 +215,7 @@ public sealed class ClusterState
         return result.Outcome is StateOutcome.Done or StateOutcome.Conflict ? result : throw FaultOf(result.Outcome);
     }
 
-    private static Exception FaultOf(StateOutcome outcome) => outcome switch
+    private Exception FaultOf(StateOutcome outcome) => outcome switch
     {
         StateOutcome.Held => new RequestRefusedException("a client holds that entry; it ends with the client"),
         StateOutcome.Full => new RequestRefusedException(
@@ -225,8 +228,8 @@ public sealed class ClusterState
             + "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; "
             + "those of local/ cannot be changed together with others"),
         StateOutcome.Unavailable =>
-            new NodeUnavailableException("no node with quorum answered in time; nothing was changed"),
-        _ => new OutcomeUnknownException("the cluster has not said whether it made the change"),
+            new NodeUnavailableException(_cluster.AtNode("no node with quorum answered in time; nothing was changed")),
+        _ => new OutcomeUnknownException(_cluster.AtNode("the cluster has not said whether it made the change")),
     };
 
     private static StateUpdate UpdateOf(List<StateTold> parts) => new(

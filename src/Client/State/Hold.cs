@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Hosting;
 
 namespace Ocf.Client;
 
@@ -6,48 +7,45 @@ namespace Ocf.Client;
 /// What a program has for as long as it lives: the lead in an election, or its place in a group. The program gives it
 /// back with <see cref="DisposeAsync"/>, and loses it if it dies.
 /// </summary>
-public sealed class Hold : IAsyncDisposable
+public sealed class Hold : IHold
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    /// <summary>Without quorum a resignation is not committed, which must not hold up the end of a program.</summary>
+    private static readonly TimeSpan ResignationTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly Connection _connection;
+    private readonly ElectionLines _lines;
+    private readonly LockLine _line;
+    private readonly string _key;
     private readonly CancellationTokenSource _lost;
-    private readonly Task _watching;
+    private readonly TaskCompletionSource<ClientTold?> _decided =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private ulong _call;
+    private bool _isDisposed;
     private Task _renewing = Task.CompletedTask;
     private Func<Task>? _giveBack;
 
-    private Hold(Connection connection, ulong token, TimeProvider time)
-    {
-        _lost = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
-        (_connection, Token) = (connection, token);
-        _watching = WatchAsync();
-    }
+    private Hold(Cluster cluster, LockLine line, string key) =>
+        (_lines, _line, _key, _lost) = (cluster.ElectionLines, line, key, new(Timeout.InfiniteTimeSpan, cluster.Time));
 
     /// <summary>
     /// Greater than that of everyone who had it before. Storage that has seen a greater one can refuse what comes with
     /// this one.
     /// </summary>
-    public ulong Token { get; }
+    public ulong Token { get; private set; }
 
     /// <summary>
     /// Cancelled when it is lost: the node has ended or leaves the cluster, an administrator took it away, or its lease
-    /// or that of its node runs out. The program must then stop what it needs it for.
+    /// or that of its node runs out. Also when it is given back. The program must then stop what it needs it for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
-    /// <summary>Gives it back.</summary>
+    /// <summary>Gives it back, and waits up to five seconds until no read on any node finds this leader.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (_giveBack is not null && !_lost.IsCancellationRequested)
-        {
-            await _lost.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await _giveBack().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        _connection.Dispose();
-        await _watching.ConfigureAwait(false);
-        await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _lost.Dispose();
+        if (Interlocked.Exchange(ref _isDisposed, true)) return;
+        var wasHeld = Token > 0 && !_lost.IsCancellationRequested;
+        await _lost.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await EndAsync(wasHeld).WaitAsync(ResignationTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <param name="renewing">Ends when the hold is lost.</param>
@@ -65,49 +63,59 @@ public sealed class Hold : IAsyncDisposable
     {
         TextLimit.Check(entry.Key, StateLimits.Key, "the key of an election");
         TextLimit.Check(entry.Value, StateLimits.Value, "the text of a leader");
-        while (true)
+        for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
-            var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            try
-            {
-                await connection.AskAsync(entry, cancellation).ConfigureAwait(false);
-                while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: HoldTold told })
-                {
-                    if (told.State == HoldState.Held)
-                    {
-                        var hold = new Hold(connection, told.Token, cluster.Time);
-                        connection = null;
-                        return hold;
-                    }
-
-                    if (told is { State: HoldState.Ended, Outcome: StateOutcome.Held or StateOutcome.Invalid })
-                        throw new RequestRefusedException($"'{entry.Key}' cannot be held: {told.Outcome}");
-                    // A candidate loses its place while its node is out of the view, and asks again.
-                    if (told.State == HoldState.Ended) break;
-                }
-            }
-            finally
-            {
-                connection?.Dispose();
-            }
-
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+            await Task.Delay(pause, cancellation).ConfigureAwait(false);
+            var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
+            var hold = new Hold(cluster, line, entry.Key);
+            // A candidate loses its place while its node is out of the view, and gets none in a full queue.
+            if (await hold.TryTakeAsync(entry, cancellation).ConfigureAwait(false)) return hold;
         }
     }
 
-    private async Task WatchAsync()
+    private async Task<bool> TryTakeAsync(HoldEntry entry, CancellationToken cancellation)
     {
         try
         {
-            while (await _connection.ReadAsync(default).ConfigureAwait(false) is { Answer: HoldTold told })
-                if (told.State == HoldState.Ended)
-                    break;
+            _call = (await _line.AskAsync(entry, OnTold).ConfigureAwait(false)).Number;
+            var answer = Connection.Accept(await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false))?.Answer;
+            if (answer is HoldTold { State: HoldState.Ended, Outcome: StateOutcome.Held or StateOutcome.Invalid } told)
+                throw new RequestRefusedException($"'{entry.Key}' cannot be held: {told.Outcome}");
+            if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
+            return Token > 0;
         }
-        catch (ObjectDisposedException)
+        finally
         {
-            // The program gives it back.
+            if (Token == 0) await DisposeAsync().ConfigureAwait(false);
         }
+    }
 
-        await _lost.CancelAsync().ConfigureAwait(false);
+    private void OnTold(ClientTold? told)
+    {
+        if (told?.Answer is HoldTold { State: HoldState.Waiting }) return;
+        if (told?.Answer is not HoldTold { State: HoldState.Held }) _ = _lost.CancelAsync();
+        _decided.TrySetResult(told);
+    }
+
+    private async Task EndAsync(bool wasHeld)
+    {
+        if (wasHeld && _giveBack is not null) await _giveBack().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _line.EndAsync(_call).ConfigureAwait(false);
+        if (wasHeld) await UntilGoneAsync().ConfigureAwait(false);
+        _lines.Return(_line);
+        await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>What this node has applied is committed.</summary>
+    private async Task UntilGoneAsync()
+    {
+        var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var watch = await _line.AskAsync(new ReadState(_key, false, false, IsWatch: true, 0), told =>
+        {
+            if (told?.Answer is not StateTold now || now.Entries.All(entry => entry.Created != Token))
+                gone.TrySetResult();
+        }).ConfigureAwait(false);
+        await gone.Task.ConfigureAwait(false);
+        await _line.EndAsync(watch.Number).ConfigureAwait(false);
     }
 }

@@ -36,31 +36,14 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
 
     private async Task<Hold> WaitAsync(HoldEntry entry, CancellationToken cancellation)
     {
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var watching = EndExpiredAsync(waiting.Token);
+        cluster.Leases.AddCandidate(election, length);
         try
         {
             return await Hold.TakeAsync(cluster, entry, cancellation).ConfigureAwait(false);
         }
         finally
         {
-            await waiting.CancelAsync().ConfigureAwait(false);
-            await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    /// <summary>Takes the lead from each leader whose lease runs out, until it is cancelled.</summary>
-    private async Task EndExpiredAsync(CancellationToken cancellation)
-    {
-        var began = cluster.Time.GetTimestamp();
-        while (true)
-        {
-            await Task.Delay(_terms.BetweenLooks, cluster.Time, cancellation).ConfigureAwait(false);
-            var lead = await cluster.State.GetAsync(_terms.LeadKey, cancellation).ConfigureAwait(false);
-            var renewal = await cluster.State.GetAsync(_terms.RenewalKey, cancellation).ConfigureAwait(false);
-            var now = cluster.Time.GetElapsedTime(began);
-            if (_terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
-                await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
+            cluster.Leases.RemoveCandidate(election, length);
         }
     }
 
@@ -76,31 +59,17 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
     private async Task GiveBackAsync(Hold hold)
     {
         using var limit = new CancellationTokenSource(length);
-        await TryChangeAsync(_terms.Resignation(hold.Token), limit.Token).ConfigureAwait(false);
+        await cluster.Leases.TryChangeAsync(_terms.Resignation(hold.Token), limit.Token).ConfigureAwait(false);
     }
 
     private async Task<bool> TryRenewAsync(Hold hold, CancellationToken cancellation)
     {
         var asked = cluster.Time.GetTimestamp();
-        var isDone = await TryChangeAsync(_terms.Renewal(hold.Token), cancellation).ConfigureAwait(false);
+        var isDone = await cluster.Leases.TryChangeAsync(_terms.Renewal(hold.Token), cancellation)
+            .ConfigureAwait(false);
         var rest = _terms.Validity - cluster.Time.GetElapsedTime(asked);
         if (!isDone || rest <= TimeSpan.Zero) return false;
         hold.LoseAfter(rest);
         return true;
-    }
-
-    private async Task<bool> TryChangeAsync(LeaseChange change, CancellationToken cancellation)
-    {
-        try
-        {
-            var result = await cluster.State.ChangeAsync(
-                (session, rest) => new ChangeState(change.Conditions, change.Writes, "", rest, session), cancellation)
-                .ConfigureAwait(false);
-            return result.Outcome == StateOutcome.Done;
-        }
-        catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException)
-        {
-            return false;
-        }
     }
 }

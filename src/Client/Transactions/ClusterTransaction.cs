@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// <summary>
 /// A transaction of this program. If it is disposed, or its program dies, before it is decided, all stores roll back.
 /// </summary>
-public sealed class ClusterTransaction : IAsyncDisposable
+public sealed class ClusterTransaction : IClusterTransaction
 {
     /// <summary>The call that lasts as long as the transaction.</summary>
     private const ulong Place = 1;
@@ -102,7 +102,8 @@ public sealed class ClusterTransaction : IAsyncDisposable
         {
             var answer = await ReportAsync(reports, superior, cancellation).ConfigureAwait(false);
             if (answer is null)
-                throw new OutcomeUnknownException("the node has ended; all stores will commit, or all will roll back");
+                throw new OutcomeUnknownException(
+                    $"{_connection.WhyUnanswered}; all stores will commit, or all will roll back");
             if (answer.Outcome == TransactionOutcome.Prepared)
                 _prepared = Array.FindAll(reports, each => each.State == BranchState.Prepared);
             if (answer.Orders.Count == 0) return Judge(answer.Outcome);

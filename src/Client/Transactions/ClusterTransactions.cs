@@ -7,7 +7,7 @@ namespace Ocf.Client;
 /// Transactions over several stores (paper 4.3.6), such as databases: all commit, or none does. What is decided lies on
 /// most nodes, so no store waits for a program or a node that was lost.
 /// </summary>
-public sealed class ClusterTransactions
+public sealed class ClusterTransactions : IClusterTransactions
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(5);
@@ -148,7 +148,7 @@ public sealed class ClusterTransactions
             await connection.AskAsync(recover, cancellation, call).ConfigureAwait(false);
             var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
             if (told?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
-                throw new NodeUnavailableException("the node has no quorum, or has ended");
+                throw new NodeUnavailableException(_cluster.AtNode("the node has no quorum, or does not answer"));
             var tried = await Task.WhenAll(answer.Orders.Select(order => TryEndAsync(store, order, cancellation)))
                 .ConfigureAwait(false);
             BranchReport[] done = [.. tried.OfType<BranchReport>()];
@@ -189,6 +189,16 @@ public sealed class ClusterTransactions
             .FirstOrDefault(each => each.Id == id && each.Progress == TransactionProgress.InDoubt)?.Superior is { } own
         && await AsStore(own.Participant).DecideAsync(own.Branch, isCommit, isHeuristic: true, cancellation)
             .ConfigureAwait(false);
+
+    IClusterTransactions IClusterTransactions.WithQuorumOf(string group) => WithQuorumOf(group);
+
+    async Task<IClusterTransaction> IClusterTransactions.BeginAsync(
+        TimeSpan? patience, string? text, CancellationToken cancellation) =>
+        await BeginAsync(patience, text, cancellation).ConfigureAwait(false);
+
+    async Task<IClusterTransaction> IClusterTransactions.BeginInScopeAsync(
+        TimeSpan? patience, string? text, CancellationToken cancellation) =>
+        await BeginInScopeAsync(patience, text, cancellation).ConfigureAwait(false);
 
     /// <summary>Null if the branch has to be tried again later: its program may still have it.</summary>
     private static async Task<BranchReport?> TryEndAsync(

@@ -44,7 +44,7 @@ public sealed class NodeStore : ITransactionStore
             await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
         var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-        return told?.Answer as T ?? throw new OutcomeUnknownException("the node has ended before it answered");
+        return told?.Answer as T ?? throw new OutcomeUnknownException(connection.WhyUnanswered);
     }
 
     private async Task<bool> EndAsync(EndBranch end, CancellationToken cancellation) =>

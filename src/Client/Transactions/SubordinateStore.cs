@@ -53,7 +53,7 @@ public sealed class SubordinateStore : ITransactionStore
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
         return answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable }
-            ? throw new NodeUnavailableException("the node has no quorum, or has ended")
+            ? throw new NodeUnavailableException(_cluster.AtNode("the node has no quorum, or does not answer"))
             : answer;
     }
 }

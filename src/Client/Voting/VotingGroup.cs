@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// A program's place in a voting group (paper 4.3.4). All methods throw an <see cref="OutcomeUnknownException"/> once
 /// the node has ended or lost quorum. The program then joins anew, and learns the state value of the group.
 /// </summary>
-public sealed class VotingGroup : IAsyncDisposable
+public sealed class VotingGroup : IVotingGroup
 {
     private readonly ProgramSession _session;
 

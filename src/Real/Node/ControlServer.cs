@@ -24,7 +24,7 @@ internal sealed class ControlServer : IDisposable
     private const int MinPrograms = 1024;
 
     /// <summary>
-    /// Administrators have room up to so many in all, because a .NET program has a connection for each election. With
+    /// Administrators have room up to so many in all, because a .NET program has a connection for each barrier. With
     /// so many connections another user could open a million calls, and stall the node by ending them at once.
     /// </summary>
     private const int MaxPrograms = 16_384;

@@ -1,0 +1,46 @@
+using System.Runtime.CompilerServices;
+
+namespace Ocf.Client;
+
+/// <summary>Where a <see cref="Cluster"/> finds its node, and how long it waits for it.</summary>
+public sealed record ClusterOptions
+{
+    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>The node's socket; null for that of <c>OCF_SOCKET</c>, or else of the only node here.</summary>
+    public string? Socket { get; init; }
+
+    /// <summary>
+    /// The limit of a change of the state, a topic or a queue, with its retries. Queries and commands fail when the
+    /// node has been frozen for so long. From 10 ms to an hour; 30 s by default.
+    /// </summary>
+    public TimeSpan RequestTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// A node that is frozen for so long counts as dead: locks, leads and memberships are lost, and their calls end.
+    /// From 10 ms to an hour, or infinite. Null: <see cref="RequestTimeout"/>, but at least 3 s.
+    /// </summary>
+    public TimeSpan? SessionTimeout { get; init => field = CheckedIfFinite(value, Shortest); }
+
+    /// <summary>
+    /// How long calls that outlast a restart of the node wait for it. From zero to an hour, or infinite. Null:
+    /// <see cref="RequestTimeout"/>; but acquisitions, elections, joins and watches wait without limit once the node is
+    /// known to exist, because it has answered or is installed here.
+    /// </summary>
+    public TimeSpan? ConnectTimeout { get; init => field = CheckedIfFinite(value, TimeSpan.Zero); }
+
+    /// <summary>The limit of a command such as standby. From 10 ms to an hour; a minute by default.</summary>
+    public TimeSpan CommandTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromMinutes(1);
+
+    /// <summary>The limit of a request to fence. From 10 ms to an hour; two minutes by default.</summary>
+    public TimeSpan FenceTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromMinutes(2);
+
+    private static TimeSpan? CheckedIfFinite(TimeSpan? value, TimeSpan least, [CallerMemberName] string name = "") =>
+        value is { } time && time != Timeout.InfiniteTimeSpan ? Checked(time, least, name) : value;
+
+    private static TimeSpan Checked(TimeSpan value, TimeSpan least, [CallerMemberName] string name = "") =>
+        value >= least && value <= TimeSpan.FromHours(1)
+            ? value
+            : throw new ArgumentOutOfRangeException(
+                name, value, $"must be from {least.TotalMilliseconds} ms to an hour");
+}

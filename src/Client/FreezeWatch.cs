@@ -1,0 +1,43 @@
+namespace Ocf.Client;
+
+/// <summary>Reports once that the node of a connection has answered nothing for a timeout, not even probes.</summary>
+internal sealed class FreezeWatch : IDisposable
+{
+    /// <summary>Counting checks, not time, keeps a pause of this process from being blamed on the node.</summary>
+    private const int Checks = 4;
+
+    private readonly NodeProbe _probe;
+    private readonly string _path;
+    private readonly TimeSpan _timeout;
+    private readonly Action _onFrozen;
+    private readonly ITimer _timer;
+    private long _progress;
+    private int _silentChecks;
+
+    public FreezeWatch(NodeProbe probe, string path, TimeSpan timeout, Action onFrozen)
+    {
+        (_probe, _path, _timeout, _onFrozen, _progress) = (probe, path, timeout, onFrozen, probe.Progress);
+        var never = Timeout.InfiniteTimeSpan;
+        _timer = TimeProvider.System.CreateTimer(_ => Check(), null, never, never);
+        if (timeout != never) _timer.Change(timeout / Checks, never);
+    }
+
+    public void OnAnswer() => _probe.OnAnswer();
+
+    public void Dispose() => _timer.Dispose();
+
+    private void Check()
+    {
+        var progress = _probe.Progress;
+        (_silentChecks, _progress) = (progress == _progress ? _silentChecks + 1 : 0, progress);
+        if (_silentChecks == Checks)
+        {
+            _probe.OnFrozen();
+            _onFrozen();
+            return;
+        }
+
+        if (_silentChecks > 0) _probe.Begin(_path, _timeout);
+        _timer.Change(_timeout / Checks, Timeout.InfiniteTimeSpan);
+    }
+}

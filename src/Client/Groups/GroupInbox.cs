@@ -1,0 +1,89 @@
+using System.Threading.Channels;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// The events that a member has not read yet. A full inbox stops the connection, unless a send waits: its confirmation
+/// comes behind the events. The inbox then grows to a second limit, and at last discards instead of blocking the send.
+/// </summary>
+/// <param name="timeout">How long a send waits at the second limit for a reader that makes no progress.</param>
+internal sealed class GroupInbox(TimeSpan timeout)
+{
+    private const int MaxEvents = 4096;
+
+    /// <summary>A member may be between two calls that each read one event.</summary>
+    private static readonly TimeSpan TimeoutWithoutReader = TimeSpan.FromSeconds(1);
+
+    private readonly Channel<GroupEvent> _events = Channel.CreateUnbounded<GroupEvent>();
+    private TaskCompletionSource? _wake;
+    private int _count;
+    private long _bytes;
+    private int _readers;
+    private volatile bool _isDiscarding;
+
+    public bool IsFull => Volatile.Read(ref _count) >= MaxEvents;
+
+    /// <summary>Events were dropped, and no later one is kept.</summary>
+    public bool IsDiscarding => _isDiscarding;
+
+    public void Add(GroupEvent happened)
+    {
+        if (!_events.Writer.TryWrite(happened)) return;
+        Interlocked.Add(ref _bytes, GroupReader.SizeOf(happened));
+        Interlocked.Increment(ref _count);
+    }
+
+    public void Complete(Exception? fault = null) => _events.Writer.TryComplete(fault);
+
+    public void BeginReading() => Interlocked.Increment(ref _readers);
+
+    public void EndReading() => Interlocked.Decrement(ref _readers);
+
+    public ValueTask<bool> WaitToTakeAsync(CancellationToken cancellation) =>
+        _events.Reader.WaitToReadAsync(cancellation);
+
+    public GroupEvent? Take()
+    {
+        // The event before this one may have been discarded.
+        if (!_events.Reader.TryRead(out var happened) || _isDiscarding) return null;
+        Interlocked.Add(ref _bytes, -GroupReader.SizeOf(happened));
+        Interlocked.Decrement(ref _count);
+        Wake();
+        return happened;
+    }
+
+    /// <summary>An event was taken, or a send has begun to wait.</summary>
+    public void Wake()
+    {
+        if (Volatile.Read(ref _wake) is not null) Interlocked.Exchange(ref _wake, null)?.SetResult();
+    }
+
+    public async ValueTask WaitForRoomAsync(GroupSender sender, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var wake = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            Interlocked.Exchange(ref _wake, wake);
+            var isSending = sender.IsWaiting;
+            if (!IsFull || isSending && Volatile.Read(ref _bytes) < GroupPlace.MaxBytes) return;
+            var limit = !isSending ? Timeout.InfiniteTimeSpan
+                : Volatile.Read(ref _readers) > 0 ? timeout
+                : TimeoutWithoutReader;
+            try
+            {
+                await wake.Task.WaitAsync(limit, cancellation).ConfigureAwait(false);
+            }
+            catch (TimeoutException)
+            {
+                Discard();
+            }
+        }
+    }
+
+    private void Discard()
+    {
+        _isDiscarding = true;
+        Complete();
+        while (_events.Reader.TryRead(out _)) Interlocked.Decrement(ref _count);
+    }
+}

@@ -1,0 +1,54 @@
+using System.Net.Sockets;
+using Ocf.Nodes;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// Tells a frozen node from one that has nothing to send: the kernel accepts connections and requests for both. All
+/// connections of a <see cref="Cluster"/> share one probe.
+/// </summary>
+internal sealed class NodeProbe
+{
+    private long _answers;
+    private long _probes;
+    private long _frozenAt = -1;
+    private bool _isProbing;
+
+    /// <summary>Grows with each answer to a request.</summary>
+    public long Answers => Volatile.Read(ref _answers);
+
+    /// <summary>Stands still while the node is frozen.</summary>
+    public long Progress => Answers + Volatile.Read(ref _probes);
+
+    public bool IsFrozen => Volatile.Read(ref _frozenAt) == Progress;
+
+    public void OnAnswer() => Interlocked.Increment(ref _answers);
+
+    public void OnFrozen() => Volatile.Write(ref _frozenAt, Progress);
+
+    /// <summary>Begins a probe, unless one is under way.</summary>
+    public void Begin(string path, TimeSpan timeout)
+    {
+        if (!Interlocked.Exchange(ref _isProbing, true)) _ = ProbeAsync(path, timeout);
+    }
+
+    private async Task ProbeAsync(string path, TimeSpan timeout)
+    {
+        using var limit = new CancellationTokenSource(timeout);
+        try
+        {
+            using var connection = await Connection.OpenAsync(path, limit.Token).ConfigureAwait(false);
+            // Every release refuses call zero at once, whatever its disk, its quorum and the rights of this user.
+            await connection.AskAsync(new WatchMembership(), limit.Token, call: 0).ConfigureAwait(false);
+            if (await connection.ReadAnyAsync(limit.Token).ConfigureAwait(false) is not null) OnAnswer();
+        }
+        catch (Exception fault) when (
+            fault is IOException or SocketException or RequestRefusedException or OperationCanceledException)
+        {
+            // Only a timeout counts: a deleted socket or a lack of descriptors must not cost the open connections.
+        }
+
+        if (!limit.IsCancellationRequested) Interlocked.Increment(ref _probes);
+        Volatile.Write(ref _isProbing, false);
+    }
+}

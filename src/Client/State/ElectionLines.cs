@@ -1,0 +1,51 @@
+using Ocf.Hosting;
+
+namespace Ocf.Client;
+
+/// <summary>The connections that the candidates and leaders of one <see cref="Cluster"/> share.</summary>
+internal sealed class ElectionLines(NodeConnector node)
+{
+    private readonly Dictionary<LockLine, int> _reserved = [];
+    private readonly SemaphoreSlim _connecting = new(1);
+
+    /// <summary>A line with room for one open call, until <see cref="Return"/>.</summary>
+    public Task<LockLine> ReserveAsync(CancellationToken cancellation) =>
+        node.RetryAsync(AttemptAsync, node.WaitLimit, cancellation);
+
+    public void Return(LockLine line)
+    {
+        lock (_reserved)
+            if (_reserved.TryGetValue(line, out var calls))
+                _reserved[line] = calls - 1;
+    }
+
+    private async Task<LockLine> AttemptAsync(CancellationToken cancellation)
+    {
+        await _connecting.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            if (TryReserve() is { } open) return open;
+            var line = new LockLine(await node.OpenSessionAsync(cancellation).ConfigureAwait(false));
+            lock (_reserved) _reserved.Add(line, 1);
+            return line;
+        }
+        finally
+        {
+            _connecting.Release();
+        }
+    }
+
+    private LockLine? TryReserve()
+    {
+        lock (_reserved)
+            foreach (var (line, calls) in _reserved)
+            {
+                if (line.IsOver) _reserved.Remove(line);
+                if (calls == ProgramCalls.MaxOpen || !line.TryUse()) continue;
+                _reserved[line] = calls + 1;
+                return line;
+            }
+
+        return null;
+    }
+}

@@ -1,0 +1,87 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// The reads and writes of all elections with a lease in one <see cref="Cluster"/>. Each takes a connection, so only
+/// some run at once, and the candidates of one election share the watch for an expired lease.
+/// </summary>
+internal sealed class LeaseTraffic(Cluster cluster)
+{
+    // Apart, so that candidates cannot delay the renewals of leaders.
+    private readonly SemaphoreSlim _writes = new(32);
+    private readonly SemaphoreSlim _reads = new(8);
+    private readonly Dictionary<(string, TimeSpan), (CancellationTokenSource End, int Candidates)> _watches = [];
+
+    public void AddCandidate(string election, TimeSpan length)
+    {
+        lock (_watches)
+        {
+            var (end, candidates) = _watches.TryGetValue((election, length), out var known) ? known : (new(), 0);
+            _watches[(election, length)] = (end, candidates + 1);
+            if (candidates == 0) _ = EndExpiredAsync(new LeaseTerms(election, length), end.Token);
+        }
+    }
+
+    public void RemoveCandidate(string election, TimeSpan length)
+    {
+        lock (_watches)
+        {
+            _watches.Remove((election, length), out var watch);
+            if (watch.Candidates > 1) _watches[(election, length)] = (watch.End, watch.Candidates - 1);
+            else _ = watch.End.CancelAsync();
+        }
+    }
+
+    public async Task<bool> TryChangeAsync(LeaseChange change, CancellationToken cancellation)
+    {
+        await _writes.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            var result = await cluster.State.ChangeAsync(
+                (session, rest) => new ChangeState(change.Conditions, change.Writes, "", rest, session), cancellation)
+                .ConfigureAwait(false);
+            return result.Outcome == StateOutcome.Done;
+        }
+        catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException)
+        {
+            return false;
+        }
+        finally
+        {
+            _writes.Release();
+        }
+    }
+
+    /// <summary>Takes the lead from each leader whose lease runs out, until it is cancelled.</summary>
+    private async Task EndExpiredAsync(LeaseTerms terms, CancellationToken cancellation)
+    {
+        var began = cluster.Time.GetTimestamp();
+        while (true)
+        {
+            await Task.Delay(terms.BetweenLooks, cluster.Time, cancellation).ConfigureAwait(false);
+            if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
+            var now = cluster.Time.GetElapsedTime(began);
+            if (terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
+                await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    private async Task<(Entry? Lead, Entry? Renewal)?> TryReadAsync(LeaseTerms terms, CancellationToken cancellation)
+    {
+        await _reads.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            var lead = await cluster.State.GetAsync(terms.LeadKey, cancellation).ConfigureAwait(false);
+            return (lead, await cluster.State.GetAsync(terms.RenewalKey, cancellation).ConfigureAwait(false));
+        }
+        catch (NodeUnavailableException)
+        {
+            return null;
+        }
+        finally
+        {
+            _reads.Release();
+        }
+    }
+}
