@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 public sealed class LayerTests
 {
     private static readonly string[] Clients =
-        ["Client", "Client.Hosting", "Protobuf", "Grpc", "Monitor", "Native", "Charts"];
+        ["Client", "Client.Hosting", "Client.DistributedLock", "Protobuf", "Grpc", "Monitor", "Native", "Charts"];
 
     private static readonly string[][] Layers =
     [

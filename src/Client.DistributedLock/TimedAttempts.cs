@@ -1,0 +1,35 @@
+using System.Diagnostics;
+using Ocf.Locks;
+
+namespace Ocf.Client.DistributedLock;
+
+/// <summary>The timeouts of DistributedLock.Core, which are longer than a node's and outlast its restart.</summary>
+internal static class TimedAttempts
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <param name="attempt">Is given its time, or null for no limit.</param>
+    /// <param name="timeout">Null or infinite for no limit.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>False after the timeout.</returns>
+    public static async Task<bool> RunAsync(
+        Func<TimeSpan?, Task<bool>> attempt, TimeSpan? timeout, CancellationToken cancellation)
+    {
+        if (timeout == Timeout.InfiniteTimeSpan) timeout = null;
+        if (timeout < TimeSpan.Zero)
+            throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "must be infinite, or not negative");
+        cancellation.ThrowIfCancellationRequested();
+        var (began, rest) = (Stopwatch.GetTimestamp(), timeout);
+        while (!await attempt(rest > TakeLock.MaxPatience ? TakeLock.MaxPatience : rest).ConfigureAwait(false))
+        {
+            rest = timeout - Stopwatch.GetElapsedTime(began) - Pause;
+            if (rest <= TimeSpan.Zero) return false;
+            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+        }
+
+        return true;
+    }
+
+    public static TimeoutException TimedOut(string name, TimeSpan? timeout) =>
+        new($"the lock '{name}' was not granted within {timeout}; see 'ocf lock explain'");
+}
