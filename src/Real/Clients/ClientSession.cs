@@ -72,7 +72,8 @@ internal sealed class ClientSession(
                     if (ask.Request is SayInGroup say) ask = ask with { Request = say with { Process = _process } };
                 }
 
-                if (!MayAdminister && ask?.Request is ClientRequest { TrustsMonitor: true })
+                if (!MayAdminister && ask?.Request is ClientRequest { TrustsMonitor: true }
+                    && Delegation.Of(socket) is null)
                     calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping)
                         .ConfigureAwait(false);
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })

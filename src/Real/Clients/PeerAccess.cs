@@ -17,6 +17,9 @@ internal sealed class PeerAccess
     private const int Groups = 59;
     private const int MostGroups = 1024;
 
+    /// <summary>The limit of <see cref="StateAuthor.User"/>.</summary>
+    private const int MaxCaller = 32;
+
     private readonly uint _self = Libc.EffectiveUser();
     private readonly List<(ClientAccess Access, uint Group)> _allowed = [];
 
@@ -43,7 +46,8 @@ internal sealed class PeerAccess
     public bool IsForOthers => _allowed.Count > 0;
 
     /// <summary>Null if the user may do nothing.</summary>
-    public ClientAccess? Of(PeerUser user) => Of(user.Id, user.Groups);
+    public ClientAccess? Of(PeerUser user) =>
+        user.Delegation is { } delegation ? delegation.Restrict(Of(user.Id, user.Groups)) : Of(user.Id, user.Groups);
 
     public static PeerUser UserOf(Socket peer)
     {
@@ -54,7 +58,8 @@ internal sealed class PeerAccess
         var length = peer.GetRawSocketOption(SocketLevel, Groups, groups);
         return new PeerUser(
             BitConverter.ToUInt32(credentials[4..]),
-            [BitConverter.ToUInt32(credentials[8..]), .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))]);
+            [BitConverter.ToUInt32(credentials[8..]), .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))],
+            Delegation.Of(peer));
     }
 
     /// <summary>The user and process at the other end, in the words of the kernel's audit log.</summary>
@@ -62,11 +67,15 @@ internal sealed class PeerAccess
     {
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
-        return $"uid={BitConverter.ToUInt32(credentials[4..])} pid={BitConverter.ToUInt32(credentials)}";
+        var actor = Delegation.Of(peer) is { } other ? $"for={other.Name}" : $"pid={BitConverter.ToInt32(credentials)}";
+        var caller = $"uid={BitConverter.ToUInt32(credentials[4..])} {actor}";
+        return caller[..Math.Min(caller.Length, MaxCaller)];
     }
 
     public static ProgramProcess ProcessOf(Socket peer)
     {
+        // The process of a gateway is not that of its client.
+        if (Delegation.Of(peer) is not null) return new ProgramProcess(0, 0);
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var process = BitConverter.ToInt32(credentials);
@@ -91,4 +100,4 @@ internal sealed class PeerAccess
 }
 
 /// <summary>The user at the other end of a socket, with its groups at the time when it connected.</summary>
-internal sealed record PeerUser(uint Id, IReadOnlyList<uint> Groups);
+internal sealed record PeerUser(uint Id, IReadOnlyList<uint> Groups, Delegation? Delegation = null);

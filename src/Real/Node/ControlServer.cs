@@ -57,7 +57,7 @@ internal sealed class ControlServer : IDisposable
 
             // Left by a crash: the data directory's lock says that no other process of this node is alive.
             File.Delete(path);
-            _listener.Bind(new UnixDomainSocketEndPoint(path));
+            UnixListenerAddress.Bind(_listener, path);
             SetMode();
             _listener.Listen(MaxClients);
         }
