@@ -1,44 +1,77 @@
+using System.Net.Sockets;
 using Grpc.AspNetCore.Server.Model;
 using Grpc.Reflection;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Ocf.Hosting;
-using Ocf.Protobuf;
 
 namespace Ocf.Grpc;
 
 /// <summary>
-/// The requests of programs (paper 3.3.2) over gRPC, as <c>ocf.proto</c> declares them. The gateway is a program on
-/// the node like any other: a user that may open its socket can do what the user of the gateway may do.
+/// The requests of clients (paper 3.3.2) over gRPC, as <c>ocf.proto</c> declares them. The gateway is a client of the
+/// node like any other, so nobody can do more through it than its user may.
 /// </summary>
 internal static class Gateway
 {
     /// <summary>The node ends a connection with a longer frame, which also has the number of the call.</summary>
     private const int MaxRequest = ClientFrames.MaxAsk - 64;
 
-    public static async Task RunAsync(string path, string? node, CancellationToken stop)
+    /// <summary>Each lock that a client holds is an open call.</summary>
+    private const int MaxCalls = 1024;
+
+    /// <param name="tls">Null if <paramref name="listen"/> is the path of a Unix socket.</param>
+    public static async Task RunAsync(string listen, TlsListener? tls, string? node, CancellationToken stop)
     {
-        // Left by a gateway that was killed.
-        File.Delete(path);
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.SetMinimumLevel(LogLevel.Warning);
-        builder.WebHost.ConfigureKestrel(server => server.ListenUnixSocket(path, endpoint =>
+        await using var server = await StartAsync(listen, tls, node);
+        Console.WriteLine($"listening on {(tls is null ? listen : server.Urls.Single())}");
+        await using var signalled = stop.Register(server.Lifetime.StopApplication);
+        // A gateway that cannot revoke any more must not go on serving.
+        if (tls is not null) await tls.ReloadAsync(server.Lifetime.ApplicationStopping);
+        await server.WaitForShutdownAsync(stop);
+    }
+
+    private static async Task<WebApplication> StartAsync(string listen, TlsListener? tls, string? node)
+    {
+        // The empty builder reads no variable and no settings file, either of which could add a plaintext address.
+        var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
+        builder.Logging.AddSimpleConsole().SetMinimumLevel(LogLevel.Warning)
+            .AddFilter("Microsoft.Extensions.Hosting", LogLevel.None);
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
-            endpoint.Protocols = HttpProtocols.Http2;
-            endpoint.Use(next => async connection =>
-            {
-                using var program = new ProgramConnection(node, connection);
-                connection.Items[nameof(ProgramConnection)] = program;
-                await next(connection);
-            });
-        }));
+            kestrel.AddServerHeader = false;
+            kestrel.Limits.Http2.MaxStreamsPerConnection = MaxCalls;
+            kestrel.ConfigureEndpointDefaults(listener => listener.Protocols = HttpProtocols.Http2);
+            if (tls is null) ListenLocally(kestrel, Path.GetFullPath(listen), node);
+            else tls.Listen(kestrel, node);
+        });
         builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = MaxRequest);
         builder.Services.AddSingleton<IServiceMethodProvider<NodeCalls>, NodeMethods>();
-        builder.Services.AddSingleton(new ReflectionServiceImpl(OcfReflection.Descriptor.Services));
-        await using var server = builder.Build();
-        server.MapGrpcService<NodeCalls>();
-        server.MapGrpcService<ReflectionServiceImpl>();
-        await server.StartAsync(stop);
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        await server.WaitForShutdownAsync(stop);
+        builder.Services.AddSingleton(new ReflectionServiceImpl(NodeMethods.Service));
+        try
+        {
+            var server = builder.Build();
+            server.MapGrpcService<NodeCalls>();
+            server.MapGrpcService<ReflectionServiceImpl>();
+            await server.StartAsync();
+            if (tls is null && !OperatingSystem.IsWindows())
+                File.SetUnixFileMode(listen, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            return server;
+        }
+        catch (Exception fault) when (
+            fault is IOException or SocketException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new GatewayFailure(
+                $"cannot listen on {listen}: {fault.GetBaseException().Message}; choose another with --listen",
+                GatewayFailure.Unavailable);
+        }
+    }
+
+    private static void ListenLocally(KestrelServerOptions kestrel, string path, string? node)
+    {
+        if (node is null && Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock"))
+            throw new IOException("clients would take it for the socket of a node");
+        // Left by a gateway that was killed.
+        if (new FileInfo(path) is { Exists: true, Length: 0 }) File.Delete(path);
+        kestrel.ListenUnixSocket(path, listener => listener.Use(next => transport =>
+            new ClientConnection(node, transport, remote: null).ServeAsync(next, Timeout.InfiniteTimeSpan)));
     }
 }

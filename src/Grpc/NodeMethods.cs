@@ -1,30 +1,64 @@
 using Google.Protobuf;
+using Google.Protobuf.Reflection;
 using Grpc.AspNetCore.Server.Model;
 using Grpc.Core;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
-using Ocf.Protobuf;
+using ServiceDescriptor = Google.Protobuf.Reflection.ServiceDescriptor;
 
 namespace Ocf.Grpc;
 
 /// <summary>A method for each request that <c>ocf.proto</c> declares: a new request needs no line here.</summary>
 internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
 {
-    private static readonly Marshaller<Answer> Answers =
-        Marshallers.Create<Answer>(answer => answer.ToByteArray(), Answer.Parser.ParseFrom);
+    private static readonly Marshaller<ClientTold> Answers =
+        Marshallers.Create<ClientTold>(Write, _ => throw new NotSupportedException("a gateway receives no answer"));
+
+    public static ServiceDescriptor Service { get; } = LoadService();
 
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<NodeCalls> context)
     {
-        var service = OcfReflection.Descriptor.Services.Single();
-        foreach (var declared in service.Methods)
+        var numbers = Service.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
+            value => value.Name.Replace("_", ""), value => (uint)value.Number, StringComparer.OrdinalIgnoreCase);
+        foreach (var declared in Service.Methods)
         {
-            var number = (uint)Enum.Parse<Number>(declared.InputType.Name);
+            var number = numbers[$"Number{declared.InputType.Name}"];
             var requests = Marshallers.Create<ClientRequest>(
                 _ => throw new NotSupportedException("a gateway sends no request"), bytes => Read(number, bytes));
-            var method = new Method<ClientRequest, Answer>(
-                MethodType.ServerStreaming, service.FullName, declared.Name, requests, Answers);
+            var method = new Method<ClientRequest, ClientTold>(
+                MethodType.ServerStreaming, Service.FullName, declared.Name, requests, Answers);
             context.AddServerStreamingMethod(method, [], (calls, request, answers, call) =>
                 calls.AskAsync(request, answers, call));
+        }
+    }
+
+    private static ServiceDescriptor LoadService()
+    {
+        using var stream = typeof(NodeMethods).Assembly.GetManifestResourceStream("ocf.binpb");
+        var files = FileDescriptorSet.Parser.ParseFrom(stream).File.Select(file => file.ToByteString());
+        return FileDescriptor.BuildFromByteStrings(files).Single().Services.Single();
+    }
+
+    /// <summary>Encodes the message <c>Answer</c>, in which the number of an answer is that of its field.</summary>
+    private static byte[] Write(ClientTold told)
+    {
+        const int callField = 1, standingField = 2;
+        using var bytes = new MemoryStream();
+        using var output = new CodedOutputStream(bytes, bufferSize: 256);
+        output.WriteTag(callField, WireFormat.WireType.Varint);
+        output.WriteUInt64(told.Call);
+        WriteField(standingField, told.Standing.Encode);
+        if (told.Answer is { } answer) WriteField(answer.Tag, answer.Encode);
+        output.Flush();
+        return bytes.ToArray();
+
+        void WriteField(int field, Action<WireWriter> encode)
+        {
+            var writer = new WireWriter();
+            encode(writer);
+            output.WriteTag(field, WireFormat.WireType.LengthDelimited);
+            output.WriteBytes(ByteString.CopyFrom(writer.Written));
         }
     }
 

@@ -1,20 +1,82 @@
 using System.CommandLine;
+using System.Net;
+using Ocf.Monitor;
 
 namespace Ocf.Grpc;
 
 /// <summary>The program <c>ocf-grpc</c>.</summary>
 internal static class Program
 {
-    private static Task<int> Main(string[] args)
+    private const int DefaultSeconds = 20, MinSeconds = 5, MaxSeconds = 3600;
+
+    private static readonly Option<string> Listen = new("--listen")
     {
-        var listen = new Option<string>("--listen") { Description = "The socket to make for gRPC", Required = true };
-        var node = new Option<string?>("--socket")
+        HelpName = "ADDRESS:PORT|PATH",
+        Description = "A TCP address, which needs --tls-cert and --clients, or a Unix socket to make",
+        Required = true,
+    };
+
+    private static readonly Option<string?>
+        Node = Declare<string?>("--socket", "PATH", "The node's control socket (default: the one in /run/ocf)"),
+        Certificate = Declare<string?>("--tls-cert", "FILE", "The gateway's PEM certificate, followed by its chain"),
+        Key = Declare<string?>("--tls-key", "FILE", "Its PEM key, unless that is in the same file"),
+        Clients = Declare<string?>("--clients", "DIR", "Has each client's certificate as read|use|administer/NAME.crt");
+
+    private static readonly Option<int?> ClientTimeout = Declare<int?>(
+        "--client-timeout", "SECONDS", $"A TCP client that is silent so long is dead (default: {DefaultSeconds})");
+
+    private static async Task<int> Main(string[] args)
+    {
+        var command = new RootCommand("Serve the requests of this machine's node over gRPC")
         {
-            Description = "The socket of the node (default: that of the only node on this machine)",
+            Listen, Node, Certificate, Key, Clients, ClientTimeout,
         };
-        var command = new RootCommand("Lets programs on this machine reach its node by gRPC") { listen, node };
         command.SetAction((parsed, stop) =>
-            Gateway.RunAsync(parsed.GetRequiredValue(listen), parsed.GetValue(node), stop));
-        return command.Parse(args).InvokeAsync();
+            Gateway.RunAsync(parsed.GetRequiredValue(Listen), ParseTls(parsed), parsed.GetValue(Node), stop));
+        try
+        {
+            var parsed = command.Parse(args);
+            if (parsed.Errors is [var error, ..]) throw new GatewayFailure($"{error.Message}\nTry 'ocf-grpc --help'.");
+            return await parsed.InvokeAsync(new InvocationConfiguration
+            {
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = TimeSpan.FromSeconds(30),
+            });
+        }
+        catch (GatewayFailure failure)
+        {
+            await Console.Error.WriteLineAsync($"ocf-grpc: {failure.Message}");
+            return failure.ExitCode;
+        }
     }
+
+    /// <summary>Null for a Unix socket.</summary>
+    private static TlsListener? ParseTls(ParseResult parsed)
+    {
+        var listen = parsed.GetRequiredValue(Listen);
+        if (listen.Contains('/') || !(listen.Contains(':') || IPEndPoint.TryParse(listen, out _)))
+        {
+            Option[] forTcp = [Certificate, Key, Clients, ClientTimeout];
+            return Array.Find(forTcp, option => parsed.GetResult(option) is not null) is { } given
+                ? throw new GatewayFailure($"{given.Name} needs --listen ADDRESS:PORT, but '{listen}' is a path")
+                : null;
+        }
+
+        var arguments = new ListenerArguments(message => new GatewayFailure(message));
+        var address = arguments.ParseAddress(listen, examplePort: 5417);
+        var seconds = parsed.GetValue(ClientTimeout) ?? DefaultSeconds;
+        if (seconds is < MinSeconds or > MaxSeconds)
+            throw new GatewayFailure($"--client-timeout is from {MinSeconds} to {MaxSeconds} seconds, not {seconds}");
+        if (arguments.LoadCertificate(parsed.GetValue(Certificate), parsed.GetValue(Key)) is not { } certificate
+            || parsed.GetValue(Clients) is not { } folder)
+            throw new GatewayFailure($"--listen {listen} needs --tls-cert and --clients: TCP always has mutual TLS");
+        if (ClientCertificates.WhyInvalid(certificate.TargetCertificate) is { } why)
+            throw new GatewayFailure($"{parsed.GetValue(Certificate)}: {why}; renew it, or set the clock");
+        var clients = new ClientCertificates(folder);
+        if (clients.Problems.Count > 0) throw new GatewayFailure(string.Join('\n', clients.Problems));
+        return new TlsListener(address, certificate, clients, TimeSpan.FromSeconds(seconds));
+    }
+
+    private static Option<T> Declare<T>(string name, string value, string description) =>
+        new(name) { HelpName = value, Description = description };
 }

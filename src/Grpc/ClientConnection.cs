@@ -3,6 +3,8 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Grpc.Core;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
 using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -10,11 +12,12 @@ using Ocf.Kernel;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// One connection of gRPC is one program of the node. What the program holds ends with the connection, and the
+/// One connection of gRPC is one client of the node. What the client holds ends with the connection, and the
 /// connection ends with the node.
 /// </summary>
 /// <param name="socket">That of the node; null for the only one on this machine.</param>
-internal sealed class ProgramConnection(string? socket, ConnectionContext client) : IDisposable
+/// <param name="remote">Null on a Unix socket, whose clients have the rights of the gateway.</param>
+internal sealed class ClientConnection(string? socket, ConnectionContext client, RemoteClient? remote)
 {
     /// <summary>A client that does not read holds up the calls of its own connection, and no other.</summary>
     private const int MaxWaiting = 16;
@@ -24,9 +27,38 @@ internal sealed class ProgramConnection(string? socket, ConnectionContext client
     private Connection? _node;
     private ulong _last;
 
+    /// <param name="timeout">A client that sends nothing for so long is dead.</param>
+    public async Task ServeAsync(ConnectionDelegate serve, TimeSpan timeout)
+    {
+        client.Features.Set(this);
+        client.Transport = new WatchedTransport(client.Transport, timeout, Abort);
+        // Watches and locks never end by themselves, so a gateway that stops waits for no call.
+        await using var stopping = client.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>()
+            .ConnectionClosedRequested.Register(Abort);
+        try
+        {
+            await serve(client);
+        }
+        finally
+        {
+            _node?.Dispose();
+        }
+    }
+
+    /// <summary>The node comes first, so that it sees a death and no cancellations.</summary>
+    public void Abort()
+    {
+        _node?.Dispose();
+        client.Abort();
+    }
+
     public async IAsyncEnumerable<ClientTold> AskAsync(
         ClientRequest request, [EnumeratorCancellation] CancellationToken ending)
     {
+        if (remote is not null && remote.Access < request.Needs)
+            throw new RpcException(new Status(
+                StatusCode.PermissionDenied,
+                $"this needs the right '{RemoteClient.NameOf(request.Needs)}', and the certificate is of {remote}"));
         var answers = System.Threading.Channels.Channel.CreateBounded<ClientTold>(MaxWaiting);
         var call = await OpenAsync(request, answers, ending);
         var isOver = false;
@@ -48,8 +80,6 @@ internal sealed class ProgramConnection(string? socket, ConnectionContext client
         }
     }
 
-    public void Dispose() => _node?.Dispose();
-
     /// <summary>Calls reach the node in the order of their numbers, as it demands.</summary>
     private async Task<ulong> OpenAsync(
         ClientRequest request, Channel<ClientTold> answers, CancellationToken ending)
@@ -59,7 +89,8 @@ internal sealed class ProgramConnection(string? socket, ConnectionContext client
         {
             if (_node is null)
             {
-                _node = await new Cluster(socket).ConnectAsync(ending);
+                var path = socket ?? NodeSocket.Find();
+                _node = await (remote?.ConnectAsync(path, ending) ?? Connection.OpenAsync(path, ending));
                 _ = HearAsync(_node);
             }
 
@@ -67,7 +98,7 @@ internal sealed class ProgramConnection(string? socket, ConnectionContext client
             await _node.AskAsync(request, default, _last);
             return _last;
         }
-        catch (NodeUnavailableException fault)
+        catch (Exception fault) when (fault is NodeUnavailableException or ObjectDisposedException)
         {
             throw new RpcException(new Status(StatusCode.Unavailable, fault.Message));
         }
@@ -84,8 +115,18 @@ internal sealed class ProgramConnection(string? socket, ConnectionContext client
     private async Task CancelAsync(ulong call)
     {
         await _turn.WaitAsync();
-        if (_node is not null) await _node.AskAsync(null, default, call);
-        _turn.Release();
+        try
+        {
+            if (_node is not null) await _node.AskAsync(null, default, call);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The call has ended with the connection.
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     private async Task HearAsync(Connection node)

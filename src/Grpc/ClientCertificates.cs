@@ -1,0 +1,101 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
+using Ocf.Kernel;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// One reading of the folder of <c>--clients</c>. Each certificate is pinned, so no authority can grant a right, and to
+/// delete a file revokes it. What has a problem grants nothing.
+/// </summary>
+internal sealed partial class ClientCertificates
+{
+    private const int MaxFiles = 4096, MaxFileBytes = 65536;
+
+    private readonly Dictionary<string, RemoteClient?> _byFingerprint = [];
+
+    public ClientCertificates(string folder)
+    {
+        Folder = folder;
+        Read(folder, () =>
+        {
+            foreach (var path in List(folder)) Read(path, () => AddClass(path));
+        });
+    }
+
+    public string Folder { get; }
+
+    public List<string> Problems { get; } = [];
+
+    public static string? WhyInvalid(X509Certificate2 certificate)
+    {
+        var (from, until) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
+        return DateTime.UtcNow > until ? $"the certificate expired at {until:u}"
+            : DateTime.UtcNow < from ? $"the certificate is not valid before {from:u}"
+            : null;
+    }
+
+    /// <param name="refusal">Why the result is null.</param>
+    public RemoteClient? Identify(X509Certificate2? certificate, out string refusal)
+    {
+        refusal = "it has no certificate";
+        if (certificate is null) return null;
+        var fingerprint = FingerprintOf(certificate.RawDataMemory.Span);
+        refusal = $"{Folder} grants nothing to the certificate with the SHA-256 {fingerprint}";
+        if (_byFingerprint.GetValueOrDefault(fingerprint) is not { } client) return null;
+        refusal = WhyInvalid(certificate) is { } why ? $"{client.Name}: {why}" : "";
+        return refusal == "" ? client : null;
+    }
+
+    private static string FingerprintOf(ReadOnlySpan<byte> encoded) => Convert.ToHexString(SHA256.HashData(encoded));
+
+    /// <summary>Hidden files are those of editors and of copies in progress.</summary>
+    private static IEnumerable<string> List(string folder) =>
+        Directory.GetFileSystemEntries(folder) is { Length: <= MaxFiles } paths
+            ? paths.Where(path => !Path.GetFileName(path).StartsWith('.')).Order(StringComparer.Ordinal)
+            : throw new IOException($"it has more than {MaxFiles} files");
+
+    private void AddClass(string folder)
+    {
+        if (Array.FindAll(Enum.GetValues<ClientAccess>(), each => RemoteClient.NameOf(each) == Path.GetFileName(folder))
+            is not [var access])
+            throw new IOException("certificates belong in the folders read, use and administer");
+        foreach (var path in List(folder)) Read(path, () => Add(path, access));
+    }
+
+    private void Add(string file, ClientAccess access)
+    {
+        if (!FileName().IsMatch(Path.GetFileName(file)))
+            throw new IOException("name it NAME.crt, with at most 20 letters, digits, '.', '_' or '-' in NAME");
+        // A pipe has no length, and to open it would block all later revocations.
+        var target = File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true)?.FullName ?? file;
+        var text = new FileInfo(target).Length is > 0 and <= MaxFileBytes ? File.ReadAllText(target) : "";
+        if (!PemEncoding.TryFind(text, out var pem) || text[pem.Label] != "CERTIFICATE"
+            || PemEncoding.TryFind(text.AsSpan(pem.Location.End), out _))
+            throw new IOException("it must hold one PEM certificate, without its chain or key");
+        var fingerprint = FingerprintOf(Convert.FromBase64String(text[pem.Base64Data]));
+        if (_byFingerprint.TryAdd(fingerprint, new(Path.GetFileNameWithoutExtension(file), access))) return;
+        var other = _byFingerprint[fingerprint]?.ToString() ?? "another client";
+        _byFingerprint[fingerprint] = null;
+        throw new IOException($"{other} has the same certificate; delete one of them");
+    }
+
+    private void Read(string path, Action read)
+    {
+        try
+        {
+            if (!OperatingSystem.IsWindows() && File.GetUnixFileMode(path).HasFlag(UnixFileMode.OtherWrite))
+                throw new IOException($"every user can change it; run 'chmod o-w {path}'");
+            read();
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            Problems.Add($"{path}: {fault.Message}");
+        }
+    }
+
+    /// <summary>The audit trail has room for no longer name.</summary>
+    [GeneratedRegex(@"^[A-Za-z0-9._-]{1,20}\.crt\z")]
+    private static partial Regex FileName();
+}

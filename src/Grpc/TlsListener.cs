@@ -1,0 +1,149 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+
+namespace Ocf.Grpc;
+
+/// <summary>Admits TCP clients by mutual TLS, for as long as they answer and their certificates are valid.</summary>
+internal sealed class TlsListener(
+    IPEndPoint address, SslStreamCertificateContext own, ClientCertificates clients, TimeSpan timeout)
+{
+    /// <summary>The node keeps 128 watching clients of each right, and local ones need room among them.</summary>
+    private const int MaxPerClass = 96, MaxPerCertificate = 32, MaxHandshakes = 128;
+
+    private const int TcpLevel = 6, TcpUserTimeout = 18;
+
+    private static readonly TimeSpan ReloadInterval = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _gate = new();
+    private readonly List<ConnectionContext> _handshakes = [];
+    private readonly Dictionary<ClientConnection, (RemoteClient Client, X509Certificate2? Certificate)> _admitted = [];
+    private volatile ClientCertificates _clients = clients;
+
+    public void Listen(KestrelServerOptions kestrel, string? node)
+    {
+        // Kestrel sends a ping up to two seconds late. WatchedTransport waits for the answer.
+        kestrel.Limits.Http2.KeepAlivePingDelay = timeout / 4;
+        kestrel.Limits.Http2.KeepAlivePingTimeout = Timeout.InfiniteTimeSpan;
+        kestrel.Listen(address, listener =>
+        {
+            listener.Use(next => connection => AcceptAsync(connection, next));
+            listener.UseHttps(new TlsHandshakeCallbackOptions
+            {
+                HandshakeTimeout = timeout,
+                OnConnection = context => ValueTask.FromResult(OptionsFor(context.Connection)),
+            });
+            listener.Use(next => connection => ServeAsync(connection, node, next));
+        });
+    }
+
+    /// <summary>Rereads the certificates, and disconnects the clients for which something has changed.</summary>
+    public async Task ReloadAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(ReloadInterval);
+        await using var stopping = stop.Register(timer.Dispose);
+        while (await timer.WaitForNextTickAsync(CancellationToken.None))
+        {
+            var next = new ClientCertificates(_clients.Folder);
+            foreach (var problem in next.Problems.Except(_clients.Problems)) Console.WriteLine($"ignored {problem}");
+            lock (_gate)
+            {
+                _clients = next;
+                foreach (var (connection, (client, certificate)) in _admitted.ToArray())
+                {
+                    var now = next.Identify(certificate, out var refusal);
+                    if (now == client) continue;
+                    connection.Abort();
+                    Console.WriteLine($"revoked {client}: {(now is null ? refusal : $"it is now {now}")}");
+                }
+            }
+        }
+    }
+
+    private async Task AcceptAsync(ConnectionContext connection, ConnectionDelegate next)
+    {
+        // Kestrel may stop reading while it cannot write, and then no silence would be measured.
+        connection.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket
+            .SetRawSocketOption(TcpLevel, TcpUserTimeout, BitConverter.GetBytes((int)timeout.TotalMilliseconds));
+        lock (_gate)
+        {
+            _handshakes.Add(connection);
+            // The oldest goes, or silent connections would lock everybody out.
+            if (_handshakes is [var oldest, ..] and { Count: > MaxHandshakes } && _handshakes.Remove(oldest))
+                oldest.Abort();
+        }
+
+        try
+        {
+            await next(connection);
+        }
+        finally
+        {
+            lock (_gate) _handshakes.Remove(connection);
+        }
+    }
+
+    private SslServerAuthenticationOptions OptionsFor(ConnectionContext connection) => new()
+    {
+        ServerCertificateContext = own,
+        EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
+        ClientCertificateRequired = true,
+        AllowTlsResume = false,
+        // By default a stranger's certificate could make the gateway fetch any URL.
+        CertificateChainPolicy = new X509ChainPolicy
+        {
+            DisableCertificateDownloads = true,
+            RevocationMode = X509RevocationMode.NoCheck,
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+        },
+        RemoteCertificateValidationCallback = (_, shown, _, _) =>
+            Identify(connection, shown as X509Certificate2) is not null,
+    };
+
+    private RemoteClient? Identify(ConnectionContext connection, X509Certificate2? certificate)
+    {
+        var client = _clients.Identify(certificate, out var refusal);
+        if (client is null) Console.WriteLine($"refused {connection.RemoteEndPoint}: {refusal}");
+        return client;
+    }
+
+    private async Task ServeAsync(ConnectionContext transport, string? node, ConnectionDelegate next)
+    {
+        var certificate = transport.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate;
+        if (Identify(transport, certificate) is not { } client) return;
+        var connection = new ClientConnection(node, transport, client);
+        var who = $"{client} at {transport.RemoteEndPoint}";
+        string? refusal;
+        lock (_gate)
+        {
+            _handshakes.Remove(transport);
+            refusal = WhyFull(client);
+            if (refusal is null) _admitted.Add(connection, (client, certificate));
+        }
+
+        Console.WriteLine(refusal is null ? $"accepted {who}" : $"refused {who}: {refusal}");
+        if (refusal is not null) return;
+        try
+        {
+            await connection.ServeAsync(next, timeout);
+        }
+        finally
+        {
+            lock (_gate) _admitted.Remove(connection);
+            Console.WriteLine($"closed {who}");
+        }
+    }
+
+    private string? WhyFull(RemoteClient client) =>
+        _admitted.Values.Count(each => each.Client == client) >= MaxPerCertificate
+            ? $"its certificate has {MaxPerCertificate} connections already"
+            : _admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerClass
+                ? $"clients with this right have {MaxPerClass} connections already"
+                : null;
+}

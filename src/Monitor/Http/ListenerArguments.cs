@@ -1,0 +1,61 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Ocf.Monitor;
+
+/// <summary>Reads <c>--listen</c>, <c>--tls-cert</c> and <c>--tls-key</c>, also for the gRPC gateway.</summary>
+/// <param name="failure">Makes the program's exception for a wrong command line.</param>
+internal sealed class ListenerArguments(Func<string, Exception> failure)
+{
+    private const int MaxFileLength = 65536;
+    private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+
+    /// <summary>The parser alone would take <c>9664</c> for an address, and a missing port for port 0.</summary>
+    public IPEndPoint ParseAddress(string text, int examplePort) =>
+        IPEndPoint.TryParse(text, out var address)
+        && (text.Contains("]:") || text == $"{address.Address.MapToIPv4()}:{address.Port}")
+            ? address
+            : throw failure(
+                $"--listen needs an IP address and a port, such as 127.0.0.1:{examplePort} or [::1]:{examplePort}, "
+                + $"not '{text}'");
+
+    public SslStreamCertificateContext? LoadCertificate(string? file, string? keyFile)
+    {
+        if (file is null) return keyFile is null ? null : throw failure("--tls-key needs --tls-cert");
+        try
+        {
+            var text = Read(file, isSecret: false);
+            var chain = new X509Certificate2Collection();
+            chain.ImportFromPem(text);
+            if (keyFile is null && !text.Contains("PRIVATE KEY"))
+                throw failure($"{file} holds no private key; name the key's file with --tls-key");
+            var leaf = X509Certificate2.CreateFromPem(text, Read(keyFile ?? file, isSecret: true));
+            return SslStreamCertificateContext.Create(leaf, chain, offline: true);
+        }
+        catch (Exception fault) when (fault is CryptographicException or ArgumentException or NotSupportedException)
+        {
+            throw failure(
+                $"{file} must hold a PEM certificate, and {keyFile ?? file} its unencrypted PEM key: {fault.Message}");
+        }
+    }
+
+    public string Read(string file, bool isSecret)
+    {
+        try
+        {
+            using var stream = File.OpenRead(file);
+            if (isSecret && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(stream.SafeFileHandle) & Others) > 0)
+                throw failure($"every user has access to {file}; run 'chmod o= {file}'");
+            var text = new char[MaxFileLength + 1];
+            var length = new StreamReader(stream).ReadBlock(text);
+            return length <= MaxFileLength ? new string(text, 0, length)
+                : throw failure($"{file} is longer than {MaxFileLength} bytes; is it the right file?");
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw failure($"cannot read {file} as user {Environment.UserName}: {fault.Message}");
+        }
+    }
+}
