@@ -59,7 +59,8 @@ public static class Installed
     {
         var folder = NewFolder();
         // A file and not a pipe, which a compiler server would keep open.
-        var command = $"cd {folder}; '{Tree}/package' --output . node c grpc > log 2>&1 || {{ cat log; false; }}";
+        var command =
+            $"cd {folder}; '{Tree}/package' --output . node c grpc libraries > log 2>&1 || {{ cat log; false; }}";
         new TestProcess("host", [], command) { Limit = TimeSpan.FromHours(1) }.Finish();
         return folder;
     }
@@ -68,6 +69,7 @@ public static class Installed
     {
         var root = NewFolder();
         Run($"for each in '{Packages}'/*.deb; do dpkg-deb --extract \"$each\" {root}; done");
+        Run($"sed -i 's,^prefix=,&{root},' {root}/usr/lib/pkgconfig/ocf.pc");
         return $"{root}/usr";
     }
 }
