@@ -10,6 +10,7 @@ public sealed partial class TreeTests
     {
         ["tests/Core.Tests/Harness"] = "the smallest world in which whole nodes run",
         ["tests/Core.Tests/Paper"] = "one class for each section of the paper",
+        ["tests/Interop.Tests"] = "the packages, with clients in other languages and programs of other projects",
         ["tests/Mutation.Tests/Swarm"] = "mutants made by hand, and the swarm that has to find them",
         ["tests/Real.Tests/Lab"] = "the lab, which runs the nodes that the other tests of that project run too",
         ["tests/Real.Tests/Monitoring"] = "the monitor beside real nodes",

@@ -50,7 +50,7 @@ public static class Installed
     private static string CreateScratch()
     {
         // Not in TMPDIR, which may be private, or too long for a socket's path.
-        var folder = Run("cd \"$(mktemp -d /tmp/ocf-interop-XXXXXX)\"; chmod 755 .; pwd");
+        var folder = Run("cd \"$(env -u TMPDIR mktemp -dt ocf-interop-XXXXXX)\"; chmod 755 .; pwd");
         AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
         return folder;
     }
