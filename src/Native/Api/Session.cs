@@ -33,7 +33,7 @@ internal sealed class Session : IDisposable
             }
 
             Stack = new OcfStack(_cluster = new Cluster(_socket));
-            _ = WatchNodeAsync(Wait(cancellation => Connection.OpenAsync(_socket, cancellation), ConnectTimeout));
+            _ = EndAfterAsync(WatchNodeAsync(Wait(_cluster.ConnectAsync, ConnectTimeout)));
         }
         catch
         {
@@ -89,7 +89,7 @@ internal sealed class Session : IDisposable
 
     public ErrnoException EndedFault() => Closed.IsCancellationRequested
         ? new(Errno.EBADF, "the session was closed")
-        : new(Errno.ENOTCONN, $"{_socket}: the node has ended; close this session and open another");
+        : new(Errno.ENOTCONN, $"{_socket}: the node has ended or is frozen; close this session and open another");
 
     private CorosyncStack ConnectToCorosync()
     {
@@ -101,9 +101,16 @@ internal sealed class Session : IDisposable
         return corosync;
     }
 
-    private async Task WatchNodeAsync(Connection idle)
+    private async Task WatchNodeAsync(Connection connection)
     {
-        using (idle) await EndAfterAsync(idle.ReadAnyAsync(Ended));
+        using (connection)
+        {
+            await LastingConnection.WatchAsync(connection, Ended);
+            while (await connection.ReadAnyAsync(Ended) is not null)
+            {
+                // Only the end matters.
+            }
+        }
     }
 
     private async Task EndAfterAsync(Task loss)

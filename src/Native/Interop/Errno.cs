@@ -15,7 +15,6 @@ internal enum Errno
     EEXIST = 17,
     EINVAL = 22,
     EPIPE = 32,
-    ERANGE = 34,
     EDEADLK = 35,
     ENAMETOOLONG = 36,
     ENOLCK = 37,

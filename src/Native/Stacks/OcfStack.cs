@@ -8,6 +8,9 @@ namespace Ocf.Native;
 /// <summary>Membership and groups of an Ocf node.</summary>
 internal sealed class OcfStack(Cluster cluster) : IStack
 {
+    /// <summary>A send that has timed out keeps its message until the node answers.</summary>
+    private const int MaxOpenSends = 32;
+
     /// <summary>The node knows the numbers itself, so it need not wait for the status of other members.</summary>
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromMilliseconds(1);
 
@@ -36,7 +39,14 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     {
         var options = new GroupOptions { IsPrimaryOnly = isPrimaryOnly };
         await using var group = await cluster.JoinAsync(name, options, cancellation);
-        listener.OnConnected((content, how, limit) => group.SendAsync(content, how).WaitAsync(limit));
+        var room = new SemaphoreSlim(MaxOpenSends);
+        listener.OnConnected(async (content, how, limit) =>
+        {
+            await room.WaitAsync(limit);
+            var sending = group.SendAsync(content, how);
+            _ = sending.ContinueWith(_ => room.Release(), TaskContinuationOptions.ExecuteSynchronously);
+            await sending.WaitAsync(limit);
+        });
         var isMember = false;
         await foreach (var next in group.ReadAsync(cancellation))
         {
@@ -61,8 +71,14 @@ internal sealed class OcfStack(Cluster cluster) : IStack
     {
         // The client's own watch would reconnect, and so hide a gap.
         using var connection = await cluster.ConnectAsync(cancellation);
-        await connection.AskAsync(new WatchMembership(), cancellation);
-        while (await connection.ReadAsync(cancellation) is { Answer: MembershipTold view }) yield return view;
+        await LastingConnection.WatchAsync(connection, cancellation);
+        while (await connection.ReadAnyAsync(cancellation) is { } answer)
+        {
+            if (answer.Call > LastingConnection.WatchCall) continue;
+            if (Connection.Accept(answer)?.Answer is not MembershipTold view) break;
+            yield return view;
+        }
+
         throw new NodeUnavailableException("the node has ended, or this client did not read its views in time");
     }
 

@@ -28,6 +28,10 @@ public sealed class LibocfCallTests(LibocfCallTests.Nodes nodes) : IClassFixture
         .Start(1, $"{Installed.Compile("unload.c", "-ldl")} $PREFIX/lib/libocf.so.1").Finish();
 
     [Fact]
+    public void New_sessions_do_not_displace_old_ones() =>
+        nodes.Of(isCorosync: false).Start(1, $"{Installed.Compile("calls.c")} many_sessions").Finish();
+
+    [Fact]
     public void The_replacement_libraries_do_not_pass_for_Corosync() => Assert.Contains(
         "is Ocf's replacement",
         nodes.Of(isCorosync: true)
@@ -47,6 +51,16 @@ public sealed class LibocfCallTests(LibocfCallTests.Nodes nodes) : IClassFixture
         daemon.Signal("KILL");
         daemon.AwaitExit();
         client.Finish();
+    }
+
+    [Theory(Explicit = true), InlineData(false), InlineData(true)]
+    public void Measure_the_footprint(bool isCorosync)
+    {
+        foreach (var argument in Enumerable.Repeat("", 5).Append("locked"))
+        {
+            var figures = nodes.Of(isCorosync).Start(1, $"{Installed.Compile("footprint.c")} {argument}").Finish();
+            TestContext.Current.TestOutputHelper?.WriteLine($"{figures}{argument}");
+        }
     }
 
     /// <summary>Started on demand, so that a machine without the means skips the tests.</summary>

@@ -15,6 +15,7 @@ public sealed class LibocfSampleTests
     {
         using var stack = new EitherStack(isCorosync, 3);
         var (members, chats) = (StartAll("members"), StartAll("chat"));
+        stack.Start(1, $"{Installed.Compile("calls.c")} many_readers").Finish();
         var draft = stack.Start(1, $"{Samples.Value}/draft");
         var minority = stack.Start(3, $"{Installed.Compile("calls.c")} minority");
         AwaitOneView(members);
@@ -52,6 +53,18 @@ public sealed class LibocfSampleTests
 
         TestProcess[] StartAll(string name) =>
             [.. stack.Machines.All.Select(each => stack.Start(each.Number, $"{Samples.Value}/{name}"))];
+    }
+
+    [Fact]
+    public void A_session_ends_on_a_frozen_node_and_lasts_on_an_idle_one()
+    {
+        using var cluster = new Cluster(2);
+        var idle = cluster[2].Start($"{Installed.Compile("calls.c")} idle");
+        var members = cluster[1].Start($"{Samples.Value}/members");
+        members.AwaitLine("quorum yes");
+        cluster.FreezeNode(1);
+        Assert.Matches("(?s)quorum unknown.*frozen; close this session", members.Finish(1));
+        idle.Finish();
     }
 
     private static void AwaitOneView(TestProcess[] members) => Patience.Until(

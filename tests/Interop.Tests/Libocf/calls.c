@@ -17,6 +17,37 @@ static void membership(void)
     FAILS(ocf_result_free(now), EINVAL);
 }
 
+static void *read_membership(void *session)
+{
+    struct ocf_membership *now;
+    CHECK(ocf_membership_get(*(int *)session, -1, &now) == 0 && now->local == 1);
+    return NULL;
+}
+
+static void many_readers(void)
+{
+    ocf_session_t session = ocf_open(NULL);
+    pthread_t threads[40];
+    for (int i = 0; i < 40; i++)
+        pthread_create(&threads[i], NULL, read_membership, &session);
+    for (int i = 0; i < 40; i++)
+        pthread_join(threads[i], NULL);
+}
+
+/* An Ocf node keeps only 128 connections that hold nothing. */
+static void many_sessions(void)
+{
+    ocf_session_t sessions[150];
+    int state = 0;
+    for (int i = 0; i < 150; i++)
+        CHECK(ocf_quorum_watch(sessions[i] = ocf_open(NULL), -1, on_quorum, &state) > 0);
+    for (int i = 0; i < 150; i++)
+        CHECK(ocf_quorum_get(sessions[i], -1) == 1 && ocf_dispatch(sessions[i], 0) == 1 && state == 1);
+}
+
+/* An Ocf node closes a connection that sends nothing in its first 30 seconds. */
+static void idle(void) { CHECK(ocf_dispatch(ocf_open(NULL), 35000) == 0); }
+
 static void draft(void)
 {
     oc_node_id_t us, other = {1};
@@ -194,6 +225,9 @@ static void frozen_then_dead(void)
 int main(int argc, char **argv)
 {
     CASE(membership);
+    CASE(many_readers);
+    CASE(many_sessions);
+    CASE(idle);
     CASE(draft);
     CASE(minority);
     CASE(message_sizes);

@@ -6,6 +6,7 @@
 #include <ocf/election.h>
 #include <ocf/event.h>
 #include <ocf/group.h>
+#include <ocf/lock.h>
 #include <ocf/membership.h>
 #include <ocf/oc_event.h>
 #include <ocf/oc_membership.h>

@@ -34,6 +34,7 @@ ocf_session_t ocf_open(const char *socket);
 /*
  * Releases all that the session holds, and drops its pending callbacks. Calls that wait fail with EBADF. No call that
  * closes a handle waits for a callback on another thread: keep its context until that ocf_dispatch has returned.
+ * Such a call waits up to five seconds for the node.
  */
 int ocf_close(ocf_session_t session);
 
