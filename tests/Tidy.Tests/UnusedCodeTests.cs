@@ -55,7 +55,8 @@ public sealed class UnusedCodeTests
     private static IEnumerable<(string At, string Name)> Unused()
     {
         var used = ProductCode.Names.Select(name => name.Meaning).ToHashSet(SymbolEqualityComparer.Default);
-        // A class of extensions is used through its members alone.
+        used.UnionWith(Exports());
+        // A class of extensions or exports is used through its members alone.
         used.UnionWith(used.Select(symbol => symbol.ContainingType).OfType<ISymbol>().ToList());
         return
             from tree in ProductCode.Trees
@@ -65,6 +66,15 @@ public sealed class UnusedCodeTests
             where !symbol.IsOverride && !Patterns.Contains(symbol.Name) && !Implements(symbol)
             select (ProductCode.At(node), symbol.ToDisplayString());
     }
+
+    /// <summary>C programs call these.</summary>
+    private static IEnumerable<ISymbol> Exports() =>
+        from tree in ProductCode.Trees
+        where tree.FilePath.StartsWith("src/Native/")
+        from method in tree.GetRoot().DescendantNodes().OfType<MethodDeclarationSyntax>()
+        where method.AttributeLists.ToString().Contains("UnmanagedCallersOnly(EntryPoint")
+        from symbol in Declared(method)
+        select symbol;
 
     private static bool IsKept(string name) => Kept.Keys.Any(name.StartsWith);
 
