@@ -6,14 +6,17 @@ namespace Ocf.Tests;
 [Slow, Needs(Need.PkgConfig)]
 public sealed class ServiceTests
 {
-    [Theory]
-    [InlineData("state.c"), InlineData("election.c"), InlineData("barrier.c"), InlineData("vote.c")]
-    [InlineData("event.c")]
-    public void A_service_works_across_nodes_and_refuses_bad_arguments(string source)
+    [Fact]
+    public void Each_service_works_across_nodes_and_refuses_bad_arguments()
     {
         using var cluster = new Cluster();
-        var program = Installed.Compile(source);
-        foreach (var each in cluster.All.Select(machine => machine.Start(program)).ToList()) each.Finish();
+        foreach (var source in new[] { "state.c", "election.c", "barrier.c", "vote.c", "event.c" })
+        {
+            var clients = cluster.All.Select(machine => machine.Start(Installed.Compile(source))).ToList();
+            // If one fails, the others may wait for it.
+            Patience.Until(() => clients.Exists(client => client.HasExited), () => source);
+            foreach (var client in clients.OrderBy(client => !client.HasExited)) client.Finish();
+        }
     }
 
     [Fact]
@@ -21,6 +24,13 @@ public sealed class ServiceTests
     {
         using var cluster = new Cluster(1, "access: {read: nogroup}");
         cluster[1].Run($"setpriv --reuid nobody --regid nogroup --clear-groups {Installed.Compile("rights.c")}");
+    }
+
+    [Fact]
+    public void Closed_handles_keep_no_descriptors_and_slow_readers_catch_up()
+    {
+        using var cluster = new Cluster(1);
+        cluster[1].Run(Installed.Compile("limits.c"));
     }
 
     [Fact]

@@ -116,6 +116,7 @@ static void bad_arguments_are_refused(void)
     FAILS(EINVAL, oc_ev_subscribe(NULL, NULL));
     FAILS(EINVAL, oc_ev_subscribe("", NULL));
     FAILS(EINVAL, oc_ev_subscribe("cluster/none", NULL));
+    FAILS(EINVAL, ocf_event_subscribe(session, OC_EV_MEMBERSHIP_TOPIC, SIZED(ocf_event_filter), NULL, NULL, -1));
     FAILS(EINVAL, oc_ev_event_done(NULL));
     FAILS(EINVAL, oc_ev_get_version(NULL));
     NO_EVENT(EINVAL, oc_ev_get_event(session, 0));

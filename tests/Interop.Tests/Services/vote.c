@@ -27,9 +27,7 @@ static void on_asked(ocf_vote_t handle, const struct ocf_vote_round *round, void
     int amends = rank == 2 && strcmp(round->text, "amend") == 0 && round->phase == 1;
     int rejects = rank == 2 && strcmp(round->text, "veto") == 0;
     enum ocf_vote_choice choice = amends ? OCF_VOTE_CONTINUE : rejects ? OCF_VOTE_REJECT : OCF_VOTE_APPROVE;
-    /* The other votes may have decided already. */
-    CHECK(ocf_vote_cast(handle, round->number, round->phase, choice, node, amends ? "amended" : NULL, -1) == 0 ||
-          errno == ESTALE);
+    OK(ocf_vote_cast(handle, round->number, round->phase, choice, node, amends ? "amended" : NULL, -1));
     FAILS(ESTALE, ocf_vote_cast(handle, round->number, round->phase, choice, NULL, NULL, -1));
 }
 
