@@ -146,7 +146,7 @@ internal abstract class CorosyncHandle : IDisposable
             _socket.Poll(Timeout.Infinite);
         }
 
-        return CsError.Ok;
+        return _isDisposed ? CsError.BadHandle : CsError.Ok;
     }
 
     /// <summary>Ends the connection. Calls throw this from now on, and so does a dispatch without callbacks.</summary>

@@ -37,8 +37,8 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
 
     public void ChangeRing(ViewId view, int[] nodes)
     {
-        var call = (delegate* unmanaged<long, CpgRing, int, int*, void>)model.RingChange;
-        fixed (int* first = nodes) call(handle.Id, new(view.Founder.Index + 1, view.Epoch), nodes.Length, first);
+        var call = (delegate* unmanaged<long, RingId, int, int*, void>)model.RingChange;
+        fixed (int* first = nodes) call(handle.Id, new(view.Founder.Index + 1u, view.Epoch), nodes.Length, first);
     }
 
     private static CpgReason ReasonOf(GoneBecause because) => because switch

@@ -138,21 +138,21 @@ internal sealed class CpgHandle : CorosyncHandle
 
     private void StandIn(CpgMember member)
     {
-        for (var seen = member.Answers; Current == member;)
+        for (var (seen, pause) = (member.Answers, BusyMilliseconds); Current == member;)
         {
             bool hasRead, isIdle;
             lock (Gate)
             {
                 hasRead = member.Answers == seen && !member.IsBacklogged && Receive();
                 member.Advance();
-                isIdle = member.Answers == seen && member.Outbox.IsEmpty && !member.IsLeaving;
+                isIdle = member.Answers == seen;
                 if (isIdle) _hasSent.Reset();
                 seen = member.Answers;
             }
 
             if (hasRead && member.Outbox.IsEmpty) continue;
-            if (isIdle) _hasSent.Wait(IdleMilliseconds);
-            Thread.Sleep(BusyMilliseconds);
+            if (isIdle && !_hasSent.Wait(pause)) pause = Math.Min(2 * pause, IdleMilliseconds);
+            else Thread.Sleep(pause = BusyMilliseconds);
         }
     }
 }

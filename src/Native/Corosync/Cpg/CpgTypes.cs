@@ -73,8 +73,5 @@ internal readonly record struct CpgModel(int Version, CpgFunctions Functions, ni
     public const uint InitialRing = 1;
 }
 
-/// <summary><c>struct cpg_ring_id</c>.</summary>
-internal readonly record struct CpgRing(int Node, ulong Sequence);
-
 /// <summary><c>struct iovec</c>.</summary>
 internal readonly record struct IoVector(nint Start, nuint Length);
