@@ -1,4 +1,4 @@
 namespace Ocf.Plugins;
 
-/// <summary>A plug-in was not loaded, and none of its code stays. The message says why.</summary>
+/// <summary>A plug-in was not loaded. The message says why.</summary>
 public sealed class PluginRefused(string message) : Exception(message);

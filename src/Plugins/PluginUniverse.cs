@@ -9,22 +9,25 @@ namespace Ocf.Plugins;
 /// A folder of components that are not part of this program (paper 4.8.1): <c>quorum/weight.dll</c> below it is the
 /// component <c>quorum: weight</c>. Universes know nothing of each other, and the same plug-in in two of them is two.
 /// </summary>
-/// <remarks>The garbage collector counts what still uses a plug-in, and unloads it after the last.</remarks>
+/// <remarks>
+/// The garbage collector unloads an assembly after its last use. Without an assembly, <c>quorum/weight.so</c> is
+/// loaded: once for all universes, and until the process ends.
+/// </remarks>
 /// <param name="folder">An absolute path.</param>
 /// <param name="licenses">SPDX identifiers of the licences that are accepted; all if there are none.</param>
 public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses)
 {
-    /// <summary>Loads the component, or leaves nothing behind.</summary>
+    /// <summary>Loads the component. A refused assembly leaves nothing behind.</summary>
     /// <exception cref="PluginRefused">It does not exist, must not be used here, or cannot be.</exception>
     public IPlugin Load(string role, string name)
     {
-        if (!RuntimeFeature.IsDynamicCodeSupported)
-            throw new PluginRefused("this program is compiled ahead of time and loads no plug-ins; use that for .NET");
-        var path = Path.Combine(folder, Checked(role), $"{Checked(name)}.dll");
-        if (!File.Exists(path)) throw new PluginRefused($"there is no plug-in {path}");
+        var stem = Path.Combine(folder, Checked(role), Checked(name));
+        var isAssembly = File.Exists($"{stem}.dll");
+        var path = isAssembly ? $"{stem}.dll" : $"{stem}.so";
+        if (!File.Exists(path)) throw new PluginRefused($"there is no plug-in {stem}.dll or {name}.so");
         try
         {
-            var plugin = Export(path);
+            var plugin = isAssembly ? LoadAssembly(path) : LoadNative(path);
             var kind = plugin.Kind;
             if (kind.Role != role || kind.Name != name) throw new PluginRefused($"{path} holds the component '{kind}'");
             return plugin;
@@ -36,8 +39,24 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
         }
     }
 
-    private IPlugin Export(string path)
+    private NativePlugin LoadNative(string path)
     {
+        var plugin = new NativePlugin(path);
+        CheckLicense(path, plugin.License);
+        return plugin;
+    }
+
+    private void CheckLicense(string path, string license)
+    {
+        if (licenses.Count > 0 && !licenses.Contains(license))
+            throw new PluginRefused(
+                $"{path} is under the licence '{license}'; accepted are {string.Join(", ", licenses)}");
+    }
+
+    private IPlugin LoadAssembly(string path)
+    {
+        if (!RuntimeFeature.IsDynamicCodeSupported)
+            throw new PluginRefused($"{path} needs the .NET tool Ocf.Tool; the native program loads only C plug-ins");
         using var bytes = new MemoryStream(PluginFile.Read(path));
         var context = new AssemblyLoadContext(path, isCollectible: true);
         context.Resolving += (_, name) => FindTestbed(name, path);
@@ -48,9 +67,7 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
             throw new PluginRefused(
                 $"{path} was built for level {facts.Level} of the plug-in interface, and this program has level "
                 + $"{PluginAttribute.CurrentLevel}: build it anew");
-        if (licenses.Count > 0 && !licenses.Contains(facts.License))
-            throw new PluginRefused(
-                $"{path} is under the licence '{facts.License}'; accepted are {string.Join(", ", licenses)}");
+        CheckLicense(path, facts.License);
         return Activator.CreateInstance(facts.Export) as IPlugin
             ?? throw new PluginRefused($"{path} exports {facts.Export}, which is not an IPlugin");
     }

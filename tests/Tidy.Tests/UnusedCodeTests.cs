@@ -12,7 +12,6 @@ public sealed class UnusedCodeTests
     private static readonly Dictionary<string, string> Kept = new()
     {
         ["Ocf.Client."] = "programs of users call it, and their hosts",
-        ["Ocf.Configuration.QuorumAnswer"] = "plug-ins answer with it",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
         ["Ocf.Grpc."] = "ASP.NET calls it, which this test does not know",
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",
@@ -20,7 +19,6 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
         ["Ocf.Monitor.Html.AppendFormatted("] = "interpolated strings call it",
-        ["Ocf.Nodes.NodeQuorum.With("] = "plug-ins call it",
         ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Scenarios.AgentModels.Only("] = "it is released",

@@ -1,9 +1,11 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using Ocf.Scenarios;
 using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>A scenario whose cluster runs a component from an assembly.</summary>
+/// <summary>A scenario whose cluster runs a component from an assembly or a shared object.</summary>
 public sealed class PluginRunTests
 {
     [Fact]
@@ -29,4 +31,21 @@ public sealed class PluginRunTests
             """);
         Assert.Equal(Verdict.Held, ScenarioRunner.Run(scenario, 1).Verdict);
     }
+
+    [Fact]
+    [Needs(Need.Compiler)]
+    public void A_rule_in_C_decides_an_even_split()
+    {
+        using var plugins = new SamplePlugins();
+        var build = $"""
+            cd '{Tree()}' && umask 022 && cc -shared -fPIC -Isrc/Native/include samples/c/plugin/storage-side.c \
+                -o '{plugins.Folder}/quorum/storage-side.so'
+            """;
+        using (var compiler = Process.Start("sh", ["-c", build])) compiler.WaitForExit();
+        var text = File.ReadAllText(Path.Combine(Tree(), "samples/c/plugin/split.yaml"));
+        var scenario = ScenarioTexts.Read(text.Replace("/usr/local/lib/ocf/plugins", plugins.Folder));
+        Assert.Equal(Verdict.Held, ScenarioRunner.Run(scenario, 1).Verdict);
+    }
+
+    private static string Tree([CallerFilePath] string here = "") => Path.GetFullPath($"{here}/../../../..");
 }

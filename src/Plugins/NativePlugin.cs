@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Plugins;
+
+/// <summary>A quorum rule written against <c>ocf/plugin.h</c> (paper 4.8.1).</summary>
+internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
+{
+    private const uint Abi = 1;
+    private const string EntryPoint = "ocf_plugin_describe";
+
+    private readonly delegate* unmanaged<ulong, ulong, int> _breakTie;
+
+    public NativePlugin(string path)
+    {
+        if (!NativeLibrary.TryGetExport(SharedObject.Load(path), EntryPoint, out var describe))
+            throw new PluginRefused($"{path} is not a plug-in: it must define {EntryPoint}() of <ocf/plugin.h>");
+        var found = ((delegate* unmanaged<uint, Description*>)describe)(Abi);
+        if (found is null) throw new PluginRefused($"{path} refuses this program, which has plug-in ABI {Abi}");
+        if (found->Version != Abi)
+            throw new PluginRefused(
+                $"{path} was built for plug-in ABI {found->Version}, and this program has ABI {Abi}: build it with "
+                + "the <ocf/plugin.h> of this release");
+        if (Marshal.PtrToStringUTF8(found->Name) is not { } name
+            || Marshal.PtrToStringUTF8(found->License) is not { } license
+            || found->BreakTie == 0)
+            throw new PluginRefused($"{path} must set name, license and break_tie in its struct ocf_plugin");
+        _breakTie = (delegate* unmanaged<ulong, ulong, int>)found->BreakTie;
+        (Kind, License) = (NodeQuorum.With(name, this), license);
+    }
+
+    public ComponentKind Kind { get; }
+
+    public string License { get; }
+
+    public QuorumAnswer Decide(NodeSet half, NodeSet others) => _breakTie(half.Bits, others.Bits) switch
+    {
+        < 0 => QuorumAnswer.No,
+        0 => QuorumAnswer.Tie,
+        > 0 => QuorumAnswer.Yes,
+    };
+
+    /// <summary><c>struct ocf_plugin</c>.</summary>
+    private readonly record struct Description(uint Version, nint Name, nint License, nint BreakTie);
+}

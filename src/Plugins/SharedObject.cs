@@ -1,0 +1,61 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Ocf.Plugins;
+
+/// <summary>
+/// Loads a copy of the bytes that <see cref="PluginFile"/> has checked, so overwriting the file cannot harm a node.
+/// </summary>
+internal static partial class SharedObject
+{
+    private const int CloseOnExec = 1;
+
+    // A missing symbol must be an error now, and not a crash at the first tie.
+    private const int BindNow = 2;
+
+    // Of Elf64_Ehdr.
+    private const int HeaderLength = 64, SectionsAt = 40;
+
+    // Native code is never unloaded, and a cluster file is read many times. The copy stays open because dlopen() knows
+    // a library by its path, which has the number of the descriptor.
+    private static readonly List<(byte[] Bytes, SafeFileHandle Copy, nint Library)> Loaded = [];
+
+    public static nint Load(string path)
+    {
+        var bytes = PluginFile.Read(path);
+        if (bytes.Length < HeaderLength || !bytes.AsSpan().StartsWith("\u007fELF\u0002"u8))
+            throw new PluginRefused($"{path} is not a 64-bit shared object; build it with: cc -shared -fPIC");
+        // dlopen() would map the missing end, and crash there.
+        if (BitConverter.ToUInt64(bytes, SectionsAt) > (ulong)bytes.Length)
+            throw new PluginRefused($"{path} is truncated; copy it again");
+        lock (Loaded)
+            return Loaded.Find(each => each.Bytes.SequenceEqual(bytes)).Library is not 0 and var known
+                ? known
+                : LoadCopy(bytes);
+    }
+
+    private static nint LoadCopy(byte[] bytes)
+    {
+        var descriptor = CreateMemoryFile("ocf-plugin", CloseOnExec);
+        if (descriptor < 0) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+        var (copy, name) = (new SafeFileHandle(descriptor, ownsHandle: true), $"/proc/self/fd/{descriptor}");
+        RandomAccess.Write(copy, bytes, 0);
+        // The runtime binds a function at its first call, which would clear the error of dlopen().
+        LastError();
+        var library = Open(name, BindNow);
+        if (library == 0)
+            using (copy)
+                throw new IOException(Marshal.PtrToStringUTF8(LastError())?.Replace($"{name}: ", ""));
+        Loaded.Add((bytes, copy, library));
+        return library;
+    }
+
+    [LibraryImport("libc", EntryPoint = "memfd_create", SetLastError = true)]
+    private static partial int CreateMemoryFile([MarshalAs(UnmanagedType.LPUTF8Str)] string name, int flags);
+
+    [LibraryImport("libdl.so.2", EntryPoint = "dlopen", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial nint Open(string path, int flags);
+
+    [LibraryImport("libdl.so.2", EntryPoint = "dlerror")]
+    private static partial nint LastError();
+}
