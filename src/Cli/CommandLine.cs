@@ -50,6 +50,7 @@ internal static class CommandLine
         ("transaction", TransactionCommand.Create),
         ("barrier", BarrierCommand.Create),
         ("vote", VoteCommand.Create),
+        ("mpi", MpiCommand.Create),
         OfTestbed("history", "Judge the history of a group of processes"),
         ("status", StatusCommand.Create),
         ("why", WhyCommand.Create),
@@ -81,7 +82,8 @@ internal static class CommandLine
     /// <exception cref="TestbedNeeded">The terminal has no testbed, and the command needs one.</exception>
     public static async Task<int> RunAsync(IReadOnlyList<string> args, Terminal terminal)
     {
-        var parsed = Tree(terminal, args.FirstOrDefault()).Parse(args);
+        var tree = Tree(terminal, args.FirstOrDefault());
+        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, args));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         var asked = parsed.Action is HelpAction or VersionAction;
         if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))
@@ -147,6 +149,7 @@ internal static class CommandLine
     /// names no file, node or number.
     /// </summary>
     private static string? EmptyOne(CommandResult command) => command.Children
+        .Where(child => child is not ArgumentResult { Argument: VerbatimArguments })
         .Where(child => child.Tokens.Any(token => token.Value == ""))
         .Select(child => child is OptionResult option ? option.Option.Name : ((ArgumentResult)child).Argument.Name)
         .FirstOrDefault();

@@ -5,6 +5,11 @@ namespace Ocf.Cli;
 /// <summary>Replaces this process by another program, so that signals, streams and exit code need no relay.</summary>
 internal static partial class ProcessImage
 {
+    /// <summary>The command that starts this program.</summary>
+    public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
+        ? [path]
+        : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
+
     /// <returns>An exit code, if that fails.</returns>
     public static int Replace(string[] command, Terminal terminal)
     {

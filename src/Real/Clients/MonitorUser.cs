@@ -5,7 +5,7 @@ using Ocf.Alerts;
 namespace Ocf.Real;
 
 /// <summary>The user of the monitor's service. It is not cached, because a package may add it later.</summary>
-internal static partial class MonitorUser
+internal static class MonitorUser
 {
     private static readonly Lock Gate = new();
 
@@ -15,11 +15,7 @@ internal static partial class MonitorUser
         const int numberAt = 16; // struct passwd: name, password, number.
         var user = PeerAccess.UserOf(peer).Id;
         lock (Gate)
-            return FindUser(AlertBroker.MonitorUser) is not 0 and var found
+            return Libc.FindUser(AlertBroker.MonitorUser) is not 0 and var found
                 && (uint)Marshal.ReadInt32(found, numberAt) == user;
     }
-
-    /// <summary>Zero if there is no such user. Good until the next call.</summary>
-    [LibraryImport("libc", EntryPoint = "getpwnam", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial nint FindUser(string name);
 }

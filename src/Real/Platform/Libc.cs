@@ -71,6 +71,9 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "pipe2", SetLastError = true)]
     public static partial int Pipe(Span<int> ends, int flags);
 
+    [LibraryImport("libc", EntryPoint = "socketpair", SetLastError = true)]
+    public static partial int SocketPair(int family, int type, int protocol, Span<int> ends);
+
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     public static partial int SetFlags(int descriptor, int command, int flags);
 
@@ -118,6 +121,10 @@ internal static partial class Libc
     /// <summary>The entry of a group; zero if there is none. Good until the next call.</summary>
     [LibraryImport("libc", EntryPoint = "getgrnam", StringMarshalling = StringMarshalling.Utf8)]
     public static partial nint FindGroup(string name);
+
+    /// <summary>Zero if there is no such user. Good until the next call.</summary>
+    [LibraryImport("libc", EntryPoint = "getpwnam", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial nint FindUser(string name);
 
     /// <summary>The id of a dead child that has not been collected yet, without collecting it; zero for none.</summary>
     public static int PeekDead()

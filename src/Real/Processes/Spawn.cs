@@ -13,7 +13,8 @@ internal static unsafe partial class Spawn
     private const int OpaqueSize = 1024;
 
     /// <summary>The new process's id, or a negative error number.</summary>
-    public static int Start(ChildSpec spec, int input, int output, int error)
+    /// <param name="descriptors">Become its descriptors 0, 1, 2 and so on. It has no others.</param>
+    public static int Start(ChildSpec spec, params ReadOnlySpan<int> descriptors)
     {
         // On a terminal the runtime handles SIGCHLD, and as process 1 of a container it then collects every child that
         // has ended, with the exit code that is the answer of an agent.
@@ -27,11 +28,9 @@ internal static unsafe partial class Spawn
         var environment = new NativeStrings(spec.Environment);
         try
         {
-            AddDuplicate(actions, input, 0);
-            AddDuplicate(actions, output, 1);
-            AddDuplicate(actions, error, 2);
+            for (var i = 0; i < descriptors.Length; i++) AddDuplicate(actions, descriptors[i], i);
             // What this process has inherited itself is not marked to be closed: a service would hold it for years.
-            AddCloseFrom(actions, 3);
+            AddCloseFrom(actions, descriptors.Length);
             AddDirectory(actions, "/");
             SetFlags(attributes, Libc.SpawnSession | Libc.SpawnSignalDefaults | Libc.SpawnSignalMask);
             FillSignals(signals);

@@ -100,7 +100,7 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
 
     private void Start(MachineFolder machine)
     {
-        string[] command = [.. DevMachine.Program, "cluster", "dev", "--machine", machine.Name];
+        string[] command = [.. ProcessImage.Program, "cluster", "dev", "--machine", machine.Name];
         if (!hasMonitors) command = [.. command, "--no-monitor"];
         var process = new Process { StartInfo = new(command[0], command[1..]) { RedirectStandardInput = true } };
         process.Start();

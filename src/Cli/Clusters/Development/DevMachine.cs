@@ -16,11 +16,6 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     // Zero while the process does not run.
     private int _node, _monitor;
 
-    /// <summary>The command that starts this program.</summary>
-    public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
-        ? [path]
-        : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
-
     /// <summary>Runs until its standard input ends, which it also does if the parent is killed.</summary>
     public int Run()
     {
@@ -80,7 +75,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     private static int Start(string log, string idFile, params string[] command)
     {
         var environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
-        string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. Program, .. command];
+        string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.Program, .. command];
         var spec = new ChildSpec(
             "/bin/sh", arguments, [.. environment.Select(each => $"{each.Key}={each.Value}")], "", default, true);
         var started = Spawn.Start(spec, 0, 1, 2);

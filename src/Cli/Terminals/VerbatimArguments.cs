@@ -1,0 +1,25 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary>The arguments of another program, which follow its name. They may be empty or look like options.</summary>
+internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
+{
+    /// <summary>Puts <c>--</c> before the program's name, because the parser takes options from anywhere.</summary>
+    public static IReadOnlyList<string> EndOptions(Command command, IReadOnlyList<string> args)
+    {
+        for (var at = 0; at < args.Count && args[at] != "--"; at++)
+        {
+            var word = args[at];
+            if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } inner) command = inner;
+            else if (command.Options.Any(each => TakesValue(each, word))) at++;
+            else if (!word.StartsWith('-'))
+                return command.Arguments is [.., VerbatimArguments] ? [.. args.Take(at), "--", .. args.Skip(at)] : args;
+        }
+
+        return args;
+    }
+
+    private static bool TakesValue(Option option, string word) =>
+        (option.Name == word || option.Aliases.Contains(word)) && option.ValueType != typeof(bool);
+}
