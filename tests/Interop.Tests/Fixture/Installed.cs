@@ -45,7 +45,7 @@ public static class Installed
     public static string NewFolder() => Run($"cd \"$(mktemp -d {Scratch.Value}/XXXX)\"; chmod 755 .; pwd");
 
     private static string? Given(string variable) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? Path.GetFullPath(path) : null;
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? Path.GetFullPath(path, Tree) : null;
 
     private static string CreateScratch()
     {
