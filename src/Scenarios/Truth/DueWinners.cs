@@ -126,7 +126,8 @@ internal sealed class DueWinners(ITruth truth)
         if (rules.LastManStanding is not null) return StandLast(_settled is null ? nodes : keepers, file);
         if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return GetVote(nodes, file);
         return MostVotes.Have(nodes, file) || (MostVotes.Weigh(keepers, file) == 0
-            && (rules.Witness is null ? BreakTie(keepers, file) : GetVote(nodes, file)));
+            && (PlugInLead(keepers, file.MemberNodes, file) is not 0 and var answer ? answer > 0
+                : rules.Witness is null ? BreakTie(keepers, file) : GetVote(nodes, file)));
     }
 
     /// <summary>An electorate has the members of one of the views, and perhaps those of the others.</summary>
@@ -138,10 +139,14 @@ internal sealed class DueWinners(ITruth truth)
         // Without a tie-breaker, two members keep an absent third voter.
         if (_settled is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null && !nodes.Contains(all)
             && MostVotes.Lead(settled, settled, file) <= 2) all |= file.MemberNodes;
-        var lead = _views.Select(view => view.Nodes).Append(all)
-            .Min(voters => MostVotes.Lead(nodes, voters | (all - nodes), file));
+        var lead = _views.Select(view => view.Nodes).Append(all).Select(voters => voters | (all - nodes))
+            .Min(voters => MostVotes.Lead(nodes, voters, file) + PlugInLead(nodes, voters, file));
         return lead > 0 || (lead == 0 && BreakTie(nodes, file));
     }
+
+    /// <summary>Like <c>auto-tie-breaker</c>, a plug-in is sure to count only after a settled view.</summary>
+    private int PlugInLead(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
+        Math.Min(MostVotes.PlugInLead(nodes, voters, file), _settled is null ? 0 : 1);
 
     private bool BreakTie(NodeSet nodes, ClusterConfiguration file) => _settled is not null
         && _views.TrueForAll(view => (nodes - ReplacedSince(view)).Overlaps(MostVotes.TieBreaker(view.Nodes, file)));

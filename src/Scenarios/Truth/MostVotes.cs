@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -22,6 +23,13 @@ internal static class MostVotes
             lead += cluster.Nodes[node.Index].Votes * (nodes.Contains(node) ? 1 : -1);
         return lead;
     }
+
+    /// <summary>Zero unless the nodes have half of the votes, and a plug-in prefers one of the halves.</summary>
+    public static int PlugInLead(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster) =>
+        cluster.Components.OfType<ComponentKind>().Sum(kind =>
+            kind.TieBreaker is { } rule && Lead(nodes, voters, cluster) == 0
+                ? rule.Decide(nodes & voters, voters - nodes) - rule.Decide(voters - nodes, nodes & voters)
+                : 0);
 
     public static bool HasZones(ClusterConfiguration cluster)
     {

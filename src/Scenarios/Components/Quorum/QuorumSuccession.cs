@@ -103,6 +103,9 @@ internal sealed class QuorumSuccession(ITruth truth)
         var (view, rules) = (_views[place], file.Quorum);
         var lead = MostVotes.Weigh(view.Nodes, file);
         if (lead > 0 || rules.TwoNode) return true;
+        if (rules.LastManStanding is null
+            && MostVotes.PlugInLead(view.Nodes, file.MemberNodes, file) is not 0 and var answer)
+            return answer > 0;
         if (rules.Witness is not null)
             return (lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms })
                 && ((place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(
@@ -111,7 +114,8 @@ internal sealed class QuorumSuccession(ITruth truth)
         // No electorate is more favourable than the members of an earlier view, with the present ones added.
         var earlier = _views.Take(place).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
         if (rules.LastManStanding is not null)
-            lead = earlier.Max(each => MostVotes.Lead(view.Nodes, each | view.Nodes, file));
+            lead = earlier.Max(each => MostVotes.Lead(view.Nodes, each | view.Nodes, file)
+                + MostVotes.PlugInLead(view.Nodes, each | view.Nodes, file));
         return lead > 0 || (lead == 0 && earlier.Exists(each => view.Nodes.Overlaps(MostVotes.TieBreaker(each, file))));
     }
 
