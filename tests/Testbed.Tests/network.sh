@@ -41,3 +41,52 @@ EOF
     done
     "$ocf" wait 'members == all' --timeout 60 --socket "$folder/n1.sock" > /dev/null
 }
+
+# start_corosync knet|udpu: the same for Corosync. Each daemon sees a configuration and sockets of its own.
+start_corosync() {
+    transport=$1
+    {
+        echo "totem { version: 2; cluster_name: bench; transport: $transport" | tr ';' '\n' | sed 's/{ /{\n/'
+        [ "$transport" = udpu ] || printf 'crypto_cipher: aes256\ncrypto_hash: sha256\n'
+        printf '}\nresources {\nwatchdog_device: off\n'
+        printf '}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n'
+        for node in $nodes; do
+            printf 'node {\nname: n%s\nnodeid: %s\nring0_addr: 10.79.0.%s\n}\n' "$node" "$node" "$node"
+        done
+        printf '}\n'
+    } > "$folder/corosync.conf"
+    head -c 256 /dev/urandom > "$folder/authkey"
+    for node in $nodes; do
+        ip netns exec "$lab-$node" unshare --mount --ipc sh -eu -c '
+            for place in /run /dev/shm /var/lib/corosync /var/log /etc/corosync; do
+                mkdir -p $place && mount -t tmpfs tmpfs $place
+            done
+            mkdir -p /var/log/corosync /etc/corosync/uidgid.d
+            cp "$1/corosync.conf" "$1/authkey" /etc/corosync/
+            echo $$ > "$1/corosync-$2.pid"
+            exec corosync -f' sh "$folder" "$node" > "$folder/corosync-$node.log" 2>&1 &
+        started="$started $!"
+    done
+    tries=0
+    for node in $nodes; do
+        until [ -s "$folder/corosync-$node.pid" ] &&
+            beside_corosync "$node" corosync-quorumtool 2>&1 | grep -q "Total votes: *${nodes##* }"; do
+            [ $((tries += 1)) -lt 300 ] || { cat "$folder/corosync-$node.log" >&2 && exit 69; }
+            sleep 0.2
+        done
+    done
+}
+
+# beside_corosync NODE COMMAND...
+beside_corosync() (
+    read -r daemon < "$folder/corosync-$1.pid"
+    shift
+    exec nsenter --target "$daemon" --mount --ipc --net "$@"
+)
+
+# Ends the daemons, so that either stack can start afresh.
+stop_stack() {
+    for process in $started; do kill -9 "$process" && wait "$process" 2> /dev/null || true; done
+    started=
+    rm -rf "${folder:?}"/key "$folder"/n? "$folder"/corosync-*.pid
+}

@@ -30,59 +30,28 @@ measure_ocf() {
         done
         wait
     ) done
-    # shellcheck disable=SC2086
-    kill -9 $started
-    started=
+    stop_stack
 }
 
-# Each Corosync sees a configuration and sockets of its own.
 measure_corosync() {
     transport=$1
-    cc -O2 "$here/cpg-bench.c" -lcpg -o "$folder/cpg-bench"
-    {
-        echo "totem { version: 2; cluster_name: bench; transport: $transport" | tr ';' '\n' | sed 's/{ /{\n/'
-        [ "$transport" = udpu ] || printf 'crypto_cipher: aes256\ncrypto_hash: sha256\n'
-        printf '}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n'
-        for node in $nodes; do
-            printf 'node {\nname: n%s\nnodeid: %s\nring0_addr: 10.79.0.%s\n}\n' "$node" "$node" "$node"
+    start_corosync "$transport"
+    for load in $loads; do (
+        IFS=, && set -- $load && unset IFS
+        for node in $(seq "$2"); do
+            beside_corosync "$node" "$folder/cpg-bench" "$1" "$seconds" "$3" "$4" |
+                sed "s/^/Corosync over $transport,$round,$load,/" &
         done
-        printf '}\n'
-    } > "$folder/corosync.conf"
-    head -c 256 /dev/urandom > "$folder/authkey"
-    for node in 2 3 1; do
-        ip netns exec "$lab-$node" unshare --mount --ipc --pid --fork --kill-child sh -eu -c '
-            for place in /run /dev/shm /var/lib/corosync /var/log /etc/corosync; do
-                mkdir -p $place && mount -t tmpfs tmpfs $place
-            done
-            mkdir -p /var/log/corosync /etc/corosync/uidgid.d
-            cp "$1/corosync.conf" "$1/authkey" /etc/corosync/
-            corosync -f > "$1/corosync-$2.log" 2>&1 &
-            until [ "$(corosync-cmapctl -b runtime.members 2> /dev/null | grep -c joined)" = 3 ]; do sleep 0.2; done
-            folder=$1 node=$2 seconds=$4 transport=$5 name="Corosync over $5,$6"
-            meet() {
-                touch "$folder/$transport-$1-$node"
-                until [ "$(ls "$folder/$transport-$1"-* | wc -l)" = 3 ]; do sleep 0.02; done
-            }
-            for load in $3; do
-                meet $load
-                IFS=, && set -- $load && unset IFS
-                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 $4 | sed "s/^/$name,$load,/"
-            done
-            meet end
-            ' sh "$folder" "$node" "$loads" "$seconds" "$transport" "$round" &
-        started="$started $!"
-    done
-    wait $!
-    # shellcheck disable=SC2086
-    kill -9 $started 2> /dev/null || true
-    started=
+        wait
+    ) done
+    stop_stack
 }
 
+cc -O2 "$here/cpg-bench.c" -lcpg -o "$folder/cpg-bench"
 for round in $(seq "${ROUNDS:-3}"); do
     measure_ocf
     measure_corosync knet
     measure_corosync udpu
-    rm -rf "${folder:?}"/key "$folder"/n? "$folder"/knet-* "$folder"/udpu-*
 done > "$folder/measured"
 
 "$ocf" group report "$folder/measured" --to "${TO:-$root/reports}"
