@@ -26,7 +26,8 @@ internal unsafe struct CpgName
     /// <summary>Null for a group of other clients that no CPG name stands for.</summary>
     public static CpgName? Of(string group)
     {
-        var bytes = group.StartsWith(Encoded, StringComparison.Ordinal) && Base64.IsValid(group[Encoded.Length..])
+        var bytes = group.StartsWith(Encoded, StringComparison.Ordinal)
+            && Base64.IsValid(group.AsSpan(Encoded.Length))
             ? Convert.FromBase64String(group[Encoded.Length..])
             : Encoding.UTF8.GetBytes(group);
         var name = new CpgName { _length = (uint)bytes.Length };
