@@ -44,10 +44,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     /// <summary>Waits until the master knows, so that the next process on any node finds the lock free.</summary>
     public async Task ReleaseAsync(LockHold? hold)
     {
-        if (hold is null || !_holds.Remove(hold)) return;
-        Task told = hold.ConvertAsync(LockMode.Null, wait: TimeSpan.Zero);
-        await Task.WhenAny(told); // A lock that is lost is released too.
-        await hold.DisposeAsync();
+        if (hold is not null && _holds.Remove(hold)) await hold.DisposeAsync();
     }
 
     /// <summary>As flock(2) does, a change of the mode gives up the old lock first.</summary>

@@ -15,6 +15,9 @@ public sealed class LockHold : ILockHold
     /// <summary>A cancelled request waits so long until it is out of the way of requests on other nodes.</summary>
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>A node whose master is lost answers in the next view, which a stalled disk can prevent.</summary>
+    private static readonly TimeSpan ReceiptTimeout = TimeSpan.FromSeconds(30);
+
     private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
@@ -149,7 +152,7 @@ public sealed class LockHold : ILockHold
         await Line.EndAsync(Call).ConfigureAwait(false);
         // The end of a call has no answer. This finds no lock, and is answered when the masters have the release.
         var receipt = await Line.AskAsync(new ReleaseLock(Call, ReleaseScope.Alone)).ConfigureAwait(false);
-        await receipt.First.ConfigureAwait(false);
+        await ((Task)receipt.First).WaitAsync(ReceiptTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await stopping.ConfigureAwait(false);
     }
 

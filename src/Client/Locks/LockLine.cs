@@ -67,6 +67,7 @@ internal sealed class LockLine
         {
             // The call keeps the line open until this is said: a closed line would count as the program's death.
             await WriteAsync(null, call).ConfigureAwait(false);
+            TryUse(); // For the request that confirms the end.
             lock (_calls) _calls.Remove(call);
         }
         finally
