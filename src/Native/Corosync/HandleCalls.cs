@@ -1,3 +1,5 @@
+using Ocf.Nodes;
+
 namespace Ocf.Native;
 
 /// <summary>The functions that each Corosync library has for its kind of handle.</summary>
@@ -12,6 +14,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
         var created = create();
         try
         {
+            KeepOpen(created);
             PacemakerGuard.Attach(created);
             start?.Invoke(created);
             *handle = created.Id = Handles.Add(created);
@@ -42,4 +45,13 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
             Arguments.Require(result);
             *result = read(open);
         });
+
+    /// <summary>As <c>LastingConnection</c> does, but with a watch that seldom makes the descriptor readable.</summary>
+    private static void KeepOpen(T handle)
+    {
+        var answers = 0;
+        handle.Begin(new WatchRouters(), _ => answers++);
+        handle.Begin(new FinishLeaveStep(0, 0, ""), _ => answers++);
+        handle.Await(() => answers >= 2);
+    }
 }

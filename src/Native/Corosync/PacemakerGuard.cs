@@ -41,21 +41,23 @@ internal static partial class PacemakerGuard
 
     private static async Task WatchAsync(Cluster cluster, CorosyncHandle handle, ulong revision)
     {
-        try
+        for (; !handle.Ended.IsCancellationRequested; await Task.Delay(PollInterval).ConfigureAwait(false))
         {
-            while (true)
+            try
             {
                 // Only administrators hear of a change at once. The fencer is one.
-                await (Environment.IsPrivilegedProcess
-                    ? cluster.Configuration.WaitForAsync(revision + 1, Timeout, handle.Ended)
-                    : Task.CompletedTask).ConfigureAwait(false);
+                if (Environment.IsPrivilegedProcess)
+                    await cluster.Configuration.WaitForAsync(revision + 1, Timeout, handle.Ended).ConfigureAwait(false);
                 revision = await CheckAsync(cluster, handle.Ended).ConfigureAwait(false);
-                await Task.Delay(PollInterval, handle.Ended).ConfigureAwait(false);
             }
-        }
-        catch (Exception fault)
-        {
-            handle.Fail(fault);
+            catch (CsException conflict)
+            {
+                handle.Fail(conflict);
+            }
+            catch (Exception)
+            {
+                // A busy node must not cost Pacemaker its membership, and the handle notices a dead one itself.
+            }
         }
     }
 

@@ -46,6 +46,10 @@ int main(void)
     assert(cmap_initialize(&cmap) == CS_OK);
     assert(corosync_cfg_initialize(&cfg, NULL) == CS_OK);
 
+    /* More than a node keeps of the connections that hold nothing. */
+    for (uint64_t other, count = 0; count < 140; count++)
+        assert(cmap_initialize(&other) == CS_OK);
+
     assert(cmap_get(cmap, "totem.cluster_name", &number, &length, NULL) == CS_ERR_INVALID_PARAM);
     assert(cmap_get(cmap, "totem.cluster_name", NULL, &length, NULL) == CS_OK && length == sizeof "test");
     assert(cmap_get_uint32(cmap, "totem.cluster_name", &number) == CS_ERR_INVALID_PARAM);
