@@ -71,6 +71,11 @@ internal sealed class AttributeChanges
         return delayed;
     }
 
+    public void MarkAllLate()
+    {
+        foreach (var change in _changes.Values) change.IsLate = true;
+    }
+
     public void AnswerAll(StateOutcome outcome, Effects effects)
     {
         Invariant.That(outcome != StateOutcome.Done);
@@ -105,6 +110,15 @@ internal sealed class AttributeChange(AttributeName name)
 
     /// <summary>The value is newer than the one under way.</summary>
     public bool HasNewer { get; set; }
+
+    /// <summary>The command under way removes the attribute.</summary>
+    public bool IsRemoving { get; set; }
+
+    /// <summary>The value was set without quorum, or in an earlier view.</summary>
+    public bool IsLate { get; set; }
+
+    /// <summary>The revision of the attribute if no other node has written it since the last command.</summary>
+    public ulong? Expected { get; set; }
 
     /// <summary>The value was set with a delay, which may be over.</summary>
     public bool IsDampened { get; set; }

@@ -12,7 +12,8 @@ namespace Ocf.Groups;
 /// <remarks>
 /// What a node says of itself is kept until the cluster can hear it. What it says of another node is done at once or
 /// not at all, and only if that attribute is as this node knows it. So the former primary of a database, back from a
-/// lost partition, cannot forbid the new one to be the primary.
+/// lost partition, cannot forbid the new one to be the primary. Nor can it declare its own data current: a late write
+/// of a permanent attribute yields to what was written meanwhile.
 /// </remarks>
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
@@ -97,9 +98,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnEntriesChanged(input.Now, changed, effects);
                 break;
             case ComponentCommandDone { Purpose: AttributeChange change } done:
-                if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
+                OnDone(change, done.Result, effects);
                 break;
             case QuorumDecided decided:
+                if (decided.IsLost || decided.View.Id != _view?.Id) _changes.MarkAllLate();
                 (_view, _isQuorate, _hasVotes) = (decided.View, !decided.IsLost, decided.Quorate);
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
                 _held?.ReleaseAll(Find, effects);
@@ -208,6 +210,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         var change = _changes.Note(set);
+        change.IsLate = !_isQuorate;
         if (set.Delay > TimeSpan.Zero)
         {
             effects.Answer(set.Call, new AttributeSet(StateOutcome.Done));
@@ -251,12 +254,22 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var action = change.Value is { } value
             ? new StateAction(StateActionKind.Set, key, value)
             : new StateAction(StateActionKind.Remove, key);
-        var isOwn = change.Name.Owner == _self;
-        StateCondition[] conditions = isOwn ? [] : [new(key, _known.GetValueOrDefault(key).Revision)];
-        change.IsUnderWay = true;
+        var expected = (change.IsLate ? change.Expected : null) ?? _known.GetValueOrDefault(key).Revision;
+        StateCondition[] conditions = change.Name.Owner == _self && change.Name.Scope != AttributeName.Permanent
+            ? []
+            : [new(key, expected)];
+        (change.IsUnderWay, change.Expected, change.IsRemoving) = (true, expected, change.Value is null);
         // A remote node may write before it has a copy, and a later renewal would remove what it wrote.
         if (!_isBootTold) RenewBoot(effects);
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
+    }
+
+    private void OnDone(AttributeChange change, StateResult result, Effects effects)
+    {
+        if (result.Outcome == StateOutcome.Done) change.Expected = change.IsRemoving ? 0 : result.Revision;
+        // Within one view a node has the last word on itself, so it writes again.
+        change.HasNewer |= result.Outcome == StateOutcome.Conflict && change.Name.Owner == _self && !change.IsLate;
+        if (_changes.End(change, result.Outcome, effects)) Give(change, effects);
     }
 
     /// <summary>Removes this node's transient attributes if they belong to another boot.</summary>

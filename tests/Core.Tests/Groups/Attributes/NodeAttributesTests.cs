@@ -68,6 +68,40 @@ public sealed class NodeAttributesTests
         Assert.All(cluster.Nodes, node => Assert.Equal("-INFINITY", Find(node, OfFirst)));
     }
 
+    /// <summary>A former primary must not undo the mark that its data is outdated.</summary>
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(4, true)]
+    [InlineData(0, false)]
+    [InlineData(4, false)]
+    public void A_late_permanent_write_yields_to_one_made_meanwhile(int isolatedSeconds, bool isOverwritten)
+    {
+        var cluster = Formed();
+        var status = OfFirst with { Scope = AttributeName.Permanent };
+        cluster.Isolate(0);
+        cluster.RunSeconds(isolatedSeconds);
+        Set(cluster.Nodes[0], status, "STREAMING");
+        Set(cluster.Nodes[0], status, "LATEST");
+        cluster.RunSeconds(4);
+        if (isOverwritten) Set(cluster.Nodes[1], status, "DISCONNECT");
+        cluster.RunSeconds(1);
+        cluster.Heal();
+        cluster.RunSeconds(10);
+        Assert.All(cluster.Nodes, node => Assert.Equal(isOverwritten ? "DISCONNECT" : "LATEST", Find(node, status)));
+    }
+
+    [Fact]
+    public void A_members_own_write_succeeds_although_another_overtakes_it()
+    {
+        var cluster = Formed();
+        var status = new AttributeName(AttributeName.Permanent, "n2", "a");
+        Set(cluster.Nodes[0], status, "other");
+        var call = Set(cluster.Nodes[2], status, "own");
+        cluster.RunSeconds(1);
+        Assert.Equal(StateOutcome.Done, OutcomeOf(cluster.Nodes[2], call));
+        Assert.All(cluster.Nodes, node => Assert.Equal("own", Find(node, status)));
+    }
+
     /// <summary>The former primary of a database must not forbid the new one to be the primary.</summary>
     [Fact]
     public void What_a_lost_node_said_of_another_does_not_undo_what_was_said_since()
