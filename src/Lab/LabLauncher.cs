@@ -48,7 +48,7 @@ public static class LabLauncher
         var ended = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         var thread = new Thread(() =>
         {
-            process = Spawn.Start(Spec(command), input: 0, output: 1, error: 2);
+            process = Spawn.Start(Spec(command), descriptors: [0, 1, 2]);
             ended.SetResult(process < 0 ? process : WaitFor(process));
         });
         thread.Start();

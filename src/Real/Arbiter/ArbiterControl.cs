@@ -21,7 +21,7 @@ internal static class ArbiterControl
         var endPoint = EndPointIn(directory);
         File.Delete($"{endPoint}");
         var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        listener.Bind(endPoint);
+        UnixListenerAddress.Bind(listener, $"{endPoint}");
         listener.Listen();
         return listener;
     }

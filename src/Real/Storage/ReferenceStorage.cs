@@ -21,7 +21,7 @@ public static class ReferenceStorage
         // This process has the lock of the file, so a socket beside it is that of a dead server.
         File.Delete(SocketOf(file));
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        listener.Bind(new UnixDomainSocketEndPoint(SocketOf(file)));
+        UnixListenerAddress.Bind(listener, SocketOf(file));
         listener.Listen();
         await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(async _ =>
         {
