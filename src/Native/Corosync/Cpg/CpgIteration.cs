@@ -23,7 +23,8 @@ internal sealed class CpgIteration : IDisposable
     /// <param name="only">Null for all groups.</param>
     public static int Open(CorosyncHandle handle, CpgIterationType type, string? only)
     {
-        if (!Enum.IsDefined(type) || type == CpgIterationType.OneGroup == only is null)
+        if (only is null ? type is not (CpgIterationType.NameOnly or CpgIterationType.All)
+            : type != CpgIterationType.OneGroup)
             throw new CsException(CsError.InvalidParam, "the type is unknown, or does not fit the group");
         var iteration = new CpgIteration();
         foreach (var group in only is null ? ReadGroups(handle) : [only])
