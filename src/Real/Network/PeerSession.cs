@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -16,10 +15,7 @@ internal sealed class PeerSession : IDisposable
     private readonly byte[] _outward;
     private readonly byte[] _inward;
     private readonly ReplayWindow _window = new();
-
-    // Only the sender computes digests, so their key is its own.
-    private readonly IncrementalHash _digests =
-        IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, RandomNumberGenerator.GetBytes(KeyLength));
+    private readonly PacketDigest _digests = new();
 
     private ClusterKey _key;
     private ClusterKey _sendingKey;
@@ -58,7 +54,7 @@ internal sealed class PeerSession : IDisposable
         _last = _last with { Counter = _last.Counter + 1 };
         _last.Write(frame, _key.Id, _own, Theirs);
         var header = frame[..FrameHeader.Length];
-        if (_last.Kind == FrameKind.DigestData) WriteDigest(header, plain);
+        if (_last.Kind == FrameKind.DigestData) _digests.Of(header, plain).CopyTo(header[FrameHeader.DigestAt..]);
         _sending.Seal(_last.Counter, header, plain, frame[FrameHeader.Length..], _last.Digest(header));
     }
 
@@ -97,19 +93,6 @@ internal sealed class PeerSession : IDisposable
         _digests.Dispose();
         _sending.Dispose();
         foreach (var key in _receiving) key.Dispose();
-    }
-
-    /// <summary>
-    /// A machine that is restored from a snapshot of its memory repeats its counters, and may repeat its random
-    /// numbers. A nonce that depends on the contents still differs whenever the packet does.
-    /// </summary>
-    private void WriteDigest(Span<byte> header, ReadOnlySpan<byte> plain)
-    {
-        Span<byte> digest = stackalloc byte[HMACSHA256.HashSizeInBytes];
-        _digests.AppendData(header);
-        _digests.AppendData(plain);
-        _digests.GetHashAndReset(digest);
-        digest[..PacketCipher.DigestLength].CopyTo(header[FrameHeader.DigestAt..]);
     }
 
     private static PacketCipher CipherOf(ClusterKey key, byte[] direction) =>

@@ -52,6 +52,25 @@ public sealed class NonceTests
 
     /// <summary>The test plays node 1, in the released format.</summary>
     [Fact]
+    public void The_digest_depends_on_each_byte_and_does_not_expose_its_linear_hash()
+    {
+        using PacketDigest digest = new(), other = new();
+        var zeros = Of(digest);
+        Assert.Equal(zeros, Of(digest));
+        Assert.NotEqual(zeros, Of(other));
+        Assert.All(Enumerable.Range(0, 1200), place => Assert.NotEqual(zeros, Of(digest, place)));
+        Assert.NotEqual(zeros ^ Of(digest, 100), Of(digest, 200) ^ Of(digest, 100, 200));
+
+        static long Of(PacketDigest digest, params int[] ones)
+        {
+            var packet = new byte[1200];
+            foreach (var place in ones) packet[place] = 1;
+            return BitConverter.ToInt64(
+                [.. digest.Of(packet.AsSpan(..FrameHeader.Length), packet.AsSpan(FrameHeader.Length..)), 0, 0]);
+        }
+    }
+
+    [Fact]
     public void A_peer_of_an_earlier_release_gets_and_sends_the_counter_alone_as_the_nonce()
     {
         var (wire, key, old) = (new Wire(2), Wire.Key(), new byte[16]);

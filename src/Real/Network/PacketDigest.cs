@@ -1,0 +1,44 @@
+using System.Security.Cryptography;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The half of a nonce that depends on the packet. A machine that is restored from a snapshot of its memory repeats its
+/// counters, and may repeat its random numbers. With this digest the nonce still differs whenever the packet does.
+/// </summary>
+/// <remarks>
+/// As in AES-GCM-SIV (RFC 8452) it is a universal hash, encrypted as one block under another key. GMAC with a fixed
+/// nonce is such a hash, as long as its value stays secret. HMAC-SHA256 would cost several times the encryption of the
+/// packet. Only the sender computes digests, so both keys are its own.
+/// </remarks>
+internal sealed class PacketDigest : IDisposable
+{
+    private readonly PacketCipher _hash = new(RandomNumberGenerator.GetBytes(32));
+    private readonly ICryptoTransform _blockCipher;
+    private readonly byte[] _hashed = new byte[PacketCipher.TagLength];
+    private readonly byte[] _digest = new byte[PacketCipher.TagLength];
+
+    public PacketDigest()
+    {
+        using var aes = Aes.Create();
+        (aes.Mode, aes.Padding) = (CipherMode.ECB, PaddingMode.None);
+        _blockCipher = aes.CreateEncryptor();
+    }
+
+    /// <summary>The result is valid until the next call.</summary>
+    public ReadOnlySpan<byte> Of(ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain)
+    {
+        Span<byte> packet = stackalloc byte[header.Length + plain.Length];
+        header.CopyTo(packet);
+        plain.CopyTo(packet[header.Length..]);
+        _hash.Seal(counter: 0, header: packet, plain: [], _hashed);
+        _blockCipher.TransformBlock(_hashed, 0, _hashed.Length, _digest, 0);
+        return _digest.AsSpan(0, PacketCipher.DigestLength);
+    }
+
+    public void Dispose()
+    {
+        _hash.Dispose();
+        _blockCipher.Dispose();
+    }
+}
