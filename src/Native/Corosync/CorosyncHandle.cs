@@ -126,8 +126,8 @@ internal abstract class CorosyncHandle : IDisposable
 
     public CsError Dispatch(DispatchMode mode)
     {
-        if (mode is < DispatchMode.One or > DispatchMode.OneNonblocking) return CsError.InvalidParam;
         var isSingle = mode is DispatchMode.One or DispatchMode.OneNonblocking;
+        if (!isSingle && mode is not (DispatchMode.All or DispatchMode.Blocking)) return CsError.InvalidParam;
         for (var (reads, wasReadable) = (0L, false); ; reads++)
         {
             bool hasRead;
