@@ -7,6 +7,8 @@ public sealed record ClusterOptions
 {
     private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(10);
 
+    private readonly TimeSpan? _requestTimeout;
+
     /// <summary>The node's socket; null for that of <c>OCF_SOCKET</c>, or else of the only node here.</summary>
     public string? Socket { get; init; }
 
@@ -14,7 +16,11 @@ public sealed record ClusterOptions
     /// The limit of a change of the state, a topic or a queue, with its retries. Queries and commands fail when the
     /// node has been frozen for so long. From 10 ms to an hour; 30 s by default.
     /// </summary>
-    public TimeSpan RequestTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromSeconds(30);
+    public TimeSpan RequestTimeout
+    {
+        get => _requestTimeout ?? TimeSpan.FromSeconds(30);
+        init => _requestTimeout = Checked(value, Shortest);
+    }
 
     /// <summary>
     /// A node that is frozen for so long counts as dead: locks, leads and memberships are lost, and their calls end.
@@ -24,8 +30,8 @@ public sealed record ClusterOptions
 
     /// <summary>
     /// How long calls that outlast a restart of the node wait for it. From zero to an hour, or infinite. Null:
-    /// <see cref="RequestTimeout"/>; but acquisitions, elections, joins and watches wait without limit once the node is
-    /// known to exist, because it has answered or is installed here.
+    /// <see cref="RequestTimeout"/>; but acquisitions, elections, joins and watches wait without limit if that is not
+    /// set, or once the node is known to exist, because it has answered or is installed here.
     /// </summary>
     public TimeSpan? ConnectTimeout { get; init => field = CheckedIfFinite(value, TimeSpan.Zero); }
 
@@ -34,6 +40,8 @@ public sealed record ClusterOptions
 
     /// <summary>The limit of a request to fence. From 10 ms to an hour; two minutes by default.</summary>
     public TimeSpan FenceTimeout { get; init => field = Checked(value, Shortest); } = TimeSpan.FromMinutes(2);
+
+    internal bool HasRequestTimeout => _requestTimeout is not null;
 
     private static TimeSpan? CheckedIfFinite(TimeSpan? value, TimeSpan least, [CallerMemberName] string name = "") =>
         value is { } time && time != Timeout.InfiniteTimeSpan ? Checked(time, least, name) : value;

@@ -25,8 +25,9 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec)
         ? TimeSpan.MaxValue
         : options.ConnectTimeout ?? options.RequestTimeout;
 
-    /// <summary>The same for a call without a limit of its own, which outlasts any restart but not a typo.</summary>
-    public TimeSpan WaitLimit => options.ConnectTimeout is null && IsKnown ? TimeSpan.MaxValue : QueryLimit;
+    /// <summary>The same for a call without a limit of its own, which by default may begin before its node.</summary>
+    public TimeSpan WaitLimit =>
+        options.ConnectTimeout is null && (IsKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
 
     private bool IsKnown => Answers > 0 || options.Socket is null && NodeSocket.IsOfInstalledNode;
 
