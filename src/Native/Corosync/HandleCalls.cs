@@ -1,5 +1,3 @@
-using Ocf.Nodes;
-
 namespace Ocf.Native;
 
 /// <summary>The functions that each Corosync library has for its kind of handle.</summary>
@@ -46,12 +44,11 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
             *result = read(open);
         });
 
-    /// <summary>As <c>LastingConnection</c> does, but with a watch that seldom makes the descriptor readable.</summary>
     private static void KeepOpen(T handle)
     {
         var answers = 0;
-        handle.Begin(new WatchRouters(), _ => answers++);
-        handle.Begin(new FinishLeaveStep(0, 0, ""), _ => answers++);
-        handle.Await(() => answers >= 2);
+        var requests = LastingConnection.Requests();
+        foreach (var request in requests) handle.Begin(request, _ => answers++);
+        handle.Await(() => answers >= requests.Length);
     }
 }

@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Native;
@@ -11,11 +12,19 @@ internal static class LastingConnection
 {
     public const ulong WatchCall = 1;
 
-    /// <summary>Watches the membership, as a client that is <see cref="Hosting.ProgramCalls.IsHolding"/>.</summary>
+    /// <summary>
+    /// What makes a client <see cref="Hosting.ProgramCalls.IsHolding"/>: an open call, and a request that needs the
+    /// right to use the cluster but changes nothing. A read-only user is refused the latter, and can go on.
+    /// </summary>
+    /// <param name="watch">The open call; by default one that seldom has news.</param>
+    public static ClientRequest[] Requests(ClientRequest? watch = null) =>
+        [watch ?? new WatchRouters(), new FinishLeaveStep(0, 0, "")];
+
+    /// <summary>Watches the membership.</summary>
     public static async Task WatchAsync(Connection connection, CancellationToken cancellation)
     {
-        await connection.AskAsync(new WatchMembership(), cancellation, WatchCall);
-        // This needs the right to use the cluster, and changes nothing. A read-only user is refused, and can go on.
-        await connection.AskAsync(new FinishLeaveStep(0, 0, ""), cancellation, WatchCall + 1);
+        var call = WatchCall;
+        foreach (var request in Requests(new WatchMembership()))
+            await connection.AskAsync(request, cancellation, call++);
     }
 }

@@ -22,6 +22,10 @@ internal sealed class LockspaceClient : IDisposable
     public LockspaceClient(Connection connection, string name)
     {
         (Channel, Name) = (new LockChannel(connection, Gate), name);
+        // A named lockspace is held by the call that opens it.
+        if (name == "")
+            foreach (var request in LastingConnection.Requests())
+                Channel.Ask(request);
         _ = ListenAsync();
     }
 

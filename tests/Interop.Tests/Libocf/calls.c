@@ -46,7 +46,14 @@ static void many_sessions(void)
 }
 
 /* An Ocf node closes a connection that sends nothing in its first 30 seconds. */
-static void idle(void) { CHECK(ocf_dispatch(ocf_open(NULL), 35000) == 0); }
+static void idle(void)
+{
+    ocf_session_t session = ocf_open(NULL);
+    ocf_lockspace_t space = ocf_lock_open(session, NULL, -1);
+    CHECK(space > 0 && ocf_dispatch(session, 35000) == 0);
+    /* Without quorum the try is refused, but only a node can say so. */
+    CHECK(ocf_lock_acquire(space, "idle", OCF_LOCK_EX, 0, 0, NULL, NULL) > 0 || errno == EAGAIN);
+}
 
 static void draft(void)
 {
