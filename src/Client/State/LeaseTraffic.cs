@@ -60,10 +60,17 @@ internal sealed class LeaseTraffic(Cluster cluster)
         while (true)
         {
             await Task.Delay(terms.BetweenLooks, cluster.Time, cancellation).ConfigureAwait(false);
-            if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
-            var now = cluster.Time.GetElapsedTime(began);
-            if (terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
-                await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
+            try
+            {
+                if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
+                var now = cluster.Time.GetElapsedTime(began);
+                if (terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
+                    await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
+            }
+            catch (RequestRefusedException)
+            {
+                // The candidates still depend on this loop when a busy or reconfigured node takes requests again.
+            }
         }
     }
 
