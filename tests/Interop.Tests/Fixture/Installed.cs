@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
+[assembly: AssemblyFixture(typeof(Ocf.Tests.Installed.Cleanup))]
+
 namespace Ocf.Tests;
 
 /// <summary>The packages of this tree, unpacked once for all tests where every user can read them.</summary>
@@ -47,13 +49,9 @@ public static class Installed
     private static string? Given(string variable) =>
         Environment.GetEnvironmentVariable(variable) is { Length: > 0 } path ? Path.GetFullPath(path, Tree) : null;
 
-    private static string CreateScratch()
-    {
-        // Not in TMPDIR, which may be private, or too long for a socket's path.
-        var folder = Run("cd \"$(env -u TMPDIR mktemp -dt ocf-interop-XXXXXX)\"; chmod 755 .; pwd");
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
-        return folder;
-    }
+    // Not in TMPDIR, which may be private, or too long for a socket's path.
+    private static string CreateScratch() =>
+        Run("cd \"$(env -u TMPDIR mktemp -dt ocf-interop-XXXXXX)\"; chmod 755 .; pwd");
 
     private static string Build()
     {
@@ -71,5 +69,14 @@ public static class Installed
         Run($"for each in '{Packages}'/*.deb; do dpkg-deb --extract \"$each\" {root}; done");
         Run($"sed -i 's,^prefix=,&{root},' {root}/usr/lib/pkgconfig/ocf.pc");
         return $"{root}/usr";
+    }
+
+    /// <summary>Not at the exit of the process, for which the runner allows only ten seconds.</summary>
+    public sealed class Cleanup : IDisposable
+    {
+        public void Dispose()
+        {
+            if (Scratch.IsValueCreated) Directory.Delete(Scratch.Value, recursive: true);
+        }
     }
 }

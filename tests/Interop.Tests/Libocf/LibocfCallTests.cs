@@ -53,7 +53,7 @@ public sealed class LibocfCallTests(LibocfCallTests.Nodes nodes) : IClassFixture
         client.Finish();
     }
 
-    [Theory(Explicit = true), InlineData(false), InlineData(true)]
+    [Theory(Explicit = true), Trait("run", "on-request"), InlineData(false), InlineData(true)]
     public void Measure_the_footprint(bool isCorosync)
     {
         foreach (var argument in Enumerable.Repeat("", 5).Append("locked"))
