@@ -34,6 +34,8 @@ internal static class MpiCommand
             [ranks, hosts, directory, variables, timeout], (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(program);
+                if (name.StartsWith("-host", StringComparison.Ordinal))
+                    throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; use '--hosts NODE,NODE'");
                 if (name.StartsWith('-'))
                     throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; try 'ocf mpi run --help'");
                 var command = new RankCommand(

@@ -13,12 +13,15 @@ internal sealed class VerbatimArguments(string name) : Argument<string[]>(name)
             var word = args[at];
             if (command.Subcommands.FirstOrDefault(each => each.Name == word) is { } inner) command = inner;
             else if (command.Options.Any(each => TakesValue(each, word))) at++;
-            else if (!word.StartsWith('-'))
+            else if (!word.StartsWith('-') || IsMistakenForHelp(word))
                 return command.Arguments is [.., VerbatimArguments] ? [.. args.Take(at), "--", .. args.Skip(at)] : args;
         }
 
         return args;
     }
+
+    /// <summary>The parser would unbundle <c>-hosts</c>, print help and succeed. As a program it is refused.</summary>
+    private static bool IsMistakenForHelp(string word) => word is ['-', 'h', _, ..] and not "-help";
 
     private static bool TakesValue(Option option, string word) =>
         (option.Name == word || option.Aliases.Contains(word)) && option.ValueType != typeof(bool);

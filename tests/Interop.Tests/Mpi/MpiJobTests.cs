@@ -107,7 +107,11 @@ public sealed class MpiJobTests(MpiCluster cluster) : IClassFixture<MpiCluster>
         answer, cluster.Ready().Run($"""ocf mpi run -n 1 sh -c 'printf "{request}\n" >&3; head -n 1 <&3'""", code));
 
     [Theory]
-    [InlineData("run -n 1 /missing", 127, "/missing: not found")]
+    [InlineData("run -n 1 /missing", 127, "rank 0 on n1: /missing: not found")]
+    [InlineData(@"run -n 1 '$(id)\c'", 127, @"rank 0 on n1: $(id)\c: not found in /usr/local/bin:")]
+    [InlineData("run -n 1 /etc/passwd", 126, "rank 0 on n1: nobody cannot execute /etc/passwd")]
+    [InlineData("run -n 2 -hosts n1,n2 hostname", 64, "no option '-hosts'; use '--hosts")]
+    [InlineData("run -host n1 hostname", 64, "no option '-host'; use '--hosts")]
     [InlineData("run -n 1 --wdir /missing true", 126, "rank 0 on n1: nobody cannot enter /missing")]
     [InlineData("run --hosts n4 true", 105, "none of the members: n1, n2, n3")]
     [InlineData("run -ppn 2 true", 64, "no option '-ppn'")]

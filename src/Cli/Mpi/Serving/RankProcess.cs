@@ -17,9 +17,17 @@ internal sealed class RankProcess
 
     private const string SearchPath = "PATH=/usr/local/bin:/usr/bin:/bin";
 
+    /// <summary>It sets no variable, because <c>--env</c> may have one of the same name.</summary>
     private const string Script = """
-        cd -- "$1" 2> /dev/null || { echo "$0: $USER cannot enter $1; use --wdir" >&2; exit 126; }
-        shift; unset OLDPWD; exec "$@"
+        ocf_fail() { printf '%s: %s\n' "$0" "$2" >&2; exit "$1"; }
+        cd -- "$1" 2> /dev/null || ocf_fail 126 "$USER cannot enter $1; use --wdir"
+        shift; unset OLDPWD
+        case $1 in
+            */*) [ -e "$1" ] || ocf_fail 127 "$1: not found, or not accessible to $USER"
+                [ -f "$1" ] && [ -x "$1" ] || ocf_fail 126 "$USER cannot execute $1" ;;
+            *) command -v -- "$1" > /dev/null || ocf_fail 127 "$1: not found in $PATH" ;;
+        esac
+        exec "$@"
         """;
 
     private readonly TaskCompletionSource<int> _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
