@@ -1,7 +1,6 @@
 using Ocf.Changes;
 using Ocf.Client;
 using Ocf.Configuration;
-using Ocf.Groups;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -54,17 +53,10 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// <summary>Its libraries would disconnect Pacemaker after the change, in the middle of whatever it does.</summary>
     private async Task RefuseBesidePacemakerAsync()
     {
-        try
-        {
-            if (!(await cluster.Client.ListGroupsAsync(cluster.Stop)).ContainsKey(GroupName.Of("crmd\0"u8))) return;
-        }
-        catch (RequestRefusedException)
-        {
-            return; // A remote node has no groups.
-        }
-
+        if (!await PacemakerPresence.RunsAsync(cluster.Client, cluster.Stop)) return;
+        var nodes = await PacemakerPresence.WhereAsync(cluster.Client, cluster.Stop);
         terminal.Output.WriteLine(
-            "refused: Pacemaker runs on this cluster, and only one manager may fence and run resources; "
+            $"refused: Pacemaker runs on {nodes}, and only one manager may fence and run resources; "
             + "first stop Pacemaker on all nodes");
         if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
     }

@@ -105,6 +105,8 @@ internal static class ChangeCommand
                     $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
                     + $"'ocf resource clear {each.Resource}'");
         }
+
+        await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
     }
 
     private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)

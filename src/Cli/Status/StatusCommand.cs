@@ -76,6 +76,13 @@ internal static class StatusCommand
         if (format is not ("text" or "json") || status.IsOfEarlierRelease) return status;
         try
         {
+            if (status is { Resources: [], Details.Devices: [] }
+                && await LocalNode.CallAsync(socket, PacemakerPresence.RunsAsync, stop))
+            {
+                var details = status.Details with { Concerns = [.. status.Details.Concerns, PacemakerPresence.Notice] };
+                return WithUnknownSurvival(status with { Details = details }, "Pacemaker decides");
+            }
+
             return status with
             {
                 Survival = await LocalNode.CallAsync(
@@ -84,10 +91,14 @@ internal static class StatusCommand
         }
         catch (CommandFailure failure)
         {
-            var members = status.Nodes.Where(node => node.IsMember);
-            return status with { Survival = [.. members.Select(at => NodeSurvival.Unknown(at.Name, failure.Message))] };
+            return WithUnknownSurvival(status, failure.Message);
         }
     }
+
+    private static ClusterStatus WithUnknownSurvival(ClusterStatus status, string why) => status with
+    {
+        Survival = [.. status.Nodes.Where(node => node.IsMember).Select(node => NodeSurvival.Unknown(node.Name, why))],
+    };
 
     private static int Run(string? socket, string format, Terminal terminal)
     {

@@ -73,12 +73,15 @@ internal sealed class StatusText(TextWriter writer)
     private void WriteNodes(ClusterStatus status)
     {
         Title("Node List");
+        var lost = status.Details.Concerns.Contains(PacemakerPresence.Notice)
+            ? "lost (crm_mon shows whether Pacemaker has fenced it)"
+            : "UNCLEAN (offline)";
         foreach (var node in status.Nodes)
         {
             if (node.Condition is NodeCondition.Standby or NodeCondition.Maintenance or NodeCondition.Pending)
                 Item($"Node {node.Name}: {node.Condition.ToString().ToLowerInvariant()}");
             if (node.Condition is NodeCondition.Detached) Item($"Node {node.Name}: detached (resources left running)");
-            if (node.Condition is NodeCondition.Unclean) Item($"Node {node.Name}: UNCLEAN (offline)");
+            if (node.Condition is NodeCondition.Unclean) Item($"Node {node.Name}: {lost}");
         }
 
         Names("Online", status, NodeCondition.Online);

@@ -54,14 +54,22 @@ public sealed class PacemakerTests
     [Fact]
     public void The_survivor_of_a_pair_fences_a_node_whose_daemon_was_killed()
     {
-        using var cluster = new Cluster(2, $"{Access}\nquorum: {{two-node: true}}");
+        using var cluster = new Cluster(2, "access: {read: users, use: haclient}\nquorum: {two-node: true}");
         SwitchLibraries(cluster);
+        Assert.DoesNotContain("Pacemaker", cluster[1].Run("ocf status; ocf node unstandby n2"));
         StartService(cluster);
-        Assert.Contains("Pacemaker runs", cluster[1].Run("ocf resource create db ocf:heartbeat:Dummy --force", 113));
+        Assert.Contains(
+            "Pacemaker runs on n1, n2,", cluster[1].Run("ocf resource create db ocf:heartbeat:Dummy --force", 113));
+        Assert.Matches(
+            @"(?s)Pacemaker manages resources and fences.*n1, n2: unknown \(Pacemaker decides\)",
+            cluster[1].Run("setpriv --reuid 4711 --regid users --clear-groups ocf status"));
+        Assert.Contains("crm_standby --node n2 --update on", cluster[1].Run("ocf node standby n2"));
+        Assert.Contains("crm_standby --node n2 --delete", cluster[1].Run("ocf node unstandby n2"));
         Assert.Contains("pacemakerd", cluster[1].Run("ocf node leave n2 --timeout 600", 113));
 
         cluster.KillNode(2);
         AwaitFailover(cluster);
+        Assert.Contains("Node n2: lost (crm_mon shows", cluster[1].Run("ocf status"));
 
         // With quorum, a node that returns behind a broken link would fence the survivor.
         cluster[2].PowerOn();

@@ -1,0 +1,66 @@
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>Detects a Pacemaker that runs on Ocf's libraries, by the process group of its controllers.</summary>
+internal static class PacemakerPresence
+{
+    public const string Notice = "Pacemaker manages resources and fences in this cluster; see crm_mon";
+
+    private static readonly string Controllers = GroupName.Of("crmd\0"u8);
+
+    public static async Task<bool> RunsAsync(Cluster cluster, CancellationToken stop)
+    {
+        try
+        {
+            return (await cluster.ListGroupsAsync(stop)).ContainsKey(Controllers);
+        }
+        catch (RequestRefusedException)
+        {
+            return false; // A remote node has no groups.
+        }
+    }
+
+    /// <summary>Its nodes, for a message. The list is not available during a change of view.</summary>
+    public static async Task<string> WhereAsync(Cluster cluster, CancellationToken stop)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(LocalNode.Patience);
+        try
+        {
+            if (await cluster.ListMembersAsync(Controllers, limit.Token) is [_, ..] members)
+                return string.Join(", ", members.Select(each => each.Node).Distinct().Order());
+        }
+        catch (Exception fault) when (fault is OperationCanceledException || LocalNode.ExitCodeOf(fault) is not null)
+        {
+            // The message is true without the names.
+        }
+
+        return "this cluster";
+    }
+
+    /// <summary>Follows a command that has succeeded, and that has no effect on Pacemaker's resources.</summary>
+    public static async Task WarnAsync(ClusterCommand done, string socket, Terminal terminal, CancellationToken stop)
+    {
+        var node = done.Node is null ? "" : $" --node {done.Node}";
+        var remedy = done.Action switch
+        {
+            OperatorAction.Standby => $"crm_standby{node} --update on",
+            OperatorAction.Unstandby => $"crm_standby{node} --delete",
+            OperatorAction.Maintenance => $"crm_attribute{node} --type nodes --name maintenance --update true",
+            OperatorAction.Unmaintenance => $"crm_attribute{node} --type nodes --name maintenance --delete",
+            _ => null,
+        };
+        try
+        {
+            if (remedy is not null && await LocalNode.CallAsync(socket, RunsAsync, stop))
+                terminal.Error.WriteLine($"warning: Pacemaker runs the resources, and ignores this; use '{remedy}'");
+        }
+        catch (CommandFailure)
+        {
+            // The outcome of the command stands.
+        }
+    }
+}
