@@ -10,12 +10,16 @@ internal sealed unsafe class AstQueue : IDisposable
     /// <summary>What glibc usually gives a thread.</summary>
     private const int StackBytes = 8 << 20;
 
+    /// <summary>A program does not announce that a thread stops dispatching, so only time can tell.</summary>
+    private const int TakeoverMilliseconds = 1000;
+
     private static readonly ConcurrentDictionary<int, AstQueue> ByFd = [];
 
     private readonly Mailbox _mailbox = new();
     private readonly object _gate;
     private Thread? _thread;
     private Thread? _lastDispatcher;
+    private long _takeoverAt;
     private int _pending;
     private bool _isClosed;
 
@@ -33,13 +37,14 @@ internal sealed unsafe class AstQueue : IDisposable
     /// <param name="prepare">Runs under the monitor when its turn has come, and returns the routine or zero.</param>
     public void Post(Func<(nint Routine, nint Argument)> prepare)
     {
-        _pending++;
+        if (_pending++ == 0) PostponeTakeover();
         _mailbox.Post(() =>
         {
             (nint Routine, nint Argument) ast;
             lock (_gate)
             {
                 _pending--;
+                PostponeTakeover();
                 ast = _isClosed ? default : prepare();
                 Monitor.PulseAll(_gate);
             }
@@ -74,13 +79,11 @@ internal sealed unsafe class AstQueue : IDisposable
     /// </summary>
     public void RunUntil(Func<bool> isDone)
     {
-        var self = Thread.CurrentThread;
         while (true)
         {
             lock (_gate)
             {
-                while (!_isClosed && !isDone() && (_pending == 0 || (_thread ?? _lastDispatcher ?? self) != self))
-                    Monitor.Wait(_gate);
+                while (!_isClosed && !isDone() && ClaimTurn() is not 0 and var delay) Monitor.Wait(_gate, delay);
                 if (_isClosed || isDone()) return;
             }
 
@@ -107,5 +110,19 @@ internal sealed unsafe class AstQueue : IDisposable
         }
 
         if (_thread != Thread.CurrentThread) _thread?.Join();
+    }
+
+    private void PostponeTakeover() => _takeoverAt = Environment.TickCount64 + TakeoverMilliseconds;
+
+    /// <summary>Zero if this thread is to run the next AST, or else the milliseconds to wait.</summary>
+    private int ClaimTurn()
+    {
+        if (_pending == 0) return Timeout.Infinite;
+        var self = Thread.CurrentThread;
+        if (_mailbox.IsInCallback || (_thread ?? _lastDispatcher ?? self) == self) return 0;
+        if (_thread is not null) return Timeout.Infinite;
+        var delay = (int)Math.Max(0, _takeoverAt - Environment.TickCount64);
+        if (delay == 0) _lastDispatcher = null;
+        return delay;
     }
 }

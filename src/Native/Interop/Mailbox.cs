@@ -19,6 +19,9 @@ internal sealed class Mailbox : IDisposable
 
     public int Fd { get; } = Libc.OpenEventFd();
 
+    /// <summary>Whether this thread runs a callback, so that no other thread can run the next.</summary>
+    public bool IsInCallback => _running.IsHeldByCurrentThread;
+
     /// <summary>For callbacks whose number the program's own calls limit. Also works after a failure.</summary>
     public void Post(Action callback)
     {

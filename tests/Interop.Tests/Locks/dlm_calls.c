@@ -242,6 +242,24 @@ static void threads(bool has_ast_thread)
         OK(pthread_join(all[i], NULL));
     CHECK(counter == 400);
 }
+
+static void *dispatch_once(void *unused)
+{
+    OK(dlm_dispatch(dlm_get_fd()));
+    return unused;
+}
+
+static void former_dispatchers(void)
+{
+    pthread_t thread;
+    int counter = 0;
+    OK(pthread_create(&thread, NULL, dispatch_once, NULL) || pthread_join(thread, NULL));
+    OK(dlm_lock_wait(EX, &a.sb, 0, "d", 1, 0, &a.sb, give_way, NULL));
+    /* This dispatcher lives on, and the grant needs a BAST. */
+    dispatch_once(NULL);
+    OK(pthread_create(&thread, NULL, count, &counter) || pthread_join(thread, NULL));
+    CHECK(counter == 100);
+}
 #endif
 
 int main(void)
@@ -255,6 +273,7 @@ int main(void)
 #ifndef LIGHT
     threads(true);
     threads(false);
+    former_dispatchers();
 #endif
     OK(dlm_release_lockspace("calls", ls, 0));
 }
