@@ -1,7 +1,7 @@
 /*
  * usage: leader NAME
  * Run it on several nodes. One at a time leads, records itself in the replicated state, and publishes an event.
- * ../python/follower.py shows both.
+ * ../python/follower.py shows both. Unless you are an administrator, one must first run 'ocf event create sample'.
  */
 #include <err.h>
 #include <errno.h>
@@ -82,7 +82,7 @@ static void serve_term(ocf_session_t session, const char *name)
 int main(int argc, char **argv)
 {
     if (argc != 2)
-        errx(64, "usage: leader NAME");
+        errx(64, "usage: leader NAME\nAn administrator must create the topic first: ocf event create " TOPIC);
     setvbuf(stdout, NULL, _IOLBF, 0);
     ocf_session_t session = ocf_open(NULL);
     if (session < 0)

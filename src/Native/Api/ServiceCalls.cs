@@ -26,7 +26,8 @@ internal static class ServiceCalls
         }, timeout);
 
     /// <summary>A request at a barrier or voting group.</summary>
-    public static T Ask<T>(this Session session, Func<CancellationToken, Task<T>> call, TimeSpan timeout) =>
+    public static T Ask<T>(
+        this Session session, Func<CancellationToken, Task<T>> call, TimeSpan timeout, string? awaited = null) =>
         session.Wait(async cancellation =>
         {
             try
@@ -37,7 +38,7 @@ internal static class ServiceCalls
             {
                 throw await session.ExplainAsync(fault);
             }
-        }, timeout);
+        }, timeout, awaited);
 
     public static async Task<Exception> ExplainAsync(this Session session, Exception fault)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Ocf.Client;
+using Ocf.Nodes;
 
 namespace Ocf.Native;
 
@@ -19,6 +20,7 @@ internal sealed class Session : IDisposable
     private readonly ConcurrentBag<Task> _closing = [];
     private readonly string _socket;
     private readonly Cluster? _cluster;
+    private volatile bool _lacksQuorum;
 
     public Session(string? socket)
     {
@@ -56,7 +58,8 @@ internal sealed class Session : IDisposable
     public CancellationToken Closed => _closed.Token;
 
     /// <summary>Blocks the program's thread for a call, which the timeout or the session's end cancels.</summary>
-    public T Wait<T>(Func<CancellationToken, Task<T>> call, TimeSpan timeout)
+    /// <param name="awaited">What a timeout names, if the call waits for more than the node and quorum.</param>
+    public T Wait<T>(Func<CancellationToken, Task<T>> call, TimeSpan timeout, string? awaited = null)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Ended);
         limit.CancelAfter(timeout);
@@ -67,9 +70,10 @@ internal sealed class Session : IDisposable
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
+            awaited ??= _lacksQuorum ? "quorum; see 'ocf status'" : $"an answer from {_socket}";
             throw Ended.IsCancellationRequested
                 ? EndedFault()
-                : new TimeoutException($"{_socket}: no answer within {timeout.TotalMilliseconds} ms");
+                : new TimeoutException($"timed out after {timeout.TotalMilliseconds} ms waiting for {awaited}");
         }
     }
 
@@ -106,10 +110,9 @@ internal sealed class Session : IDisposable
         using (connection)
         {
             await LastingConnection.WatchAsync(connection, Ended);
-            while (await connection.ReadAnyAsync(Ended) is not null)
-            {
-                // Only the end matters.
-            }
+            while (await connection.ReadAnyAsync(Ended) is { } told)
+                if (told.Answer is MembershipTold view)
+                    _lacksQuorum = !view.IsQuorate;
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 
 namespace Ocf.Native;
 
@@ -11,6 +12,16 @@ internal static unsafe class ServiceArguments
         length == nuint.MaxValue
             ? (Arguments.Text(data, name), null)
             : (null, Arguments.Bytes(data, length, name).ToArray());
+
+    /// <summary>For a service that has only bytes. With <c>OCF_TEXT</c> they are the text without its NUL.</summary>
+    public static byte[] Copy(
+        void* data, nuint length, int limit, [CallerArgumentExpression(nameof(data))] string name = "")
+    {
+        if (length == nuint.MaxValue) length = (nuint)Encoding.UTF8.GetByteCount(Arguments.Text((byte*)data, name));
+        return length <= (nuint)limit
+            ? Arguments.Bytes(data, length, name).ToArray()
+            : throw new ErrnoException(Errno.EMSGSIZE, $"{name} has at most {limit} bytes, not {length}");
+    }
 
     /// <summary>A copy of a struct that begins with its size.</summary>
     public static T Sized<T>(T* given, [CallerArgumentExpression(nameof(given))] string name = "") where T : unmanaged

@@ -24,7 +24,7 @@ internal static class LockFaults
     private static (Errno, string) Explain(LockTold told) => told.Outcome switch
     {
         LockOutcome.Granted or LockOutcome.Done or LockOutcome.Released => default,
-        LockOutcome.Busy => (Errno.EAGAIN, "another client holds it"),
+        LockOutcome.Busy => (Errno.EAGAIN, "a conflicting lock is held or requested, by this client or another"),
         LockOutcome.TimedOut or LockOutcome.Unavailable => (Errno.EAGAIN, "no locks are granted now; see 'ocf status'"),
         LockOutcome.Deadlock => (Errno.EDEADLK, "the request would deadlock"),
         LockOutcome.Cancelled => (Errno.ECANCELED, "the request was cancelled"),

@@ -55,7 +55,6 @@ internal sealed class LockspaceClient : IDisposable
     public async Task<bool> TryOpenAsync()
     {
         var fault = await OpenAsync(null, false).ConfigureAwait(false);
-        if (fault?.Errno == Errno.EACCES) fault = await OpenAsync(null, true).ConfigureAwait(false);
         return fault is null or { Errno: Errno.ENOENT } ? fault is null : throw fault;
     }
 
@@ -114,7 +113,9 @@ internal sealed class LockspaceClient : IDisposable
                 each.Abandon();
     }
 
-    public void Dispose()
+    public void Dispose() => CloseAsync().GetAwaiter().GetResult();
+
+    public async Task CloseAsync()
     {
         Task confirmed;
         lock (Gate)
@@ -125,7 +126,7 @@ internal sealed class LockspaceClient : IDisposable
             confirmed = AskAsync(new ReleaseLock(Root, ReleaseScope.Alone));
         }
 
-        Task.WaitAny([confirmed], AnswerTimeout);
+        await confirmed.WaitAsync(AnswerTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Fail(new(Errno.EBADF, "the lockspace was closed"));
         Channel.Dispose();
     }
@@ -136,6 +137,8 @@ internal sealed class LockspaceClient : IDisposable
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
         var told = await AskAsync(new OpenLockspace(Name, rules, false, asAdministrator, Program))
             .ConfigureAwait(false);
+        if (rules is null && !asAdministrator && told.Answer is LockTold { Outcome: LockOutcome.Forbidden })
+            return await OpenAsync(null, true).ConfigureAwait(false);
         Root = told.Call;
         return LockFaults.Of(told, Name);
     }

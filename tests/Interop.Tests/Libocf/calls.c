@@ -106,6 +106,7 @@ static void minority(void)
     getchar();
     CHECK(ocf_quorum_get(member.session, -1) == 0);
     FAILS(ocf_quorum_wait(member.session, 50), ETIMEDOUT);
+    CHECK(strstr(ocf_last_error(), "waiting for quorum"));
     if (options.flags)
         FAILS(ocf_group_send(member.group, "", 0, 0, -1), EAGAIN);
 }
@@ -120,6 +121,9 @@ static void message_sizes(void)
     echo(&member, 1);
     echo(&member, sizeof payload);
     FAILS(ocf_group_send(member.group, payload, sizeof payload + 1, 0, -1), EMSGSIZE);
+    FAILS(ocf_group_send(member.group, NULL, OCF_TEXT, 0, -1), EINVAL);
+    CHECK(ocf_group_send(member.group, strcpy(payload, "text"), OCF_TEXT, 0, -1) == 0);
+    CHECK(ocf_dispatch(member.session, -1) == 1 && member.length == 4);
 }
 
 static void slow_reader(void)
@@ -215,6 +219,7 @@ static void frozen_then_dead(void)
     FAILS(ocf_membership_get(member.session, 50, &now), ETIMEDOUT);
     FAILS(ocf_group_join(member.session, "late", &options, 50, NULL), ETIMEDOUT);
     FAILS(ocf_group_send(closed.group, payload, sizeof payload, 0, 50), ETIMEDOUT);
+    CHECK(strstr(ocf_last_error(), "waiting for the group"));
     CHECK(ocf_close(closed.session) == 0 && pthread_join(thread, NULL) == 0);
     fputs("waiting\n", stderr);
     FAILS(ocf_group_send(member.group, payload, sizeof payload, 0, -1), ENOTCONN);

@@ -13,11 +13,21 @@ static void store(int *slot, int value, ocf_lock_t lock, void *context)
     *slot = value;
 }
 
-static void on_completed(ocf_lock_t lock, int error, void *context) { store(&completed, error, lock, context); }
+static void on_completed(ocf_lock_t lock, int error, void *context)
+{
+    CHECK(error != EAGAIN || strstr(ocf_last_error(), "this client"));
+    /* Replaces the last error, which on_lost must not inherit. */
+    FAILS(EBADF, ocf_lock_cancel(0));
+    store(&completed, error, lock, context);
+}
 
 static void on_blocking(ocf_lock_t lock, enum ocf_lock_mode mode, void *c) { store(&wanted, mode, lock, c); }
 
-static void on_lost(ocf_lock_t lock, int error, void *context) { store(&lost, error, lock, context); }
+static void on_lost(ocf_lock_t lock, int error, void *context)
+{
+    CHECK(strstr(ocf_last_error(), "has ended"));
+    store(&lost, error, lock, context);
+}
 
 static int next(int *slot)
 {
@@ -84,11 +94,27 @@ static void contention(void)
     OK(ocf_lock_release(b, -1, NULL, 0));
 }
 
+static void text_values(void)
+{
+    ocf_lock_t keeper = take(OCF_LOCK_NL, 0, -1), writer = take(OCF_LOCK_EX, 0, -1);
+    FAILS(EMSGSIZE, ocf_lock_release(writer, -1, memset((char[66]){0}, 'x', 65), OCF_TEXT));
+    OK(ocf_lock_convert(writer, OCF_LOCK_PW, 0, -1, "one", OCF_TEXT));
+    CHECK(get(writer).value_length == 3);
+    OK(ocf_lock_release(writer, -1, "three", OCF_TEXT) || ocf_lock_convert(keeper, OCF_LOCK_PR, 0, -1, NULL, 0));
+    CHECK(get(keeper).value_length == 5 && get(keeper).value[4] == 'e');
+    OK(ocf_lock_release(keeper, -1, NULL, 0));
+}
+
 static void faults(void)
 {
+    ocf_session_t other = ocf_open(NULL);
+    for (int i = 0; i < 12; i++)
+        CHECK(ocf_lock_open(other, "calls", -1) > 0);
     ocf_lock_t lock = take(OCF_LOCK_NL, 0, -1);
     report("freeze");
     getchar();
+    /* One wait for each lockspace would last until the first session gives up on the node. */
+    OK(ocf_close(other));
     FAILS(ETIMEDOUT, take(OCF_LOCK_EX, 0, 0));
     FAILS(EINPROGRESS, ocf_lock_convert(lock, OCF_LOCK_NL, 0, 0, NULL, 0));
     report("thaw");
@@ -106,6 +132,7 @@ int main(void)
     CHECK((session = ocf_open(NULL)) > 0 && (space = ocf_lock_open(session, "calls", -1)) > 0);
     refusals();
     contention();
+    text_values();
     faults();
     OK(ocf_lock_close(space) || ocf_close(session));
 }

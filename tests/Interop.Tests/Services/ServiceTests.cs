@@ -63,6 +63,7 @@ public sealed class ServiceTests
     {
         using var cluster = new Cluster();
         var leader = Installed.Compile($"{Installed.Tree}/samples/c/leader.c");
+        Assert.Contains("ocf event create sample", cluster[1].Run(leader, 64));
         var follower = $"LD_LIBRARY_PATH=$PREFIX/lib '{Installed.Tree}/samples/python/follower.py'";
         var (majority, minority) = (cluster[2].Start(follower), cluster[3].Start(follower));
         majority.AwaitLine("snapshot");

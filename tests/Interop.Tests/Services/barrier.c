@@ -11,6 +11,7 @@ static void each_generation_has_one_serial_party_and_no_withdrawn_one(void)
     if (rank == 1) {
         FAILS(ETIMEDOUT, ocf_barrier_wait(barrier, "withdrawn", NULL, 0));
         FAILS(ETIMEDOUT, ocf_barrier_wait(barrier, "withdrawn", NULL, 200));
+        CHECK(strstr(ocf_last_error(), "parties"));
     }
     step();
     for (uint64_t generation = 1; generation <= 5; generation++) {

@@ -86,6 +86,9 @@ static void outlive_a_partition(void)
     CHECK(leader.error == ECONNRESET && voter.error == ECONNRESET);
     for (int which = 0; which <= WAIT; which++)
         expect(which < CAST ? ETIMEDOUT : ECONNRESET, which, 100);
+    /* The session learns of the view on a connection of its own. */
+    while (!strstr(ocf_last_error(), "waiting for quorum"))
+        expect(ETIMEDOUT, GET, 100);
     puts("timed out");
     OK(call(LIST, -1));
     OK(call(SET, -1));

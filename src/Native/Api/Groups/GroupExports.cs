@@ -27,10 +27,8 @@ internal static unsafe class GroupExports
     public static int Send(int group, void* data, nuint length, uint flags, int timeout) => Posix.Do(() =>
     {
         CheckFlags(flags, Safe);
-        if (length > SayInGroup.MaxLength)
-            throw new ErrnoException(Errno.EMSGSIZE, $"a message has at most {SayInGroup.MaxLength} bytes");
         // Copied, because the message may still be on its way after a timeout.
-        var content = Arguments.Bytes(data, length).ToArray();
+        var content = ServiceArguments.Copy(data, length, SayInGroup.MaxLength);
         var how = flags == Safe ? GroupSend.Safe : GroupSend.Agreed;
         Handles.Get<GroupStream>(group).Send(content, how, Arguments.Timeout(timeout));
     });

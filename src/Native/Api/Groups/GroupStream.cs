@@ -19,7 +19,7 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
     {
         await _send(content, how, limit);
         return true;
-    }, timeout));
+    }, timeout, "the group to accept the message"));
 
     public void OnConnected(Func<byte[], GroupSend, CancellationToken, Task> send) => _send = send;
 

@@ -14,7 +14,8 @@ internal static unsafe class LockExports
         Arguments.Timeout(timeout)).Id);
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_close")]
-    public static int Close(int lockspace) => Posix.Do(() => Handles.Get<LockspaceHandle>(lockspace).Close());
+    public static int Close(int lockspace) =>
+        Posix.Do(() => Handles.Get<LockspaceHandle>(lockspace).CloseAsync().GetAwaiter().GetResult());
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_acquire")]
     public static int Acquire(
@@ -70,9 +71,7 @@ internal static unsafe class LockExports
         flags <= 1 ? flags == 1 : throw new ErrnoException(Errno.EINVAL, $"flags are 0 or OCF_LOCK_ASYNC, not {flags}");
 
     private static Payload? Value(void* value, nuint length) =>
-        value is null && length == 0 ? null
-        : length <= LockLimits.Value ? new Payload(Arguments.Bytes(value, length).ToArray())
-        : throw new ErrnoException(Errno.EMSGSIZE, $"a value has at most {LockLimits.Value} bytes, not {length}");
+        value is null && length == 0 ? null : new Payload(ServiceArguments.Copy(value, length, LockLimits.Value));
 
     internal struct LockInfo
     {

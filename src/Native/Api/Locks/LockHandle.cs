@@ -68,8 +68,12 @@ internal sealed unsafe class LockHandle
         }
     }
 
-    public void OnLost(ErrnoException failure) =>
-        Post(_callbacks.Lost, (int)failure.Errno, () => _lock.Grant is not null);
+    public void OnLost(ErrnoException failure) => Post(_callbacks.Lost, (int)failure.Errno, () =>
+    {
+        if (_lock.Grant is null) return false;
+        Posix.Report(failure);
+        return true;
+    });
 
     private void OnBlocking(LockMode wanted) => Post(_callbacks.Blocking, (int)wanted, () => _lock.Blocks(wanted));
 

@@ -10,7 +10,9 @@ internal sealed class LockspaceHandle
     public LockspaceHandle(Session session, string name, TimeSpan timeout)
     {
         Mailbox = session.Mailbox;
-        Client = session.Wait(cancellation => OpenAsync(session, name, cancellation), timeout);
+        Client = session.Wait(
+            cancellation => OpenAsync(session, name, cancellation), timeout,
+            "the lockspace, which needs quorum and the end of any fencing; see 'ocf status'");
         Client.Failed += failure =>
         {
             foreach (var each in _locks) each.OnLost(failure);
@@ -18,7 +20,7 @@ internal sealed class LockspaceHandle
         Id = Handles.Add(this);
         // Else dispatch could report the end of the session before the lost locks.
         _ended = session.Ended.Register(() => Client.Fail(new(Errno.ENOTCONN, "the node has ended")));
-        _closed = session.Closed.Register(Close);
+        _closed = session.Closed.Register(() => session.DelayClose(CloseAsync()));
     }
 
     public int Id { get; }
@@ -37,15 +39,15 @@ internal sealed class LockspaceHandle
         _locks.Remove(removed);
     }
 
-    public void Close()
+    public Task CloseAsync()
     {
-        if (!Handles.TryRemove(Id)) return;
+        if (!Handles.TryRemove(Id)) return Task.CompletedTask;
         _ended.Unregister();
         _closed.Unregister();
         lock (Client.Gate)
             foreach (var each in _locks.ToArray())
                 Remove(each);
-        Client.Dispose();
+        return Client.CloseAsync();
     }
 
     private static async Task<LockspaceClient> OpenAsync(Session session, string name, CancellationToken cancellation)

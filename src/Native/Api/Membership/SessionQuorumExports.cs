@@ -11,7 +11,7 @@ internal static unsafe class SessionQuorumExports
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_wait")]
     public static int Wait(int session, int timeout) =>
-        Posix.Do(() => First(Handles.Get<Session>(session), timeout, isQuorate => isQuorate));
+        Posix.Do(() => First(Handles.Get<Session>(session), timeout, isQuorate => isQuorate, "quorum"));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_watch")]
     public static int Watch(
@@ -27,6 +27,8 @@ internal static unsafe class SessionQuorumExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_quorum_unwatch")]
     public static int Unwatch(int watch) => Posix.Do(() => Handles.Remove<QuorumStream>(watch).Close());
 
-    private static bool First(Session session, int timeout, Func<bool, bool> matches) => session.Wait(
-        limit => session.Stack.WatchQuorumAsync(limit).FirstAsync(matches, limit).AsTask(), Arguments.Timeout(timeout));
+    private static bool First(Session session, int timeout, Func<bool, bool> matches, string? awaited = null) =>
+        session.Wait(
+            limit => session.Stack.WatchQuorumAsync(limit).FirstAsync(matches, limit).AsTask(),
+            Arguments.Timeout(timeout), awaited);
 }

@@ -9,7 +9,7 @@ internal sealed class BarrierHandle(Session session, ClusterBarrier barrier) : S
     {
         try
         {
-            return Guard(() => Session.Ask(stop => barrier.EnterAsync(text, stop), timeout));
+            return Guard(() => Session.Ask(stop => barrier.EnterAsync(text, stop), timeout, "the barrier's parties"));
         }
         catch (ErrnoException fault) when (fault.Errno is Errno.EPIPE or Errno.ECONNRESET)
         {

@@ -14,7 +14,7 @@
 #ifndef OCF_LOCK_H
 #define OCF_LOCK_H
 
-#include <ocf/session.h>
+#include <ocf/service.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -46,7 +46,7 @@ struct ocf_lock_callbacks {
     void (*completed)(ocf_lock_t lock, int error, void *context);
     /* The lock keeps a request waiting. Until its next conversion only stronger modes are reported again. */
     void (*blocking)(ocf_lock_t lock, enum ocf_lock_mode wanted, void *context);
-    /* Another client may get the lock: stop using it at once. The error is ENOLCK or ENOTCONN. */
+    /* Another client may get the lock: stop using it at once. ENOLCK or ENOTCONN; ocf_last_error() says why. */
     void (*lost)(ocf_lock_t lock, int error, void *context);
 };
 

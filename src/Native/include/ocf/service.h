@@ -16,7 +16,10 @@
 extern "C" {
 #endif
 
-/* In place of a length: the data is text that ends with a NUL. Text has at most 32 KiB, and bytes 24 KiB. */
+/*
+ * In place of any length: the data is text that ends with a NUL. In the state and in events, text has at most 32 KiB,
+ * and bytes 24 KiB. A group's message or a lock's value is the bytes before the NUL, within its own limit.
+ */
 #define OCF_TEXT ((size_t)-1)
 
 /* The last callback of a handle, which must still be closed. ocf_last_error() explains the errno value. */
