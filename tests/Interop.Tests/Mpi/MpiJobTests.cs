@@ -49,16 +49,21 @@ public sealed class MpiJobTests(MpiCluster cluster) : IClassFixture<MpiCluster>
         "rank 1 on n2 exited with code 0 before MPI_Finalize",
         cluster.Ready().Run($"ocf mpi run -n 2 sh -c '[ $PMI_RANK = 1 ] || exec {Exchange}'", 1));
 
+    // If a killed rank has peers, mpiexec races with its own proxy to end them, and often exits with 255.
     [Theory]
-    [InlineData("exit $((PMI_RANK + 1))", 3)]
-    [InlineData("kill -9 $$", 9)]
-    public void Exit_codes_equal_those_of_mpiexec(string script, int code)
+    [InlineData("exit $((PMI_RANK + 1))", 2, 3)]
+    [InlineData("kill -9 $$", 1, 9)]
+    public void Exit_codes_equal_those_of_mpiexec(string script, int ranks, int code)
     {
         var n1 = cluster.Ready();
         // The input stays open, because mpiexec can die of SIGPIPE when it forwards its end.
-        Assert.Equal(code, n1.Start($"{Mpiexec} -n 2 sh -c '{script}'").AwaitExit());
-        Assert.Equal(code, n1.Start($"ocf mpi run -n 2 sh -c '{script}'").AwaitExit());
+        Assert.Equal(code, n1.Start($"{Mpiexec} -n {ranks} sh -c '{script}'").AwaitExit());
+        Assert.Equal(code, n1.Start($"ocf mpi run -n {ranks} sh -c '{script}'").AwaitExit());
     }
+
+    [Fact]
+    public void A_job_whose_ranks_are_all_killed_exits_with_the_signal() =>
+        Assert.Equal(9, cluster.Ready().Start("ocf mpi run -n 2 sh -c 'kill -9 $$'").AwaitExit());
 
     [Fact]
     public void Streams_and_arguments_arrive_unchanged()
