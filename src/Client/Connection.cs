@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -9,6 +10,9 @@ namespace Ocf.Client;
 /// <summary>One connection to the node on this machine.</summary>
 internal sealed class Connection : IDisposable
 {
+    /// <summary>The kernel's limit for the address of a Unix socket.</summary>
+    public const int MaxPathBytes = 107;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly NetworkStream _stream;
@@ -57,6 +61,10 @@ internal sealed class Connection : IDisposable
     public static async Task<Connection> OpenAsync(
         string path, CancellationToken cancellation, Codec? codec = null, UnixDomainSocketEndPoint? from = null)
     {
+        // A refusal, because callers retry while a node is unavailable.
+        if (Encoding.UTF8.GetByteCount(path) is 0 or > MaxPathBytes)
+            throw new RequestRefusedException(
+                $"'{path}': the path of a socket has 1 to {MaxPathBytes} bytes; name the node's, or a link to it");
         while (true)
         {
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);

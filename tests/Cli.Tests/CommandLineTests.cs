@@ -7,6 +7,14 @@ namespace Ocf.Tests;
 public sealed class CommandLineTests
 {
     [Fact]
+    public async Task A_socket_path_beyond_the_kernels_limit_is_refused_with_that_limit()
+    {
+        var run = await ProgramRun.Of(["status", "--socket", "/" + new string('ä', 54)]);
+        Assert.Equal(ExitCode.Unsatisfied, run.ExitCode);
+        Assert.Contains("1 to 107 bytes", run.Error);
+    }
+
+    [Fact]
     public async Task Every_command_explains_itself()
     {
         var text = new StringBuilder();

@@ -7,7 +7,7 @@ namespace Ocf.Monitor;
 /// <summary>Where the master agent listens, in the notation of snmpd's <c>agentXSocket</c>.</summary>
 internal sealed record MasterAddress(string Text, EndPoint EndPoint)
 {
-    private const int MaxPathBytes = 107;
+    private const int MaxPathBytes = Client.Connection.MaxPathBytes;
 
     public static MasterAddress Parse(string text, bool isInsecure)
     {
