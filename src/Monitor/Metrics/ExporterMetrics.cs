@@ -42,13 +42,13 @@ internal static class ExporterMetrics
             from voter in s.Quorum?.Nodes ?? []
             join node in s.Status.Nodes on voter.Name equals node.Name
             where voter.IsMember
-            select new Sample(voter.Votes, Word(node.Name == s.Status.Details.Node), node.Name, $"{node.Number}")),
+            select new Sample(voter.Votes, Word(node.Name == s.Status.Details.Node), node.Name, IdOf(node))),
         new("ha_cluster_corosync_rings", ["node_id", "number", "ring_id"], "Whether a network has no impaired link.",
             s =>
             from node in s.Status.Nodes
             where node.Name == s.Status.Details.Node
             from ring in Rings(s).Index()
-            select new Sample(ring.Item, $"{node.Number}", $"{ring.Index}", s.Status.ViewName)),
+            select new Sample(ring.Item, IdOf(node), $"{ring.Index}", s.Status.ViewName)),
         Number("ha_cluster_corosync_ring_errors", "The networks with an impaired link.",
             s => Rings(s) is [_, ..] rings ? rings.Count(isHealthy => !isHealthy) : null),
         new("ha_cluster_sbd_devices", ["device", "status"], "1 for each checked poison-pill device.", s =>
@@ -65,6 +65,9 @@ internal static class ExporterMetrics
         new("ha_cluster_scrape_duration_seconds", ["collector"], "The time to ask the node and render its answer.",
             _ => Collectors.Select(name => new Sample(duration.TotalSeconds, name))),
     ];
+
+    /// <summary>Corosync's ids begin at 1.</summary>
+    private static string IdOf(NodeSummary node) => $"{node.Number + 1}";
 
     private static string Word(bool flag) => flag ? "true" : "false";
 

@@ -94,7 +94,7 @@ public sealed class MetricsTests
     [InlineData("ocf_fence_device_check_age_seconds{device='pdu'}", 30)]
     [InlineData("ocf_lock_grants_total", 56)]
     [InlineData("ocf_transactions_in_doubt", 1)]
-    [InlineData("ha_cluster_corosync_member_votes{local='true',node='node1',node_id='0'}", 1)]
+    [InlineData("ha_cluster_corosync_member_votes{local='true',node='node1',node_id='1'}", 1)]
     public async Task A_series_has_the_value_of_the_snapshot(string series, double value) =>
         Assert.Equal(value, (await Scrape.OfAsync(Healthy.LosingLastNode().HavingNetworkDown().HavingRisk()))[series]);
 
