@@ -14,6 +14,7 @@ public enum Need
     History,
     Compiler,
     Python,
+    Mypy,
     Grpc,
     Procps,
     Strace,

@@ -46,6 +46,7 @@ internal static class TestMachine
             "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),
         Need.Compiler => ("a C compiler", "apt-get install gcc libc6-dev", "echo '#include <stdio.h>' | gcc -E -"),
         Need.Python => ("Python", "apt-get install python3", "has python3"),
+        Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
         Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
             "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),

@@ -7,7 +7,7 @@ import grpc, ocf_pb2, ocf_pb2_grpc
 from google.protobuf import text_format
 
 
-def show(call):
+def show(call: grpc.Call) -> None:
     try:
         for answer in call:
             is_lock = answer.HasField("lock_told")
@@ -25,6 +25,7 @@ else:
     files = ["gateway.crt"] + ([] if name == "anonymous" else [f"{name}.key", f"{name}.crt"])
     channel = grpc.secure_channel("n1:5417", grpc.ssl_channel_credentials(*(Path(f).read_bytes() for f in files)))
 node = ocf_pb2_grpc.NodeStub(channel)
+call: grpc.Call
 for line in sys.stdin:
     method, _, fields = line.strip().partition(" ")
     if method == "cancel":

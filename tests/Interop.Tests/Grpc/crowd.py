@@ -4,7 +4,7 @@ import socket, ssl, sys
 PREFACE_AND_SETTINGS = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
 
 
-def is_served(context):
+def is_served(context: ssl.SSLContext) -> bool:
     try:
         kept.append(context.wrap_socket(socket.create_connection(("n1", 5417)), server_hostname="n1"))
         kept[-1].sendall(PREFACE_AND_SETTINGS)
