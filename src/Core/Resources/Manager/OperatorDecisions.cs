@@ -1,5 +1,6 @@
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -162,13 +163,14 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>
-    /// False while the other half of a split pair may have confirmed orders that this node lacks. The log, which is
-    /// asked if need be, is whole once that node is fenced.
+    /// False while absent nodes may have confirmed commands that no member knows: the other half of a split pair, or
+    /// the peers of a node that has quorum by a rule before it has caught up. Only a whole log has all their keys.
     /// </summary>
     public bool TryKnowAllKeys(Effects effects)
     {
-        if (_view.Configuration is not { Quorum.TwoNode: true, Properties.FencingEnabled: true } pair
-            || _holders.IsLevelOne || _view.Members.Contains(pair.MemberNodes)) return true;
+        var cluster = _view.Configuration;
+        var mayLackKeys = cluster.Quorum.TwoNode ? cluster.Properties.FencingEnabled : Electorate.IsUsedBy(cluster);
+        if (!mayLackKeys || _holders.IsLevelOne || _view.Members.Contains(cluster.MemberNodes)) return true;
         _log.AskWhole(effects);
         return _log.IsWhole;
     }
