@@ -20,7 +20,10 @@ internal static class ScenarioExpander
         return scenario with
         {
             Name = name,
-            Cluster = scenario.Cluster with { Name = name },
+            // A ticket names its sites by the names of their clusters.
+            Cluster = scenario.Cluster.ArbitratedTickets is []
+                ? scenario.Cluster with { Name = name }
+                : scenario.Cluster,
             Summary = $"Breaks {failure.Id}, with as little as possible.",
             Tags = [],
             Outcome = Outcome.Pass,

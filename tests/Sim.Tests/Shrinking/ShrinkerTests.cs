@@ -28,6 +28,27 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
+    public void A_site_keeps_the_name_by_which_its_ticket_knows_it()
+    {
+        var scenario = ScenarioTexts.Read("""
+            ocf: 1
+            name: sites
+            cluster:
+              name: north
+              nodes: [n1, n2, n3]
+              fencing: [{id: pdu, agent: "sim:power-switch"}]
+              resources: [{id: app, agent: "ocf:heartbeat:Dummy", start-timeout: 2s, stop-timeout: 2s}]
+              constraints: [{ticket: app needs geo}]
+              tickets: [{id: geo, sites: [north, south], arbiters: [{host: a1}], expire: 5m, acquire-after: 5m}]
+            steps: [{at: 2s, grant: {ticket: geo}}, {at: 1m, standby: n3}]
+            expect: {never: [{id: runs, that: running(app)}]}
+            """);
+        var shrunk = Shrink(scenario, 1, RunOptions.Default);
+        Assert.DoesNotContain("standby", shrunk.Text);
+        AssertFails(shrunk, RunOptions.Default);
+    }
+
+    [Fact]
     public void The_same_run_shrinks_to_the_same_file()
     {
         var seed = FirstFailing(Storm, Early);
