@@ -3,7 +3,7 @@ ocf: 1
 name: a-tie-winner-that-is-behind-repeats-no-command
 summary: The node that wins ties returns on an empty disk, and loses its peer before it has caught up. It cannot tell a retried command from a new one, so it waits.
 tags: [operator, quorum, workload]
-seeds: 1..30
+seeds: 15..64
 
 cluster:
   nodes: [n1, n2]
@@ -23,5 +23,9 @@ steps:
   - {at: 7s..9s, id: loss, for: 15s, power-off: n2}
 
 expect:
+  always:
+    - {id: stays-stopped, that: "active(idle) == 0"}
   eventually:
     - {id: together, that: "done(loss) and members == all", after: loss, within: 2m, hold: 5s}
+  sometimes:
+    - {id: wins-alone, that: "quorate(n1) and members(n1) == n1", during: loss}
