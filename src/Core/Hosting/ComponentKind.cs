@@ -78,11 +78,26 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 /// <summary>What a component is made from.</summary>
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
+    private string?[]? _formerNames;
+
     /// <summary>The configuration that the node runs now.</summary>
-    public ClusterConfiguration Configuration { get; internal set; } = Configuration;
+    public ClusterConfiguration Configuration
+    {
+        get;
+        internal set
+        {
+            foreach (var node in field.AllNodes - value.AllNodes)
+                (_formerNames ??= new string?[NodeSet.Capacity])[node.Index] = field.NameOf(node);
+            field = value;
+        }
+    } = Configuration;
 
     public bool IsRemote => Configuration.RemoteNodes.Contains(Self);
 
     /// <summary>False for a node that has been removed, or that this node has yet to add.</summary>
     public bool Knows(NodeId node) => Configuration.AllNodes.Contains(node);
+
+    /// <summary>Also of a node that this incarnation has removed. Empty for one that it has never known.</summary>
+    internal string LastNameOf(NodeId node) =>
+        Knows(node) ? Configuration.NameOf(node) : _formerNames?[node.Index] ?? "";
 }

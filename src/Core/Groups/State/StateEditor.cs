@@ -24,8 +24,8 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>For <see cref="StateData.Pack"/>.</summary>
     public WireWriter Writer => field ??= new WireWriter(capacity: 64);
 
-    /// <summary>For answers only: while the configuration changes, members can know different names.</summary>
-    public string NameOf(NodeId node) => context.Knows(node) ? context.Configuration.NameOf(node) : "";
+    /// <summary>For answers only: a member that has started after the removal of a node lacks its name.</summary>
+    public string NameOf(NodeId node) => context.LastNameOf(node);
 
     /// <summary>How many more bytes the reserve for an entry of a procedure holds; null without a reserve.</summary>
     public int? ReserveLeftFor(string key) =>
