@@ -155,7 +155,7 @@ internal sealed class NodeLife(
 
     private static async Task PartAsync(Departing departure, RealNode node, ControlServer control)
     {
-        if (!departure.Detaches) node.ForgetBoot();
+        if (departure.EndsBoot) node.ForgetBoot();
 
         // What it said last is on its way; a moment lets it reach the wire.
         await Task.Delay(50).ConfigureAwait(false);

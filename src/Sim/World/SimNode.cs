@@ -304,11 +304,11 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_host != host) return;
         if (HasLeft)
         {
-            var detaches = Departure is { Detaches: true };
+            var (detaches, endsBoot) = (Departure is { Detaches: true }, Departure is not { EndsBoot: false });
             EndLife(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.Watcher.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
-            if (!detaches) _departures++;
+            if (endsBoot) _departures++;
             if (Departure is { Restarts: true }) BeginAnew("waits for quorum");
         }
 

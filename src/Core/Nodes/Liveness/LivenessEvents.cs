@@ -129,6 +129,12 @@ public abstract record Departing : Event
     /// <summary>Its resources run on, so it must not count as off.</summary>
     internal bool Detaches { get; init; }
 
+    /// <summary>
+    /// Nothing runs here any more, so the next incarnation gets a new <see cref="Started.Boot"/>. To count as off is
+    /// not enough: a node that is fenced from its storage does so with instances that it has yet to stop.
+    /// </summary>
+    internal bool EndsBoot { get; init; } = true;
+
     /// <summary>The others may rely on a watchdog that an earlier incarnation has started.</summary>
     internal bool KeepsWatchdog { get; init; }
 

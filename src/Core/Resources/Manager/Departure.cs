@@ -16,6 +16,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _hadQuorum;
     private bool _mayLeave;
     private bool _mayDetach;
+    private bool _isCutOff;
+    private bool _isStorageUnused;
 
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
@@ -82,6 +84,12 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             case ResourcesLeftRunning left:
                 (_awaitsProbes, _leavesResources) = (false, left.Instances is not null);
                 break;
+            case StorageChanged changed:
+                _isCutOff = changed.Access == StorageAccess.Cut;
+                break;
+            case StorageUnused:
+                _isStorageUnused = true;
+                break;
             case DetachRecorded recorded when !MayStopWatchdog:
                 _recorded = recorded;
                 break;
@@ -100,6 +108,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         effects.Raise(new LeftCluster
         {
             Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !MayStopWatchdog, Restarts = Restarts,
+            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused),
         });
         return true;
     }

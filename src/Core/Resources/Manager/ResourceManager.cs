@@ -41,7 +41,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
-            typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged),
+            typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
         ],
         Raises =
         [
@@ -240,6 +240,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnStateNews(input.Event, effects);
                 break;
             case EverythingStopped or DepartGranted or DetachGranted or ResourcesLeftRunning or DetachRecorded:
+            case StorageChanged or StorageUnused:
                 _coordinator.Departure.Take(input);
                 break;
         }
