@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// The locks of the cluster as files (paper 4.5, 4.8.2): flock(2) and fcntl(2) on them exclude processes on all nodes.
 /// </summary>
 /// <param name="isDlmfs">To open a file takes its lock, as in the dlmfs of OCFS2.</param>
-internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bool isDlmfs)
+internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bool isDlmfs, TimeSpan timeout)
 {
     private const uint ServesLocks = 1 << 1 | 1 << 10; // FUSE_POSIX_LOCKS, FUSE_FLOCK_LOCKS
     private const uint PageSize = 4096;
@@ -47,7 +47,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     private async Task<byte[]> OpenAsync(FuseRequest request, CancellationToken signal)
     {
         var (handle, flags) = (++_last, request.Word(0));
-        var file = _files[handle] = new OpenLockFile(_tree[request], _tree, session);
+        var file = _files[handle] = new OpenLockFile(_tree[request], _tree, session, timeout);
         await _tree.CountOpensAsync(file.Inode, 1);
         try
         {

@@ -5,13 +5,11 @@ using static Ocf.Cli.FuseSession;
 namespace Ocf.Cli;
 
 /// <summary>A file as one <c>open</c> has opened it, with the locks that were taken through it.</summary>
-internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession session)
+/// <param name="timeout">A call that does not wait for other processes waits so long for the cluster.</param>
+internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession session, TimeSpan timeout)
 {
     private const uint PollIn = 1;
     private const uint PollError = 8;
-
-    /// <summary>A call that does not wait for other processes waits so long for the node.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly HashSet<LockHold> _holds = [];
 
@@ -29,7 +27,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
         string name, LockMode mode, bool mayWait, LockOptions options, CancellationToken signal)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(signal);
-        if (!mayWait) end.CancelAfter(Patience);
+        if (!mayWait) end.CancelAfter(timeout);
         var space = await tree.SpaceOfAsync(inode.Parent, end.Token);
         options = options with { OnBlocking = (_, _) => Wake() };
         var hold = mayWait

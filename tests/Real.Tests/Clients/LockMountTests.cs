@@ -72,7 +72,16 @@ public sealed class LockMountTests : IDisposable
         def cross(file, at): results.append(error(lock, file, F_SETLKW, F_WRLCK, at, 1)); os.close(file)
         other = later(lambda: cross(a, 0)); cross(b, 1); other.join()
         assert results == [EDEADLK, None], results
-        """);
+        """, "--timeout", "25");
+
+    [Fact]
+    public Task Without_the_node_a_call_that_does_not_wait_fails() => RunAsync("""
+        held, other = make('a/f'), make('a/g')
+        flock(held, LOCK_EX)
+        print('crash', flush=True)
+        assert poll(held) == select.POLLERR
+        assert error(flock, other, LOCK_EX | LOCK_NB) == ENOLCK
+        """, "--timeout", "1");
 
     [Fact]
     public Task To_open_a_file_takes_its_lock_as_in_dlmfs() => RunAsync("""
@@ -96,7 +105,7 @@ public sealed class LockMountTests : IDisposable
         print('crash', flush=True)
         assert poll(elsewhere) == select.POLLERR
         assert error(os.read, elsewhere, 1) == error(os.close, elsewhere) == EIO
-        """, "--dlmfs");
+        """, "--dlmfs", "--timeout", "25");
 
     /// <param name="script">Python. If it prints a line, the node crashes.</param>
     private async Task RunAsync(string script, params string[] options)
