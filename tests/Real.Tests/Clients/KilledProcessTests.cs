@@ -17,7 +17,8 @@ public sealed class KilledProcessTests : IDisposable
 
     private string Socket => _folder.At("node");
 
-    private Topic Topic => new Cluster(Socket).Topic("requests");
+    private Topic Topic =>
+        new Cluster(new ClusterOptions { Socket = Socket, RequestTimeout = Patience.Limit }).Topic("requests");
 
     public void Dispose()
     {

@@ -11,6 +11,8 @@ namespace Ocf.Tests;
 [Needs(Need.Root, Need.Qemu)]
 public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposable
 {
+    private const int HangSeconds = 1800;
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -66,12 +68,13 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
             """);
         var runtime = Environment.GetEnvironmentVariable("DOTNET_ROOT") ?? "/usr/share/dotnet";
         using var machine = new OcfProgram(
-            Beside.Me("machine.sh"), new DirectoryInfo("/"),
+            "env", new DirectoryInfo("/"),
             [
+                "OWN_CLOCK=1", $"LIFE_SECONDS={HangSeconds}", Beside.Me("machine.sh"),
                 _folder.Path, Beside.Me(script), OcfProgram.Tested, _folder.At("cluster.yaml"),
                 runtime, .. more,
             ]);
-        await machine.EndAsync(600);
+        await machine.EndAsync(HangSeconds);
         var console = await File.ReadAllTextAsync(_folder.At("console"));
         output.WriteLine($"{machine}{console}");
         return console;

@@ -1,7 +1,8 @@
 #!/bin/sh
 # machine.sh FOLDER SCRIPT [ARGUMENT...]: runs a script in a virtual machine with a kernel and a watchdog of its own.
 # Its root is that of this machine, read-only. FOLDER gets its console, and in 'events' what became of it. NICS has
-# the options of its network cards, and LIFE_SECONDS the most that it runs.
+# the options of its network cards, and LIFE_SECONDS the most that it runs. With OWN_CLOCK=1 its clock counts
+# instructions while it works, so a busy host does not make its timeouts expire.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 kernel=$here/../../../artifacts/guest
@@ -44,6 +45,7 @@ fi
 
 echo '{"execute": "qmp_capabilities"}' | timeout "${LIFE_SECONDS:-600}" \
     qemu-system-x86_64 -accel tcg -cpu max -m 768 -no-reboot -pidfile "$folder/pid" ${NICS:--nic none} \
+    ${OWN_CLOCK:+-icount shift=1} \
     -display none -serial "file:$folder/console" -qmp stdio -device i6300esb -action watchdog=reset \
     -virtfs "local,path=/,mount_tag=host,security_model=none,readonly=on,multidevs=remap" \
     -kernel "$kernel/vmlinuz" -initrd "$kernel/initrd" -append "console=ttyS0 quiet panic=1 ocf=$folder/command" \

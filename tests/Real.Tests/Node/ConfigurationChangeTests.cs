@@ -95,7 +95,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     [Fact]
     public async Task A_group_loses_no_message_while_the_key_is_replaced()
     {
-        var text = Text("a b c", "web").Replace("properties:", "timing: {token: 3s}\nproperties:");
+        var text = Text("a b c", "web");
         await StartAsync("a b c", text);
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(3));
         var stop = limit.Token;
@@ -110,7 +110,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     [Fact]
     public async Task A_program_keeps_its_lock_and_its_messages_through_a_change()
     {
-        await StartAsync("a b c", Text("a b c", "web").Replace("properties:", "timing: {token: 4s}\nproperties:"));
+        await StartAsync("a b c", Text("a b c", "web"));
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         var (a, c, stop) = (new Cluster(Folder.At("a.sock")), new Cluster(Folder.At("c.sock")), limit.Token);
         await using var held = await c.Locks.AcquireAsync("database", cancellation: stop);
@@ -118,7 +118,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await heard.ReadAsync(stop).FirstAsync(stop);
         await using var said = await a.JoinAsync("counting", cancellation: stop);
         var next = Text("a b c", "db web", network: 64).Replace("  a: {", "  a: {votes: 2, ")
-            .Replace("id: pdu", "id: other").Replace("properties:", "timing: {token: 5s}\nproperties:");
+            .Replace("id: pdu", "id: other").Replace("token: 5s", "token: 6s");
         await File.WriteAllTextAsync(Folder.At("next"), next + "access: {read: root, use: no-such-group}\n", stop);
         File.Delete(Folder.At("b.sock")); // As a cleaner of temporary files does.
         var applied = RunAsync("config", "apply", Folder.At("next"));
@@ -229,6 +229,10 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.EndsWith("change 8 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
     }
+
+    /// <summary>No test here loses a node, so the token is long enough for a machine that stalls.</summary>
+    private static new string Text(string nodes, string resources, int network = 60) =>
+        "timing: {token: 5s}\n" + ChangingCluster.Text(nodes, resources, network);
 
     private async Task ComeAndGoAsync(CancellationToken stop)
     {
