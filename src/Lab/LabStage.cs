@@ -18,6 +18,8 @@ internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<strin
 
     public IChoices Choices => lab.Choices;
 
+    public Func<bool>? IsRecoveryPending { get; set; }
+
     public void After(TimeSpan delay, Action then) => lab.Loop.After(delay, then);
 
     public void When(Func<bool> condition, Action then) => lab.Loop.When(condition, then);

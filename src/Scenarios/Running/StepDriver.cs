@@ -27,7 +27,7 @@ internal sealed class StepDriver
             foreach (var step in _steps)
                 if (!step.IsDone)
                     return false;
-            return true;
+            return _stage.IsRecoveryPending?.Invoke() != true;
         }
     }
 
@@ -92,6 +92,7 @@ internal sealed class StepDriver
     private void Run(StepState state)
     {
         state.Open++;
+        _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
         _stage.Changed();
         _judge.StepRan(state.Step.Index, _stage.Now);
         StepRun.Begin(_stage, state.Step, state.Dice, default, () =>

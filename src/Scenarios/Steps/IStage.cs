@@ -19,6 +19,9 @@ internal interface IStage
     /// <summary>What the scenario leaves open, the seed decides.</summary>
     IChoices Choices { get; }
 
+    /// <summary>Keeps the run going while it holds: a step that is done has yet to bring nodes back.</summary>
+    Func<bool>? IsRecoveryPending { get; set; }
+
     void After(TimeSpan delay, Action then);
 
     /// <summary>At once, or as soon as the condition holds.</summary>

@@ -93,6 +93,12 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         ? nodes.Overlaps(_stage.Cluster.MemberNodes)
         : MostVotes.Weigh(nodes, _stage.Cluster) >= (_stage.Cluster.Quorum.HasRules ? 0 : 1);
 
+    /// <summary>With <c>wait-for-all</c> some members can keep quorum, but cannot count on gaining it.</summary>
+    private bool CanHaveQuorum(NodeSet nodes) => IsEnough(nodes)
+        && (_stage.Cluster.Quorum is { WaitForAll: false, TwoNode: false }
+            || nodes.Contains(_stage.Cluster.MemberNodes)
+            || Find(_stage.Facts.Quorate).Overlaps(nodes & _stage.Cluster.MemberNodes));
+
     private ChaosKind DrawKind()
     {
         var sum = 0;
@@ -140,7 +146,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     }
 
     /// <summary>
-    /// The least that has most votes, in a drawn order, and perhaps more; of two nodes one may do. Nodes whose stores
+    /// The least that can have quorum, in a drawn order, and perhaps more; of two nodes one may do. Nodes whose stores
     /// are damaged, or will be with their next write, come last: they may never start again, and a core of them is
     /// none.
     /// </summary>
@@ -150,7 +156,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         var sound = Find(node => !_stage.Acts.IsStoreDamaged(node)) - _spoilt;
         while (core != _all)
         {
-            if (IsEnough(core) && _dice.CoinFlip()) break;
+            if (CanHaveQuorum(core) && _dice.CoinFlip()) break;
             // A store that a crash has only torn is mended at the start, and the vote of an empty disk does not count.
             var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
             var left = next.IsEmpty ? _all - core : next;
@@ -187,7 +193,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         if (groups.Count > 1) Do(new Partition(PartitionShape.Groups, groups));
         if (rest.IsEmpty) return;
         var cluster = _stage.Cluster;
-        _stage.Tell("core", null, $"{cluster.NamesOf(core)} are to go on without {cluster.NamesOf(rest)}");
+        _stage.Tell("core", null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(rest)}");
     }
 
     private void SwitchOn(NodeSet core)
@@ -201,8 +207,14 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         Revive(core);
 
         // An order to cut a node off may still be under way, and so may a write that is going to fail; an operator
-        // looks once more.
-        _stage.After(LastOrders, () => Revive(core));
+        // looks once more. A run that ended before that, with too few nodes up, would say nothing about L1.
+        var hasLooked = false;
+        _stage.IsRecoveryPending = () => !hasLooked && !CanHaveQuorum(Find(_stage.Facts.IsUp) & core);
+        _stage.After(LastOrders, () =>
+        {
+            hasLooked = true;
+            Revive(core);
+        });
     }
 
     private void Revive(NodeSet core)

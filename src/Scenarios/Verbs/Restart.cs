@@ -127,8 +127,10 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     private static bool IsMember(IStage stage, NodeId node)
     {
+        // A remote node is in no view. It has quorum once it is attached.
+        if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);
         if (stage.Facts.ViewOf(node) is not { } view) return false;
-        foreach (var other in stage.Cluster.AllNodes)
+        foreach (var other in stage.Cluster.MemberNodes)
             if (stage.Acts.IsWell(other) && stage.Acts.Cables.AreConnected(node, other) && !view.Contains(other))
                 return false;
         return true;

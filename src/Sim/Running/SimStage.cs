@@ -22,6 +22,8 @@ internal sealed class SimStage(
 
     public IChoices Choices => world.Choices;
 
+    public Func<bool>? IsRecoveryPending { get; set; }
+
     public void After(TimeSpan delay, Action then) => script.After(delay.Ticks, then);
 
     public void When(Func<bool> condition, Action then) => script.When(condition, then);

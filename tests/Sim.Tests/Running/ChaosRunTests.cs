@@ -54,6 +54,30 @@ public sealed class ChaosRunTests
         Assert.Equal(verdict, SeedSweep.Run(ScenarioTexts.Read(text), Seeds(40), workers: 2).Verdict);
     }
 
+    [Theory]
+    [InlineData(
+        "nodes: [n1, n2, n3]",
+        "{at: 1s, for: 9s, chaos: {mix: [kill]}}, {at: 9s, for: 20s, disk: {node: all, how: full}}, "
+        + "{at: 9500ms, kill: all}")]
+    [InlineData(
+        "nodes: [n1, n2], quorum: {two-node: true}",
+        "{at: 1s, for: 9s, chaos: {mean-gap: 1s, mix: [blackout], then: heal-core}}")]
+    [InlineData("nodes: {n1: {}, n2: {}, n3: {}, x1: {remote: true}}", "{at: 5s, restart: n1}")]
+    [InlineData("nodes: {n1: {}, n2: {}, n3: {}, x1: {remote: true}}", "{at: 5s, restart: x1}")]
+    public void The_recovery_is_judged_after_steps_that_bring_nodes_back(string cluster, string step)
+    {
+        var scenario = ScenarioTexts.Read($$"""
+            ocf: 1
+            name: back
+            limit: 10m
+            cluster: {{{cluster}}, fencing: [{id: pdu, agent: "sim:power-switch"}]}
+            steps: [{{step}}]
+            expect: {invariants: [converges]}
+            """);
+        SeedSweep.Run(scenario, Seeds(20), workers: 2, take: run =>
+            Assert.Equal(Judgement.Held, run.Promises.Single(each => each.Promise.Id == "L1").Judgement));
+    }
+
     [Fact]
     public void A_lying_switch_is_beyond_the_budget_unless_the_scenario_names_the_promise()
     {

@@ -44,7 +44,8 @@ internal static class OperatorFeatures
     {
         var node = draft.OneOf(draft.OneOf(draft.Nodes), draft.Members[0], "all");
         draft.AddStep($"at: 4s..8s, for: 5s..30s, maintenance: {node}");
-        draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {draft.OneOf("100ms..3s", "3s..50s")}}}");
+        var down = draft.OneOf("100ms..3s", "3s..50s");
+        draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {down}, join-timeout: 60s}}");
     }
 
     /// <summary>Three members may become a pair, and a pair a single node, until the node is added again.</summary>
