@@ -99,7 +99,7 @@ public static class LiveFacts
     [
         Fact.OfNode(
             "fenced",
-            "fenced(alice), fenced(any): confirmed off",
+            "fenced(alice), fenced(any): confirmed off; in the simulator also off with a watchdog or poison pill",
             static (facts, node) => facts.Fenced(node)),
         Fact.OfNode(
             "has_storage",

@@ -85,7 +85,7 @@ internal static class GroupReport
         "namespace of its own. Each sender is on a node of its own. The delays are those until the slowest sender",
         "receives its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
         "The stacks take turns for several rounds, and each figure is the median of its rounds.",
-        "[Replication](../docs/internals/replication.md#group-messaging) shows where the time goes.", "",
+        "[Replication](../docs/internals/replication.md#group-messaging) describes the protocol.", "",
         "![Messages a second and delays, with each window](groups.png)", "",
         "## Peak rates", "",
         "A sender has a *window* of messages under way. A larger window gives a higher rate and longer delays, so each",

@@ -44,6 +44,10 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var claim in scenario.Claims)
             if ((claim.Verdict != Verdict.Held && !claim.IsUnseen) || claim.Judgements.Exemptions.Count > 0)
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
+        // Most runs leave some invariant out. One that leaves all out must not look like any other pass.
+        var invariants = scenario.Claims.Where(claim => claim.Judgements.Runs > 0).ToList();
+        if (invariants.TrueForAll(claim => claim.Judgements.Overall == Judgement.NotExercised))
+            JudgementText.WriteNotExercised(invariants.Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits)
             if (limit.Verdict != Verdict.Held && limit.Actual is not null)
                 WriteLimit(limit);

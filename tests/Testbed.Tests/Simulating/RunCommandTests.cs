@@ -39,6 +39,23 @@ public sealed partial class RunCommandTests
     }
 
     [Fact]
+    public async Task Among_several_scenarios_one_that_exercises_no_invariant_says_so()
+    {
+        var folder = Directory.CreateTempSubdirectory("ocf-idle");
+        var file = Path.Combine(folder.FullName, "idle.yaml");
+        File.WriteAllText(file, """
+            ocf: 1
+            name: idle
+            cluster: {nodes: [n1], properties: {fencing-enabled: false}}
+            steps: [{at: 5s, standby: n1}]
+            expect: {invariants: [no-lost-write]}
+            """);
+        var run = await ProgramRun.Of("sim", "run", file, SplitBrain, "--seed", "1");
+        folder.Delete(recursive: true);
+        Assert.EndsWith(" S14", Assert.Single(run.Output.Split('\n'), line => line.Contains("not exercised")));
+    }
+
+    [Fact]
     public async Task The_same_again_is_the_same_and_another_seed_is_not()
     {
         var one = await ProgramRun.Of("sim", "run", SplitBrain, "--seeds", "1..20", "--jobs", "1");
