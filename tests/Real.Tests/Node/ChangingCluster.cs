@@ -28,8 +28,8 @@ public abstract class ChangingCluster : IDisposable
     /// A cluster file. Where a resource runs does not depend on which node was first, and no resource stops because a
     /// busy test machine held all nodes up for a second.
     /// </summary>
-    /// <param name="network">The second byte of all addresses.</param>
-    private protected static string Text(string nodes, string resources, int network = 60)
+    /// <param name="network">The second byte of the first address. Test classes run in parallel: share none.</param>
+    private protected static string Text(string nodes, string resources, int network)
     {
         var id = Environment.ProcessId;
         var addresses = nodes.Split(' ').Select((node, i) =>

@@ -69,7 +69,7 @@ public sealed class EvidenceTests : ChangingCluster
     [InlineData("pin@file: /pin, pin: 1", "'pin' and 'pin@file' are the same parameter")]
     public async Task A_wrong_parameter_file_is_refused(string parameters, string expected)
     {
-        File.WriteAllText(Folder.At("next"), Text("a", "web").Replace("state: web", parameters));
+        File.WriteAllText(Folder.At("next"), Text("a", "web", Network).Replace("state: web", parameters));
         using var check = await OcfProgram.RunAsync(90, "config", "check", Folder.At("next"));
         Assert.Contains(expected, check.Error);
     }

@@ -31,7 +31,7 @@ public sealed class FirstProcessTests : IDisposable
             name: alone
             key-file: key
             nodes:
-              only: {address: 127.49.{{id / 250 % 250}}.{{id % 250 + 1}}}
+              only: {address: 127.54.{{id / 250 % 250}}.{{id % 250 + 1}}}
             properties: {fencing-enabled: false}
             resources:
             {{string.Concat(resources)}}

@@ -59,7 +59,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
 
     /// <summary>All nine have resources, and the default policy stops these where quorum is lost.</summary>
     private static string TextOf(string nodes) => Resources.Aggregate(
-        NodeNamespaces.Readdress(Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id))))
+        NodeNamespaces.Readdress(Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id)), network: 0))
             .Replace("properties: {no-quorum-policy: freeze}\n", ""),
         (text, resource) => text.Replace(
             $"{{a: 100}}, params: {{state: {resource.Id}}}",

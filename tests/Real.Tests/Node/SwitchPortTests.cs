@@ -42,7 +42,8 @@ public sealed class SwitchPortTests : ChangingCluster
     private async Task<NodeNamespaces> StartAsync(string token)
     {
         Lab = new NodeNamespaces();
-        await StartAsync("a b c", NodeNamespaces.Readdress(Text("a b c", "web")) + $"timing: {{token: {token}}}\n");
+        var text = NodeNamespaces.Readdress(Text("a b c", "web", network: 0));
+        await StartAsync("a b c", text + $"timing: {{token: {token}}}\n");
         return Lab;
     }
 }
