@@ -31,9 +31,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <summary>See <see cref="MemberReport"/>.</summary>
     public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
 
-    /// <summary>Without a watchdog an unknown detach is safe: the others take the node for lost.</summary>
-    public bool IsDetached => _leavesResources && (MayStopWatchdog
-        || (!MayHaveStartedWatchdog && (_recorded?.View == view.Id || view.Decided is { Quorate: false })));
+    /// <summary>A detach that the next quorum does not know is safe only if that has a device fence the node.</summary>
+    public bool IsDetached => _leavesResources && (IsKnownToMajority
+        || (!MayPassForOff && (_recorded?.View == view.Id || view.Decided is { Quorate: false })));
 
     public IEnumerable<string> Warnings
     {
@@ -41,11 +41,16 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         {
             if (IsLeaving) yield return "is leaving the cluster";
             if (_leavesResources && !IsDetached && _recorded?.View == view.Id)
-                yield return "cannot detach, because it may stop its watchdog only with a majority; start other nodes";
+                yield return MayHaveStartedWatchdog
+                    ? "cannot detach, because it may stop its watchdog only with a majority; start other nodes"
+                    : "cannot detach without a majority, which would take it for off unfenced; start other nodes";
         }
     }
 
-    private bool MayStopWatchdog => _recorded is { IsByMajority: true };
+    private bool IsKnownToMajority => _recorded is { IsByMajority: true };
+
+    private bool MayPassForOff => MayHaveStartedWatchdog
+        || view.Configuration.Properties is not { FencingEnabled: true, StartupFencing: true };
 
     private bool MayHaveStartedWatchdog =>
         view.Configuration.WatchdogOf(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
@@ -90,7 +95,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             case StorageUnused:
                 _isStorageUnused = true;
                 break;
-            case DetachRecorded recorded when !MayStopWatchdog:
+            case DetachRecorded recorded when !IsKnownToMajority:
                 _recorded = recorded;
                 break;
         }
@@ -107,7 +112,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         HasLeft = true;
         effects.Raise(new LeftCluster
         {
-            Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !MayStopWatchdog, Restarts = Restarts,
+            Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !IsKnownToMajority, Restarts = Restarts,
             EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused),
         });
         return true;

@@ -239,8 +239,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case AttributesCurrent or StateOverdue:
                 _coordinator.OnStateNews(input.Event, effects);
                 break;
-            case EverythingStopped or DepartGranted or DetachGranted or ResourcesLeftRunning or DetachRecorded:
-            case StorageChanged or StorageUnused:
+            default:
                 _coordinator.Departure.Take(input);
                 break;
         }
