@@ -36,6 +36,14 @@ public sealed class GeneratedScenarioTests
         Assert.Equal(Verdict.Held, SeedSweep.Run(scenario, scenario.Seeds.All()).Verdict);
     }
 
+    /// <summary>It is not shipped, because a cluster without fencing is read with a warning.</summary>
+    [Fact]
+    public void Without_fencing_a_node_detaches_only_with_a_majority()
+    {
+        var scenario = Read("tests/Sim.Tests/Running/without-fencing-a-node-detaches-only-with-a-majority.yaml");
+        Assert.Equal(Verdict.Held, SeedSweep.Run(scenario, scenario.Seeds.All()).Verdict);
+    }
+
     [Theory]
     [InlineData("", Verdict.Failed)]
     [InlineData(", join-timeout: 5s", Verdict.Held)]

@@ -261,7 +261,7 @@ public sealed class Fencer : IFencing, IDescribed
     {
         Invariant.That(next.AllNodes.Contains(_self));
         _configuration = next;
-        _off.Take(next);
+        _off.Take(next, effects);
         _rate.Take(next.AllNodes);
         _attempts.Take(next);
         _absences.Take(next);

@@ -61,10 +61,15 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
     }
 
-    public void Take(ClusterConfiguration next)
+    public void Take(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
+        var wasPair = configuration.Quorum.TwoNode;
         configuration = next;
+        // A pair must not start from what it would never have stored.
+        foreach (var (node, _, _) in Facts)
+            if (!wasPair && !MayStoreAbout(node))
+                effects.Delete(new RecordRange(OffRecord.Wire.Tag, node.Index, node.Index));
         _ledger.Take(next.AllNodes);
         next.AllNodes.MakeRoomIn(ref _noticed);
         next.AllNodes.MakeRoomIn(ref _early);
@@ -196,10 +201,12 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// What one of two nodes knows of a remote node is for this life too. The other member may attach a later life
     /// alone, and lose its disk (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
     /// </remarks>
+    private bool MayStoreAbout(NodeId node) =>
+        !configuration.Quorum.TwoNode || !(IsLeaving || configuration.RemoteNodes.Contains(node));
+
     private void Remember(OffFact fact, Effects effects)
     {
-        var isForThisLife = IsLeaving || configuration.RemoteNodes.Contains(fact.Node);
-        if (!isForThisLife || !configuration.Quorum.TwoNode) effects.Write(new OffRecord(fact));
+        if (MayStoreAbout(fact.Node)) effects.Write(new OffRecord(fact));
     }
 
     public void Notify(Effects effects)

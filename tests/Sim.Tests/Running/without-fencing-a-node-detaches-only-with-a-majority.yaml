@@ -1,4 +1,3 @@
-# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: without-fencing-a-node-detaches-only-with-a-majority
 summary: A node under maintenance is stopped while its peers are down. Without fencing they would take it for off, so it waits until they have stored its detach.
