@@ -74,6 +74,9 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.
         if (group.Members[^1].Index != begun.Resource) return false;
+        // A member that dies beside a stopped daemon fails no action, and its group is not healthy.
+        if (group.Members.Any(each => truth.Resource(each.Index) is { IsDisturbed: true } member
+            && !member.ActiveOn.Contains(node))) return false;
         var tied = TiedGroups.Of(group, cluster);
         return !IsShunned(node) && !tied.Exists(each => IsDrawnAway(each, node))
             && !truth.Exempts(FindExemption(tied));
