@@ -72,6 +72,9 @@ internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long
     /// <summary>The nodes that were no members when it was committed, and have not applied it since.</summary>
     public NodeSet MissedBy { get; init; }
 
+    /// <summary>A node that had missed it has continued the log after a gap.</summary>
+    public bool IsSkipped { get; init; }
+
     /// <summary>An attribute has ended with a boot, which the log does not have yet.</summary>
     public bool FollowsFromBoot { get; init; }
 }

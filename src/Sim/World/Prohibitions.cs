@@ -28,6 +28,9 @@ internal sealed class Prohibitions(World world)
     private IReadOnlyList<ClusterEntry> _changed = [];
     private ulong _committed;
 
+    // The last gap in the log: who left it, and the positions that this node applied before and after it.
+    private (NodeId By, ulong Before, ulong After) _gap;
+
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
@@ -52,6 +55,7 @@ internal sealed class Prohibitions(World world)
         {
             var members = world.Truth.Beliefs.ViewOf(node)?.Nodes ?? NodeSet.Empty;
             for (var i = 0; i < _changed.Count; i++) Take(_changed[i], new Commit(at, world.Simulation.Now, members));
+            if (at.Position > _committed + 1) _gap = (node, _applied[node.Index], at.Position);
             _committed = at.Position;
         }
 
@@ -124,7 +128,12 @@ internal sealed class Prohibitions(World world)
         foreach (var node in world.Configuration.MemberNodes - commit.Members)
             if (_applied[node.Index] < commit.At.Position)
                 missedBy += node;
-        return new Prohibition(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time) { MissedBy = missedBy };
+        return new Prohibition(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time)
+        {
+            MissedBy = missedBy,
+            IsSkipped = !commit.Members.Contains(_gap.By)
+                && commit.At.Position > _gap.Before && commit.At.Position < _gap.After,
+        };
     }
 
     private void Take(ClusterEntry entry, Commit commit)

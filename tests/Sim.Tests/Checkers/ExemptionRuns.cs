@@ -90,6 +90,9 @@ internal static class ExemptionRuns
             + "{at: 60s, fence-confirm: {node: n1, without-quorum: true}}",
             more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: sync}, monitor: 2s, "
                 + "clone: {promotable: true}}"),
+        ["command-given-up"] = Text(Pair + ", constraints: [{ticket: app needs site}]",
+            "{at: 3s, for: 27s, grant: {ticket: site}}, {at: 10s, power-off: n2}, {at: 40s, power-off: n1}, "
+            + "{at: 41s, power-on: n2}, {at: 60s, fence-confirm: {node: n1, without-quorum: true}}"),
         ["survivor-just-returned"] = Text(Pair,
             "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, {at: 10s, config: {disable: app}}, "
             + "{when: done(away) and members == all, power-off: n1}"),

@@ -53,6 +53,8 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
             return ServiceExemptions.LonePartition;
         if (isHalf && !prohibition.IsTicket && prohibition.MissedBy.Contains(order.From))
             return ServiceExemptions.ReturnedSurvivor;
+        if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)
+            return ServiceExemptions.CommandGivenUp;
         if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < CatchUp.MarkerLevel })
             return ServiceExemptions.UnmarkedBoot;
         return truth.MayHaveLostState ? ServiceExemptions.StateLost : null;

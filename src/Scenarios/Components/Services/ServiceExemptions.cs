@@ -19,6 +19,11 @@ internal static class ServiceExemptions
         "One node of a pair has worked alone, and an operator confirms to its peer that it is off. The peer then "
         + "promotes a replica without the writes of that time.");
 
+    public static Exemption CommandGivenUp { get; } = new(
+        "command-given-up",
+        "One node of a pair has committed a ban, a disable or the revocation of a manual ticket alone. An operator "
+        + "confirms that it is off to its peer, which never received that commit.");
+
     public static Exemption ReturnedSurvivor { get; } = new(
         "survivor-just-returned",
         "The survivor of a pair lacks a command that was committed while it was away, if its peer is lost "
