@@ -15,7 +15,8 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
         """
         description: >-
           Runs the same steps for one node after another. Each step begins when the previous step is done: a
-          restart when the node is a member again, a wait when its condition holds.
+          restart when the node is a member again, a wait when its condition holds. A kill or a crash is done at once,
+          so without after or a wait it hits all nodes together.
         type: object
         required: [each]
         additionalProperties: false

@@ -53,7 +53,7 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
         var told = run.ToldIn(deed.Number).Where(each => each.What is not (PromiseBroken or Healed)).Select(
             each => each.Node is { } node ? $"{run.NameOf(node)} {each.Text}" : each.Text);
         var text = string.Join("; ", told.Distinct().Take(3));
-        if (text == "") text = deed.Verb.GetType().Name.ToLowerInvariant();
+        if (text == "") text = deed.Verb.Kind.Name;
         return deed.Step.Id == "" ? text : $"'{deed.Step.Id}': {text}";
     }
 }

@@ -126,7 +126,7 @@ internal static class RevertedFixes
             "if (hold.Told == HoldState.Held) End(",
             "if (hold.Told != HoldState.Held && ON) continue; if (hold.Told == HoldState.Held) End(",
             "A client that waited is told of a grant that the log has taken back.")
-            { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && (LeavesPower(run) || IsUnfenced(run)) },
+            { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && IsUnfenced(run) },
         new("an-election-waits-for-fencing-that-is-off", "state", "Groups/State/StateHolds.cs",
             "afterwards.Count > 0",
             "afterwards.Count > 0 && !ON",

@@ -100,7 +100,22 @@ internal static class FencingFeatures
             draft.SetOnEach("resources", "avoid", $"{{{others}}}");
             draft.Add("resources", "id: everywhere, agent: 'ocf:heartbeat:Dummy', monitor: 3s, clone: {}");
         }),
+        // A fenced node restarts. Only an unfenced one returns with the requests that its clients made before.
+        new("elections without fencing", 1, draft =>
+        {
+            draft.AddWorkload(
+                $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: {Draft.End}");
+            foreach (var at in (string[])["3s..5s", "15s..17s", "27s..29s"])
+                draft.AddStep($"at: {at}, for: 5s..10s, unplug: {draft.OneOf(draft.Members)}");
+        })
+        {
+            IsLate = true,
+            Fits = draft => IsUnfenced(draft) && draft.Members.Length > 2,
+            Excludes = ["failover without fencing", "a pair", .. WithFencing],
+        },
     ];
+
+    private static string[] WithFencing => [.. NeedFencing, .. Kinds.Skip(1).Select(each => each.Name)];
 
     private static bool IsUnfenced(Draft draft) => draft.Get("properties", "fencing-enabled") == "false";
 
@@ -113,7 +128,7 @@ internal static class FencingFeatures
     {
         IsLate = true,
         Fits = IsUnfenced,
-        Excludes = [.. excludes, .. NeedFencing, .. Kinds.Skip(1).Select(each => each.Name), "a cluster at rest"],
+        Excludes = [.. excludes, .. WithFencing, "a cluster at rest"],
     };
 
     /// <summary>Long enough for the token of the cluster, and for the longest that a change of it draws.</summary>

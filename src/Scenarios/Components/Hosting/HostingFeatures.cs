@@ -18,7 +18,9 @@ internal static class HostingFeatures
         }),
         new("a restart of all nodes", 5, draft => draft.AddStep(
             $"at: 8s..30s, {draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..4s}}")),
-        new("an upgrade", 12, draft => AddUpgrade(draft, "kill: {node: $node, down-for: 100ms..2s}")),
+        // A kill is done at once, so without a pause all nodes restart together and the releases never mix.
+        new("an upgrade", 12, draft =>
+            AddUpgrade(draft, draft.OneOf("", "after: 1s..4s, ") + "kill: {node: $node, down-for: 100ms..2s}")),
         new("a clean restart of all nodes", 16, draft => draft.AddStep($"at: 8s..30s, {CleanRestart("all")}")),
         new("a rolling restart", 20, draft =>
             draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{CleanRestart("$node")}}}]}}")),
