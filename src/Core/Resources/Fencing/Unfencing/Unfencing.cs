@@ -24,7 +24,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MinNotice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
     private readonly List<Gate> _gates = [];
@@ -69,6 +69,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}";
 
     private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+
+    /// <summary>The link retransmits a lost announcement after twice <c>join</c>.</summary>
+    private TimeSpan Notice => new(Math.Max(MinNotice.Ticks, 4 * _configuration.Timing.Join.Ticks));
 
     public void Describe(StateText state)
     {
