@@ -198,9 +198,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         var missing = view.Nodes - _granted - _self;
         if (view.Level >= LeaseAsked.Level) effects.Send(missing, new LeaseAsked(view.Id, _number));
         OnGranted(_self, effects);
-        // Where each grant is needed, losses would reset both ends (a-lossy-link-does-not-reset-a-whole-pair).
-        if (_quorum is not null && !_isFed)
-            effects.After(WatchdogTimes.Of(_watchdog).Period / RequestsPerPeriod, new LeaseRepeatDue(_number));
+        // Where each grant is needed, losses would reset both ends (a-lossy-link-does-not-reset-a-bare-majority).
+        if (!_isFed) effects.After(WatchdogTimes.Of(_watchdog).Period / RequestsPerPeriod, new LeaseRepeatDue(_number));
     }
 
     private void OnGranted(NodeId by, Effects effects)
