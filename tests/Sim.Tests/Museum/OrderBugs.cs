@@ -18,7 +18,10 @@ internal static class OrderBugs
             Planting.In("instantiation", site => new ObeysAnyNode(site.Sound)), MuseumSwarm.Moves),
     ];
 
-    /// <summary>Takes an order of an old view, or of another node, for one of the present coordinator.</summary>
+    /// <summary>
+    /// Takes an order of an old view, or of another node, for the first of the present coordinator. With the id 0 it
+    /// would count as revoked.
+    /// </summary>
     private sealed class ObeysAnyNode(IComponent sound) : IComponent
     {
         private View? _view;
@@ -28,7 +31,7 @@ internal static class OrderBugs
             if (input.Event is QuorumDecided decided) _view = decided.View;
             sound.Step(
                 _view is not null && input.Event is RunAction order && !IsOwn(order, input.From)
-                    ? new Input(input.Now, _view.Coordinator, order with { View = _view.Id, ActionId = 0 })
+                    ? new Input(input.Now, _view.Coordinator, order with { View = _view.Id, ActionId = 1 })
                     : input,
                 effects);
         }
