@@ -29,7 +29,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         }
 
         matter.Wanted.Add(order);
-        if (FindListener(order.Command) is null) world.Tell(null, CommandStory.Waits(TextOf(order)));
+        if (FindListener(order) is null) world.Tell(null, CommandStory.Waits(TextOf(order)));
         Give(order);
     }
 
@@ -42,11 +42,11 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
     };
 
     private void Give(Order order) => script.When(
-        () => !order.IsWanted || FindListener(order.Command) is not null,
+        () => !order.IsWanted || FindListener(order) is not null,
         () =>
         {
             var (command, matter) = (order.Command, order.Matter);
-            if (!order.IsWanted || FindListener(command) is not { } listener) return;
+            if (!order.IsWanted || FindListener(order) is not { } listener) return;
             var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
             var given = world.Operators.Give(listener, command.Action, command.Node, command.Resource, command.Until);
             (given.IsRetry, order.Last) = (order.Last is not null, given);
@@ -75,14 +75,16 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
 
     private string TextOf(Order order) => CommandStory.TextOf(order.Command, world.Configuration);
 
-    private SimNode? FindListener(OperatorCommand command)
+    /// <summary>An operator tries the node that a command is about, and goes to another if that lacks quorum.</summary>
+    private SimNode? FindListener(Order order)
     {
-        var isAboutNode = OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node;
-        if (isAboutNode && world.Nodes[command.Node.Index] is { IsWell: true } own) return own;
+        var isAboutNode = OperatorActionKind.Of(order.Command.Action).Subject == OperatorSubject.Node;
+        var own = isAboutNode && world.Nodes[order.Command.Node.Index] is { IsWell: true } node ? node : null;
+        if (own is not null && (order.Last is null || facts.Quorate(own.Id))) return own;
         foreach (var other in world.Nodes)
             if (other.IsWell && facts.Quorate(other.Id))
                 return other;
-        return null;
+        return own;
     }
 
     private sealed class Order(OperatorCommand command, Matter matter)
