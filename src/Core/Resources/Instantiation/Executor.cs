@@ -33,6 +33,7 @@ public sealed class Executor : IInstantiation, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
+            typeof(LeavingWithQuorum),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
             typeof(LevelAdopted),
@@ -111,6 +112,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.Tickets.Now = input.Now;
         if (input.Event is TicketLeasesChanged leases) _resources.Tickets.Take(leases);
         else if (input.Event is LevelAdopted { Level: >= DefinitionRecord.Level }) StoreDefinitions(effects);
+        else if (input.Event is LeavingWithQuorum) _resources.IsQuorumEnding = true;
         else StepEvents(input, effects);
         _expiry.AfterStep(effects);
         _detach.AfterStep(effects);

@@ -93,3 +93,6 @@ internal sealed record InstanceChanged(string Resource, ResourceState State, int
 /// Needs no handler: its receiver inherits the cause, so no cluster file is replaced before these writes are durable.
 /// </summary>
 internal sealed record DefinitionsStored : Event;
+
+/// <summary>This node begins to leave, because another's leave ends the quorum that feeds its watchdog.</summary>
+internal sealed record LeavingWithQuorum : Event;

@@ -45,6 +45,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>The node is to leave: nothing is started here any more in this life.</summary>
     public bool IsLeaving { get; set; }
 
+    /// <summary>The node leaves as soon as its clients let it, so a promotion here would be undone at once.</summary>
+    public bool IsQuorumEnding { get; set; }
+
     /// <summary>A topic of the cluster is open for the states of the resources.</summary>
     public bool IsPublished { get; set; }
 
@@ -167,7 +170,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     /// <summary>To accept writes is as dangerous as to start.</summary>
     public bool MayPromote(LocalResource resource) =>
-        MayBegin && !IsLeaving && resource.State == ResourceState.Started
+        MayBegin && !IsLeaving && !IsQuorumEnding && resource.State == ResourceState.Started
         && resource.Definition.IsPromotable;
 
     public bool AreAllStopped(Predicate<Resource> areMeant)

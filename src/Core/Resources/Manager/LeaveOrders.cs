@@ -95,6 +95,3 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
 
 /// <summary>Another component has found that this node must leave.</summary>
 internal sealed record LeaveRequired : Event;
-
-/// <summary>This node begins to leave because of <see cref="QuorumEnding"/>. For the log.</summary>
-internal sealed record LeavingWithQuorum : Event;

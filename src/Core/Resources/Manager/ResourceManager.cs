@@ -46,12 +46,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
+            typeof(LeavingWithQuorum),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
         [
             typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
-            typeof(LeavingWithQuorum),
         ],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
     };
