@@ -110,10 +110,22 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         _resources.Date = _watch.SecondsAt(input.Now);
         _resources.Tickets.Now = input.Now;
-        if (input.Event is TicketLeasesChanged leases) _resources.Tickets.Take(leases);
-        else if (input.Event is LevelAdopted { Level: >= DefinitionRecord.Level }) StoreDefinitions(effects);
-        else if (input.Event is LeavingWithQuorum) _resources.IsQuorumEnding = true;
-        else StepEvents(input, effects);
+        switch (input.Event)
+        {
+            case TicketLeasesChanged leases:
+                _resources.Tickets.Take(leases);
+                break;
+            case LevelAdopted { Level: >= DefinitionRecord.Level }:
+                StoreDefinitions(effects);
+                break;
+            case LeavingWithQuorum:
+                _resources.IsQuorumEnding = true;
+                break;
+            default:
+                StepEvents(input, effects);
+                break;
+        }
+
         _expiry.AfterStep(effects);
         _detach.AfterStep(effects);
     }
