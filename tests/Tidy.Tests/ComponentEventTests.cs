@@ -22,19 +22,21 @@ public sealed class ComponentEventTests
         typeof(HeldTooLong),
     ];
 
-    public static TheoryData<string> Folders => [.. Kinds().Keys];
+    private static readonly SortedDictionary<string, List<ComponentKind>> Kinds = KindsByFolder();
+
+    public static TheoryData<string> Folders => [.. Kinds.Keys];
 
     [Theory, MemberData(nameof(Folders))]
     public void A_component_hears_what_its_kind_declares(string folder)
     {
-        var declared = Kinds()[folder].SelectMany(kind => kind.Hears).Select(type => type.Name).Distinct().Order();
+        var declared = Kinds[folder].SelectMany(kind => kind.Hears).Select(type => type.Name).Distinct().Order();
         Assert.Equal(declared, Heard(folder).Distinct().Order());
     }
 
     [Theory, MemberData(nameof(Folders))]
     public void A_component_raises_what_its_kind_declares(string folder)
     {
-        var declared = Kinds()[folder].SelectMany(kind => kind.Raises.Concat(kind.Tells)).Select(type => type.Name);
+        var declared = Kinds[folder].SelectMany(kind => kind.Raises.Concat(kind.Tells)).Select(type => type.Name);
         Assert.Equal(declared.Distinct().Order(), Raised(folder).Distinct().Order());
     }
 
@@ -47,8 +49,15 @@ public sealed class ComponentEventTests
         select $"{kind} hears {heard.Name}",
         "No component raises it:");
 
-    /// <summary>The kinds by the folder in which they are declared.</summary>
-    private static SortedDictionary<string, List<ComponentKind>> Kinds()
+    [Theory]
+    [InlineData("src/Core/Resources/Fencing/Fencer.cs", "src/Core/Resources/Fencing")]
+    [InlineData("src/Core/Resources/Fencing/Any/Depth/File.cs", "src/Core/Resources/Fencing")]
+    [InlineData("src/Core/Resources/Fencing/Watchdog/Part/File.cs", "src/Core/Resources/Fencing/Watchdog")]
+    [InlineData("src/Core/Resources/Model/File.cs", null)]
+    public void A_file_belongs_to_the_nearest_component_above_it(string file, string? folder) =>
+        Assert.Equal(folder, ComponentFolderOf(file));
+
+    private static SortedDictionary<string, List<ComponentKind>> KindsByFolder()
     {
         var folders = new SortedDictionary<string, List<ComponentKind>>(StringComparer.Ordinal);
         foreach (var kind in Composition.Kinds)
@@ -66,7 +75,7 @@ public sealed class ComponentEventTests
         from tree in ProductCode.Trees
         where Path.GetFileName(tree.FilePath) == $"{SharedListener}.cs"
             ? In(folder).Any(user => user.ToString().Contains($"new {SharedListener}(", StringComparison.Ordinal))
-            : Path.GetDirectoryName(tree.FilePath) == folder
+            : ComponentFolderOf(tree.FilePath) == folder
         from type in Patterns(tree)
         where IsRouted(type)
         select type.Name;
@@ -97,7 +106,11 @@ public sealed class ComponentEventTests
         select ProductCode.ModelOf(tree).GetTypeInfo(argument).Type?.Name ?? "unknown";
 
     private static IEnumerable<SyntaxTree> In(string folder) =>
-        ProductCode.Trees.Where(tree => Path.GetDirectoryName(tree.FilePath) == folder);
+        ProductCode.Trees.Where(tree => ComponentFolderOf(tree.FilePath) == folder);
+
+    private static string? ComponentFolderOf(string path) => Path.GetDirectoryName(path) is { Length: > 0 } folder
+        ? Kinds.ContainsKey(folder) ? folder : ComponentFolderOf(folder)
+        : null;
 
     private static bool IsRouted(ITypeSymbol type)
     {

@@ -8,6 +8,7 @@ namespace Ocf.Tests;
 public sealed class SizeTests
 {
     private const int MaxMethodLines = 60;
+    private const int MaxDispatchLines = 3;
     private const int MaxColumns = 120;
 
     /// <summary>Generators alone write a second part.</summary>
@@ -26,10 +27,22 @@ public sealed class SizeTests
         from source in SourceTree.Sources
         from method in source.Syntax.DescendantNodes()
         where method is BaseMethodDeclarationSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax
-        let lines = Length(method)
+        let lines = CountedLines(method)
         where lines > MaxMethodLines
         select $"{source.At(method)}: {lines} lines",
-        $"A method has at most {MaxMethodLines} lines:");
+        $"A method has at most {MaxMethodLines} lines, besides the cases of a switch that only dispatch:");
+
+    [Theory]
+    [InlineData("case 1:\nOnOne();\nbreak;", 0)]
+    [InlineData("case 1:\ncase 2:\nif (Is()) OnOne();\nOnBoth();\nreturn;", 0)]
+    [InlineData("case 1:\nA();\nB();\nC();\nD();\nbreak;", 6)]
+    [InlineData("case 1:\nwhile (Is()) OnOne();\nbreak;", 3)]
+    public void A_case_counts_unless_it_only_dispatches(string section, int lines)
+    {
+        var method = SyntaxFactory.ParseMemberDeclaration($"void Step() {{ switch (x) {{\n{section}\n}} }}");
+        Assert.NotNull(method);
+        Assert.Equal(2 + lines, CountedLines(method));
+    }
 
     [Fact]
     public void No_line_is_wider_than_a_page() => SourceTree.AssertNone(
@@ -38,6 +51,19 @@ public sealed class SizeTests
         where line.text.Length > MaxColumns
         select $"{source.Path}:{line.index + 1}: {line.text.Length} columns",
         $"A line has at most {MaxColumns} columns:");
+
+    /// <summary>
+    /// A list of events and their handlers is read by searching, at any length. Cut into several methods, it would hide
+    /// which case comes first.
+    /// </summary>
+    private static int CountedLines(SyntaxNode method) => Length(method)
+        - method.DescendantNodes().OfType<SwitchSectionSyntax>().Where(OnlyDispatches).Sum(Length);
+
+    private static bool OnlyDispatches(SwitchSectionSyntax section) =>
+        section.Statements.Where(each => each is not BreakStatementSyntax).Sum(Length) <= MaxDispatchLines
+        && section.DescendantNodes().OfType<StatementSyntax>().All(each =>
+            each is ExpressionStatementSyntax or IfStatementSyntax or ReturnStatementSyntax or BreakStatementSyntax
+                or ThrowStatementSyntax);
 
     private static int Length(SyntaxNode node)
     {

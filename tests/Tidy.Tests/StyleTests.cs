@@ -79,6 +79,16 @@ public sealed partial class StyleTests
         select source.Path,
         ".NET drops the errors of fsync. Use DurableFile:");
 
+    [Fact]
+    public void A_comparison_that_the_log_membership_or_quorum_asserts_prints_its_values() => SourceTree.AssertNone(
+        from source in SourceTree.Core
+        where Consensus().IsMatch(source.Path)
+        from call in source.Syntax.DescendantNodes().OfType<InvocationExpressionSyntax>()
+        where call.Expression.ToString() == "Invariant.That"
+        where call.ArgumentList.Arguments is [var condition] && Comparison().IsMatch(condition.ToString())
+        select source.At(call),
+        "A real node has no seed to replay. Name the values after the condition:");
+
     private static IEnumerable<string> Types(SourceFile source) => source.Syntax
         .DescendantNodes(outer => outer is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
         .OfType<BaseTypeDeclarationSyntax>()
@@ -103,6 +113,12 @@ public sealed partial class StyleTests
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]
     private static partial Regex Later();
+
+    [GeneratedRegex("^src/Core/(Groups/(State|Quorum)|Nodes/(Membership|Quorum|Electorates|Witness))/")]
+    private static partial Regex Consensus();
+
+    [GeneratedRegex(@" ([<>]=?|[=!]=) |\b(Contains|Overlaps)\(")]
+    private static partial Regex Comparison();
 
     [GeneratedRegex(@"[fF]lushToDisk|\.Flush\(true|Libc\.Sync\b")]
     private static partial Regex Sync();

@@ -16,7 +16,7 @@ internal static class AttemptDisks
     /// <summary>By node index: its oldest disk in the open attempts, and in a new one of these nodes.</summary>
     public static ulong[] Oldest(List<PrimaryKnown> said)
     {
-        Invariant.That(said.Count > 0);
+        Invariant.That(said.Count > 0, said.Count);
         var disks = new ulong[NodeSet.Capacity];
         var named = said[0].Nodes.Nodes;
         foreach (var each in said) disks[each.From.Index] = each.Disk;

@@ -24,7 +24,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
     public void Restore(Started started)
     {
-        Invariant.That(_view == ViewId.None);
+        Invariant.That(_view == ViewId.None, _view);
         _disk = started.Store;
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
@@ -37,7 +37,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// <returns>True if they are others than before.</returns>
     public bool Take(NodeSet members)
     {
-        Invariant.That(members.Contains(self));
+        Invariant.That(members.Contains(self), members, self);
         var areOthers = members != configured;
         configured = members;
         return areOthers;
@@ -46,7 +46,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// <summary>A question that is lost with a contact is asked again in the view that follows.</summary>
     public void OnViewInstalled(View view, Effects effects)
     {
-        Invariant.That(view.Contains(self) && !_unheard.Contains(self));
+        Invariant.That(view.Contains(self) && !_unheard.Contains(self), view, self, _unheard);
         _view = view.Id;
         var isNewcomer = !_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
         _hadEmptyDisk |= isNewcomer;
@@ -57,7 +57,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         }
 
         if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
-        Invariant.That(configured.Contains(_unheard)); // A removed node would never answer.
+        Invariant.That(configured.Contains(_unheard), configured, _unheard); // A removed node would never answer.
         if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, ""));
     }
 
@@ -65,7 +65,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// <returns>True if it was the last answer that was missing.</returns>
     public bool OnTold(NodeId from, GroupNamesTold told, Effects effects)
     {
-        Invariant.That(from != self);
+        Invariant.That(from != self, from, self);
         if (told.View != _view || !_unheard.Contains(from)) return false;
         if (told.Names.Count == GroupNamesTold.MaxNames)
         {

@@ -97,12 +97,12 @@ public sealed class GroupQuorum : IComponent
                 break;
         }
 
-        Invariant.That(_quorate.Count <= _groups.Count);
+        Invariant.That(_quorate.Count <= _groups.Count, _quorate.Count, _groups.Count);
     }
 
     private void OnStarted(Started started, Effects effects)
     {
-        Invariant.That(_votes.Count == 0);
+        Invariant.That(_votes.Count == 0, _votes.Count);
         _forgotten.Restore(started);
         if (started.Recovering() is not null)
         {
@@ -121,7 +121,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnViewInstalled(View view, Effects effects)
     {
-        Invariant.That(_configuration.MemberNodes.Contains(view.Nodes));
+        Invariant.That(_configuration.MemberNodes.Contains(view.Nodes), _configuration.MemberNodes, view.Nodes);
         _view = view;
         if (view.Level >= GuardLevel) _guardedSince ??= view.Id;
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
@@ -139,14 +139,16 @@ public sealed class GroupQuorum : IComponent
     /// <summary>Before this node is in the view of the question, it may yet form primaries by other voters.</summary>
     private void OnNamesWanted(NodeId from, GroupNamesWanted wanted, Effects effects)
     {
-        Invariant.That(from != _self);
+        Invariant.That(from != _self, from, _self);
         if (wanted.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. NamesFor(from, wanted)], wanted.View));
         else if (wanted.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _early[from] = wanted;
     }
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
     {
-        Invariant.That(changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None);
+        Invariant.That(
+            changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None,
+            changed.Nodes.Nodes, changed.Rules.Quorum);
         if (changed.Nodes.Nodes.IsEmpty)
         {
             _groups.Remove(changed.Group);
@@ -192,7 +194,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
     {
-        Invariant.That(from != _self);
+        Invariant.That(from != _self, from, _self);
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
         if (!_forgotten.OnTold(from, told, effects)) return;
         Invariant.That(!_forgotten.State.MayBeAny);
@@ -202,7 +204,7 @@ public sealed class GroupQuorum : IComponent
     private void OnFormed(string group, GroupPrimary? formed, Effects effects)
     {
         if (formed is not { } primary) return;
-        Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0);
+        Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0, primary.Nodes, _self, primary.Number);
         effects.Raise(new GroupPrimaryFormed(group, primary));
         Decide(group, true, effects);
         // Last, so that the members do not wait for the disk a second time.
@@ -215,7 +217,7 @@ public sealed class GroupQuorum : IComponent
     /// </summary>
     private bool HasMajority(GroupNodesChanged group)
     {
-        Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
+        Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority, group.Rules.Quorum);
         // The last changes of the old view come when the votes are those of the new one.
         var (nodes, named) = (group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty), group.Rules.Voters);
         return named.IsEmpty
@@ -227,7 +229,7 @@ public sealed class GroupQuorum : IComponent
 
     private void Decide(string group, bool isOwn, Effects effects)
     {
-        Invariant.That(_groups.ContainsKey(group));
+        Invariant.That(_groups.ContainsKey(group), group);
         var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
         var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
         var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;

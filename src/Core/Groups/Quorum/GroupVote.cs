@@ -29,7 +29,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     public GroupPrimary? Begin(
         GroupNodes now, NodeSet voters, Forgetting forgetting, Effects effects, NodeSet guarding = default)
     {
-        Invariant.That(now.IsAfter(_now));
+        Invariant.That(now.IsAfter(_now), now, _now);
         (_now, _attempt, _guarding) = (now, null, guarding);
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
         Tell(forgetting, effects);
@@ -39,7 +39,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <summary>The cluster has other members, so no attempt begins with what was said by the old ones.</summary>
     public void Suspend()
     {
-        Invariant.That(_attempt is null || _attempt.Value.Nodes == _now.Nodes);
+        Invariant.That(_attempt is null || _attempt.Value.Nodes == _now.Nodes, _attempt, _now.Nodes);
         if (_attempt is null) _now = _now with { Nodes = NodeSet.Empty };
     }
 
@@ -47,7 +47,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     public void Tell(Forgetting forgetting, Effects effects)
     {
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
-        Invariant.That(known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number));
+        Invariant.That(
+            known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number),
+            known.Last, known.Tried.Count);
         var (_, group, last, tried, disks, isForgotten) = known;
         var (mayBeAny, hadEmptyDisk, disk) = forgetting;
         effects.Send(
@@ -59,7 +61,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <summary>Writes that a primary was formed, or each restart would leave one more attempt open.</summary>
     public void KeepFormed(Effects effects)
     {
-        Invariant.That(known.Last == _attempt && known.Tried.Count == 0);
+        Invariant.That(known.Last == _attempt && known.Tried.Count == 0, known.Last, _attempt, known.Tried.Count);
         effects.Write(known);
     }
 
@@ -93,7 +95,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Hear(NodeId from, PrimaryKnown said, Effects effects)
     {
-        Invariant.That(said.From == from && said.Group == known.Group);
+        Invariant.That(said.From == from && said.Group == known.Group, said.From, from, said.Group, known.Group);
         // One that is ahead waits here until this node has come to the same place.
         if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(said.Nodes)) _known[from] = said;
         return GoOn(effects);
@@ -102,7 +104,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Hear(NodeId from, PrimaryTried tried, Effects effects)
     {
-        Invariant.That(tried.Nodes.Nodes.Contains(from) && tried.Group == known.Group);
+        Invariant.That(
+            tried.Nodes.Nodes.Contains(from) && tried.Group == known.Group,
+            tried.Nodes.Nodes, from, tried.Group, known.Group);
         if (tried.Nodes.IsAfter(_tried.GetValueOrDefault(from))) _tried[from] = tried.Nodes;
         return GoOn(effects);
     }
@@ -114,7 +118,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         foreach (var node in _now.Nodes)
             if (!HasTried(node))
                 return null;
-        Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
+        Invariant.That(
+            attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt), attempt, _now.Nodes, known.Tried.Count);
         // A primary of one node ends with its disk, so the group may begin again then.
         if (known.Last.Number == 0 && attempt.Nodes.Count > 1)
             effects.Send((known.Last.Nodes & _guarding) - attempt.Nodes, new FirstPrimaryFormed(known.Group, attempt));
@@ -127,7 +132,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 
     private void Try(Effects effects)
     {
-        Invariant.That(_attempt is null && _now.Nodes.Contains(self));
+        Invariant.That(_attempt is null && _now.Nodes.Contains(self), _now.Nodes, self);
         var said = new List<PrimaryKnown>();
         var nodes = _now.Nodes;
         foreach (var node in nodes)
@@ -139,9 +144,10 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         var own = said.Single(each => each.From == self);
         // Nodes that could not refute the attempt write it first. Else it could stay open for ever without them.
         if (WouldKnow(own) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
-        Invariant.That(said.Count == nodes.Count);
+        Invariant.That(said.Count == nodes.Count, said.Count, nodes.Count);
         var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
-        Invariant.That(last.Number >= known.Last.Number); // This node is among those that have spoken.
+        // This node is among those that have spoken.
+        Invariant.That(last.Number >= known.Last.Number, last.Number, known.Last.Number);
         GroupPrimary[] open =
         [
             .. said.SelectMany(each => each.Tried).Distinct()
@@ -158,7 +164,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         // The open attempts that a new disk copies may have succeeded with the old one.
         if (!WouldKnow(own) && AttemptDisks.IsReplaced(own, said)) doubted = newest;
         known = known with { Last = last, Tried = [.. open, _attempt.Value], Disks = AttemptDisks.Oldest(said) };
-        Invariant.That(newest >= known.Last.Number && known.Tried.Count <= MaxTried);
+        Invariant.That(
+            newest >= known.Last.Number && known.Tried.Count <= MaxTried, newest, known.Last.Number, known.Tried.Count);
         effects.Raise(new GroupPrimaryTried(known.Group, _attempt.Value));
         effects.Write(known);
         effects.Send(nodes, new PrimaryTried(known.Group, _now));
@@ -179,7 +186,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// </summary>
     private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> said)
     {
-        Invariant.That(tried.Number > 0);
+        Invariant.That(tried.Number > 0, tried.Number);
         var unknowing = tried.Nodes - Knowing(tried, said);
         return unknowing.IsEmpty
             ? !said.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number)

@@ -47,7 +47,8 @@ internal sealed class ClientSessions
 
     public void Keep(SessionResult result, int limit)
     {
-        Invariant.That(limit > 0 && result.Change.Opened < result.Revision);
+        Invariant.That(
+            limit > 0 && result.Change.Opened < result.Revision, limit, result.Change.Opened, result.Revision);
         if (_byId.TryGetValue(IdOf(result.Change), out var last)) Remove(last);
         Add(result);
         while (Count > limit)

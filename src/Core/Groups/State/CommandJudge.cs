@@ -7,7 +7,7 @@ internal static class CommandJudge
 {
     public static StateOutcome Judge(StateMachine machine, StateCommand command, StateEditor editor)
     {
-        Invariant.That(machine.Changes.Count == 0);
+        Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
         foreach (var (key, revision) in command.Conditions)
             if ((machine.Find(key)?.Changed ?? 0) != revision)
                 return StateOutcome.Conflict;

@@ -26,14 +26,14 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     public void Take(ClusterConfiguration next)
     {
         // Else one node of a pair would commit alone, and the other could still go on without it.
-        Invariant.That(!next.Quorum.TwoNode || next.Nodes.All(node => node.Votes <= 1));
+        Invariant.That(!next.Quorum.TwoNode || next.Nodes.All(node => node.Votes <= 1), next.Nodes.Count);
         (configuration, _majority) = (next, new MajorityRule(next.Nodes));
     }
 
     /// <summary>Whether what these members of a view hold is agreed on.</summary>
     public bool IsAgreed(NodeSet holders, View view)
     {
-        Invariant.That(view.Nodes.Contains(holders));
+        Invariant.That(view.Nodes.Contains(holders), view.Nodes, holders);
         if (Quorum is not null) return Quorum.IsWriteQuorum(holders);
         return _majority.IsQuorate(holders) || (IsTwoNode && holders == view.Nodes && IsRestOff(view));
     }
@@ -44,7 +44,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     /// </param>
     public bool KnowsPast(NodeSet asked, NodeSet behind, View view)
     {
-        Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind));
+        Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind), view.Nodes, asked, behind);
         if (!asked.Contains(view.Required)) return false;
         if (Quorum is not null) return Quorum.IsReadQuorum(asked, behind);
         return asked == configuration.MemberNodes || _majority.IsQuorate(asked - behind)

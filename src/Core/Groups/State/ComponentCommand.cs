@@ -35,14 +35,15 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
 
     public void Take(ComponentCommand asked, Effects effects)
     {
-        Invariant.That(asked.Command.CountBytes() <= StateLimits.Command);
+        var bytes = asked.Command.CountBytes();
+        Invariant.That(bytes <= StateLimits.Command, bytes);
         _given.Add(requests.Give(asked.Command, null, effects, asked.OnlyIn), asked);
     }
 
     /// <summary>A command of this node has been applied.</summary>
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
-        Invariant.That(!requests.IsUnderWay(number));
+        Invariant.That(!requests.IsUnderWay(number), number);
         if (!_given.Remove(number, out var asked) || asked.Purpose is not { } purpose) return;
         StateEntry[] seen = asked.LooksAt is { } prefix ? [.. machine.Select(prefix, isPrefix: true)] : [];
         effects.Raise(new ComponentCommandDone(purpose, result, seen));

@@ -59,14 +59,14 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
 
     private ClusterEntry[] Read()
     {
-        Invariant.That(machine.At.Position >= log.Snapshot.At.Position);
+        Invariant.That(machine.At.Position >= log.Snapshot.At.Position, machine.At.Position, log.Snapshot.At.Position);
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var entry in machine.Select(ClusterEntry.Decisions, isPrefix: true)) values[entry.Key] = entry.Value;
         _newest = 0;
         for (var position = machine.At.Position + 1; position <= log.Last.Position; position++)
         {
             if (log[position].Command is not { IsDecision: true } command) continue;
-            Invariant.That(command is { Conditions.Count: 0, Once: "" });
+            Invariant.That(command is { Conditions.Count: 0, Once: "" }, command.Conditions.Count, command.Once.Length);
             _newest = position;
             foreach (var action in command.Actions)
                 if (action.Kind == StateActionKind.Set) values[action.Key] = action.Value;

@@ -80,7 +80,7 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateOutcome? Objection(ChangeState change)
     {
-        Invariant.That(_waiting.Count <= MaxWaiting);
+        Invariant.That(_waiting.Count <= MaxWaiting, _waiting.Count);
         if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
         if (change.Session is not null && ClientSessions.Objection(change.Once, HasSessions) is { } refused)
             return refused;
@@ -90,15 +90,15 @@ internal sealed class LocalState(ComponentContext node)
     private void Write(Effects effects)
     {
         if (_isWriting || _waiting.Count == 0) return;
-        Invariant.That(_level >= Level); // The earlier release could not read the store any more.
+        Invariant.That(_level >= Level, _level); // The earlier release could not read the store any more.
         // The host holds back only what is said after the write, and the write needs the results.
         var said = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
         _waiting.RemoveRange(0, changes.Count);
         foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
-        Invariant.That(said.Count >= changes.Count);
+        Invariant.That(said.Count >= changes.Count, said.Count, changes.Count);
         var (head, pieces) = Machine.Snapshot();
-        Invariant.That(Machine.Bytes <= StateLimits.LocalTotal);
+        Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
         var whole = new StatePiece(
             [.. pieces.SelectMany(piece => piece.Entries)],
             [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)],
@@ -106,7 +106,7 @@ internal sealed class LocalState(ComponentContext node)
         effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
         for (var i = 0; i < said.Count; i++)
         {
-            Invariant.That(said[i].Kind == EffectKind.Answer);
+            Invariant.That(said[i].Kind == EffectKind.Answer, said[i].Kind);
             var answered = (Answered)said[i].Event;
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
@@ -117,7 +117,7 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateResult Apply(StateCommand command, Effects effects)
     {
-        Invariant.That(_life > 0 && _level >= Level);
+        Invariant.That(_life > 0 && _level >= Level, _life, _level);
         if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
         command = command with { MaxSessions = ClientSessions.InPiece };

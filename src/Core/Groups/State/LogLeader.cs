@@ -35,7 +35,7 @@ internal sealed class LogLeader
     {
         _now = now;
         (_self, _view, _log, _rule, Agreed) = (self, view, log, rule, machine.At.Position);
-        Invariant.That(view.Contains(self) && Agreed <= log.Last.Position);
+        Invariant.That(view.Contains(self) && Agreed <= log.Last.Position, view, self, Agreed, log.Last.Position);
         (_followers, _taken) = (new Follower?[view.Nodes.IndexLimit], new ProgramCall[view.Nodes.IndexLimit]);
         foreach (var node in view.Nodes) _taken[node.Index] = machine.LastOf(node);
         for (var position = Agreed + 1; position <= log.Last.Position; position++)
@@ -57,7 +57,7 @@ internal sealed class LogLeader
     {
         set
         {
-            Invariant.That(value >= _now);
+            Invariant.That(value >= _now, value, _now);
             _now = value;
         }
     }
@@ -71,8 +71,8 @@ internal sealed class LogLeader
     /// <summary>A member says how far its log goes.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
     {
-        Invariant.That(report.Applied.Position <= report.Last.Position);
-        Invariant.That(report.View == _view.Id && from != _self);
+        Invariant.That(report.Applied.Position <= report.Last.Position, report.Applied.Position, report.Last.Position);
+        Invariant.That(report.View == _view.Id && from != _self, report.View, _view.Id, from, _self);
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
         // What was agreed on is in the log of every leader, or in its snapshot, unless most disks were lost.
         var isKnown = common.Position >= _log.Oldest;
@@ -89,9 +89,9 @@ internal sealed class LogLeader
     /// </summary>
     public void Take(ProgramCall caller, ulong previous, StateCommand command, Effects effects)
     {
-        Invariant.That(_view.Contains(caller.Node));
+        Invariant.That(_view.Contains(caller.Node), _view, caller.Node);
         ref var last = ref _taken[caller.Node.Index];
-        Invariant.That(caller.Life >= last.Life && previous < caller.Number);
+        Invariant.That(caller.Life >= last.Life && previous < caller.Number, caller, last, previous);
         var known = caller.Life == last.Life ? last.Number : 0;
         if (caller.Number <= known || previous > known) return;
         last = caller;
@@ -102,7 +102,7 @@ internal sealed class LogLeader
     /// <summary>Adds a command of the leader's own.</summary>
     public void Take(StateCommand command, Effects effects)
     {
-        Invariant.That(IsOpen);
+        Invariant.That(IsOpen, _view.Id);
         Add(null, command, effects);
         GiveAll(effects);
     }
@@ -113,7 +113,7 @@ internal sealed class LogLeader
     /// </summary>
     public void OnNewestWanted(NodeId from, ulong number, Effects effects)
     {
-        Invariant.That(_view.Contains(from) && number > 0);
+        Invariant.That(_view.Contains(from) && number > 0, _view, from, number);
         _questions.Enqueue(new Question(from, number, ++_round));
         Answer(effects);
         GiveAll(effects);
@@ -121,8 +121,9 @@ internal sealed class LogLeader
 
     public void OnKept(NodeId from, EntriesKept kept, Effects effects)
     {
-        Invariant.That(kept.Round <= _round); // A round that is yet to be asked would confirm a later read.
-        Invariant.That(kept.Position <= _log.Last.Position);
+        // A round that is yet to be asked would confirm a later read.
+        Invariant.That(kept.Round <= _round, kept.Round, _round);
+        Invariant.That(kept.Position <= _log.Last.Position, kept.Position, _log.Last.Position);
         if (_followers[from.Index] is not { } follower) return;
         follower.Kept = Math.Max(follower.Kept, kept.Position);
         follower.Round = Math.Max(follower.Round, kept.Round);
@@ -138,13 +139,13 @@ internal sealed class LogLeader
     {
         if (Agree(_log.Last.Position) && _view.Members.Count > 1) GiveAll(effects);
         Answer(effects);
-        Invariant.That(Agreed <= _log.Last.Position);
+        Invariant.That(Agreed <= _log.Last.Position, Agreed, _log.Last.Position);
     }
 
     /// <summary>A member asks for a piece of the snapshot, which may have been replaced by a newer one.</summary>
     public void OnPieceWanted(NodeId from, PieceWanted wanted, Effects effects)
     {
-        Invariant.That(from != _self && wanted.View == _view.Id);
+        Invariant.That(from != _self && wanted.View == _view.Id, from, _self, wanted.View, _view.Id);
         var snapshot = _log.Snapshot;
         if (wanted.At != snapshot.At) effects.Send(from, new SnapshotOffered(_view.Id, snapshot.Head));
         else if (wanted.Index < snapshot.Pieces.Count)
@@ -160,11 +161,11 @@ internal sealed class LogLeader
 
     private bool Agree(ulong position)
     {
-        Invariant.That(position <= _log.Last.Position);
+        Invariant.That(position <= _log.Last.Position, position, _log.Last.Position);
         for (; position > Agreed && position >= _opening; position--)
         {
             if (!_rule.IsAgreed(Having(position, round: 0), _view)) continue;
-            Invariant.That(_log[position].At.Term == _view.Id.Packed);
+            Invariant.That(_log[position].At.Term == _view.Id.Packed, _log[position].At, _view.Id);
             for (var each = Agreed + 1; each <= position; each++)
                 if (_log[each].Caller is not null || _log[each].Command.Actions.Count > 0)
                     _news = each;
@@ -177,7 +178,7 @@ internal sealed class LogLeader
 
     private void Answer(Effects effects)
     {
-        Invariant.That(_news <= Agreed); // A read waits for that position.
+        Invariant.That(_news <= Agreed, _news, Agreed); // A read waits for that position.
         while (IsOpen && _questions.TryPeek(out var next) && IsConfirmed(next.Round))
         {
             _questions.Dequeue();
@@ -199,7 +200,7 @@ internal sealed class LogLeader
 
     private void GiveAll(Effects effects)
     {
-        Invariant.That(_followers[_self.Index] is not null);
+        Invariant.That(_followers[_self.Index] is not null, _view, _self);
         foreach (var node in _view.Nodes) Give(node, effects);
     }
 
@@ -218,7 +219,7 @@ internal sealed class LogLeader
             return;
         }
 
-        Invariant.That(follower.Next <= _log.Last.Position + 1);
+        Invariant.That(follower.Next <= _log.Last.Position + 1, follower.Next, _log.Last.Position);
         // A member that only lags gets the entries: after a snapshot its programs would not know what they have missed.
         var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.Kept > 0;
         if (follower.Next <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
@@ -239,7 +240,9 @@ internal sealed class LogLeader
             bytes += _log[next].Command.CountBytes();
         }
 
-        Invariant.That(entries.Count > 0 || follower.Next > _log.Last.Position); // Else it would never catch up.
+        // Else it would never catch up.
+        Invariant.That(
+            entries.Count > 0 || follower.Next > _log.Last.Position, entries.Count, follower.Next, _log.Last.Position);
         (follower.IsBusy, follower.Told, follower.Asked, follower.GivenAt) = (true, Agreed, _round, _now);
         follower.HasUsedBudget = bytes >= follower.Budget;
         var previous = _log.PointAt(follower.Next - 1);
@@ -289,7 +292,7 @@ internal sealed class LogLeader
             Budget = now - GivenAt > (HasUsedBudget ? _latency + Quick : Quick)
                 ? EntriesGiven.LeastLength
                 : Math.Min(2 * Budget, EntriesGiven.Length);
-            Invariant.That(Budget >= EntriesGiven.LeastLength);
+            Invariant.That(Budget >= EntriesGiven.LeastLength, Budget);
         }
     }
 

@@ -85,7 +85,7 @@ internal sealed class LogMember(
     /// <summary>Timeouts count at once, and votes with the view that has them.</summary>
     public void OnChanged(Event changed)
     {
-        Invariant.That(changed is Reconfigured or VotesChanged);
+        Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
         if (changed is not VotesChanged votes) return;
         _rule.Take(votes.Configuration);
@@ -94,14 +94,14 @@ internal sealed class LogMember(
 
     public void Restore(Started started, Effects effects)
     {
-        Invariant.That(View is null);
+        Invariant.That(View is null, View);
         (var records, _generation) = (started.Records, started.Generation?.Number ?? 0);
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
         _agreed = machine.At.Position;
         _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
         if (started.Recovering() is not null) AcceptLoss(effects);
-        Invariant.That(machine.At == log.Snapshot.At);
+        Invariant.That(machine.At == log.Snapshot.At, machine.At, log.Snapshot.At);
     }
 
     /// <summary>
@@ -110,7 +110,7 @@ internal sealed class LogMember(
     /// </summary>
     public void OnViewInstalled(View view, Effects effects)
     {
-        Invariant.That(view.Contains(self));
+        Invariant.That(view.Contains(self), view, self);
         if (view.Level < Level) return;
         var hasForgotten = view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
         if (_hasCaughtUp || !(hasForgotten || (_rule.IsTwoNode && view.Members.Count > 1))) return;
@@ -123,7 +123,7 @@ internal sealed class LogMember(
         var view = decided is { Quorate: true, View.Level: >= Level } ? decided.View : null;
         if (view is not null && view.Id == View?.Id) return;
         _agreed = Agreed;
-        Invariant.That(view is null || view.Contains(self));
+        Invariant.That(view is null || view.Contains(self), view, self);
         (View, Leader, Leading, _hasHeardLeader, _backlogEnd) = (view, null, null, false, null);
         _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
         _intake.Forget();
@@ -137,7 +137,7 @@ internal sealed class LogMember(
     /// </summary>
     public void OnKnownOff(NodeSet nodes, Effects effects)
     {
-        Invariant.That(!nodes.Contains(self));
+        Invariant.That(!nodes.Contains(self), nodes, self);
         _rule.KnownOff = IsLeaving && _rule.IsTwoNode ? _rule.KnownOff & nodes : nodes;
         if (View is null) return;
         if (Leading is not null) Leading.OnRuleChanged(effects);
@@ -173,15 +173,15 @@ internal sealed class LogMember(
 
     public void OnReportDue(ReportDue due, Effects effects)
     {
-        Invariant.That(due.Attempt is > 0 and <= MaxBackoff);
-        Invariant.That(due.View != View?.Id || View.Coordinator != self);
+        Invariant.That(due.Attempt is > 0 and <= MaxBackoff, due.Attempt);
+        Invariant.That(due.View != View?.Id || View.Coordinator != self, due.View, View, self);
         if (due.View == View?.Id && Leader is null) Report(due.Attempt, effects);
     }
 
     public void OnReport(NodeId from, LogReport report, Effects effects)
     {
         if (report.View != View?.Id) return;
-        Invariant.That(View.Contains(from));
+        Invariant.That(View.Contains(from), View, from);
         _reports[from.Index] = report;
         if (View.Coordinator == self && Leader is null)
         {
@@ -196,8 +196,8 @@ internal sealed class LogMember(
     public void OnLed(LogLed led, Effects effects)
     {
         if (led.View != View?.Id || Leader is not null) return;
-        Invariant.That(View.Contains(led.Leader));
-        Invariant.That(View.Coordinator != self);
+        Invariant.That(View.Contains(led.Leader), View, led.Leader);
+        Invariant.That(View.Coordinator != self, View.Coordinator, self);
         Follow(View, led.Leader, effects);
     }
 
@@ -206,13 +206,15 @@ internal sealed class LogMember(
         if (given.View != View?.Id) return;
         Leader ??= from;
         _hasHeardLeader = true;
-        Invariant.That(from == Leader && from != self);
+        Invariant.That(from == Leader && from != self, from, Leader, self);
         var (previous, entries) = (given.Previous, given.Entries);
-        Invariant.That(previous.Position < log.Snapshot.At.Position || log.Contains(previous));
+        Invariant.That(
+            previous.Position < log.Snapshot.At.Position || log.Contains(previous),
+            previous, log.Snapshot.At, log.Last);
         log.Take(entries, _agreed, effects);
         var last = previous.Position + (ulong)entries.Count;
         _agreed = Math.Max(_agreed, Math.Min(given.Agreed, last));
-        Invariant.That(_agreed <= log.Last.Position);
+        Invariant.That(_agreed <= log.Last.Position, _agreed, log.Last.Position);
         if (log.Last.Term == View.Id.Packed)
         {
             if (_backlogEnd is null || machine.At.Term != View.Id.Packed) _backlogEnd = given.Agreed;
@@ -239,7 +241,7 @@ internal sealed class LogMember(
         }
 
         if (snapshot is null) return false;
-        Invariant.That(from == Leader && Leading is null);
+        Invariant.That(from == Leader && Leading is null, from, Leader, self);
         var isNew = snapshot.At.Position > machine.At.Position;
         if (isNew)
         {
@@ -248,14 +250,14 @@ internal sealed class LogMember(
             _agreed = Math.Max(_agreed, machine.At.Position);
         }
 
-        Invariant.That(snapshot.At.Position <= log.Last.Position);
+        Invariant.That(snapshot.At.Position <= log.Last.Position, snapshot.At.Position, log.Last.Position);
         effects.Send(from, new EntriesKept(View.Id, snapshot.At.Position, 0));
         return isNew;
     }
 
     private void Report(int attempt, Effects effects)
     {
-        Invariant.That(View is not null && Leader is null);
+        Invariant.That(View is not null && Leader is null, View, Leader);
         var report = ReportIn(View);
         if (View.Coordinator == self)
         {
@@ -275,8 +277,9 @@ internal sealed class LogMember(
     /// <summary>Names the member whose log goes furthest, once enough members have told how far theirs go.</summary>
     private void TryName(View view, Effects effects)
     {
-        Invariant.That(view.Coordinator == self && Leader is null);
-        Invariant.That(_reports[self.Index] is not null); // Another log leads only if it goes further than this one.
+        Invariant.That(view.Coordinator == self && Leader is null, view, self, Leader);
+        // Another log leads only if it goes further than this one.
+        Invariant.That(_reports[self.Index] is not null, view, self);
         var (asked, behind, leader) = (NodeSet.Empty, NodeSet.Empty, self);
         foreach (var node in view.Nodes)
         {
@@ -298,7 +301,7 @@ internal sealed class LogMember(
 
     private void Follow(View view, NodeId leader, Effects effects)
     {
-        Invariant.That(Leading is null && view.Contains(leader));
+        Invariant.That(Leading is null && view.Contains(leader), view, leader, Leader);
         Leader = leader;
         if (leader != self)
         {
@@ -324,7 +327,7 @@ internal sealed class LogMember(
 
     private void CatchUp(Effects effects)
     {
-        Invariant.That(Leader is not null);
+        Invariant.That(Leader is not null, View);
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is { } view && (!view.Required.IsEmpty || view.Electorates is not null) && view.Id != _reportedIn)

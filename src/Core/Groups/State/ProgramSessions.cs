@@ -20,7 +20,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public void Take(Event happened, bool isAvailable, Effects effects)
     {
-        Invariant.That(happened is SessionRequest or SessionWithdrawal or SessionDue);
+        Invariant.That(happened is SessionRequest or SessionWithdrawal or SessionDue, happened.GetType());
         if (happened is SessionRequest request) Ask(request, isAvailable, effects);
         if (happened is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
         if (happened is SessionDue due) OnDue(due, effects);
@@ -31,7 +31,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
         _calls.Remove(call.Number);
-        Invariant.That(call.IsSession || _calls.ContainsKey(call.Session));
+        Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
         var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
         Give(call, step, call.Number, effects);
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
@@ -57,7 +57,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         {
             var (node, life, number) = notice.To;
             if (node != self || life != requests.Life || !_calls.TryGetValue(number, out var call)) continue;
-            Invariant.That(!requests.IsUnderWay(number)); // A procedure knows only of calls that were applied.
+            Invariant.That(!requests.IsUnderWay(number), number); // A procedure knows only of calls that were applied.
             switch (notice)
             {
                 case SessionAnswer { IsLast: true } last when call.IsSession:
@@ -85,8 +85,8 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     private void OnDue(SessionDue due, Effects effects)
     {
-        Invariant.That(due.Revision > 0);
-        Invariant.That(IsStale(due) || _calls[due.Session].IsSession);
+        Invariant.That(due.Revision > 0, due.Revision);
+        Invariant.That(IsStale(due) || _calls[due.Session].IsSession, due.Session, due.Revision);
         if (!IsStale(due)) Give(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
@@ -94,7 +94,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public void OnKnownOff(NodeSet off, Effects effects)
     {
-        Invariant.That(!off.Contains(self));
+        Invariant.That(!off.Contains(self), off, self);
         _off = off;
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values) LookForOff(call, effects);
@@ -107,7 +107,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     public void LookForLost(View view, Effects effects)
     {
         if (_calls.Count == 0 || _lookedIn == view.Id) return;
-        Invariant.That(view.Contains(self));
+        Invariant.That(view.Contains(self), view, self);
         _lookedIn = view.Id;
         foreach (var call in _calls.Values)
         {
@@ -139,7 +139,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         }
 
         var number = requests.Give(command, null, effects);
-        Invariant.That(session is null || session.Number < number);
+        Invariant.That(session is null || session.Number < number, session?.Number, number);
         _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
     }
 
@@ -148,7 +148,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     {
         if (Find(withdrawal.Call) is not { IsSession: false, IsWithdrawn: false } call) return;
         if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
-        Invariant.That(_calls.ContainsKey(call.Session));
+        Invariant.That(_calls.ContainsKey(call.Session), call.Session);
         call.IsWithdrawn = true;
         Give(call, SessionStep.Cancel, call.Number, effects);
     }

@@ -37,7 +37,7 @@ internal sealed class ReplicatedLog
     {
         get
         {
-            Invariant.That(position >= Oldest && position <= Last.Position);
+            Invariant.That(position >= Oldest && position <= Last.Position, position, Oldest, Last.Position);
             if (position <= Snapshot.At.Position) return _folded[(int)(position - Oldest)];
             return _entries[(int)(position - Snapshot.At.Position - 1)];
         }
@@ -46,7 +46,7 @@ internal sealed class ReplicatedLog
     /// <summary>Reads the log of the last life back.</summary>
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {
-        Invariant.That(_entries.Count == 0);
+        Invariant.That(_entries.Count == 0, _entries.Count);
         if (records.OfType<SnapshotRecord>().SingleOrDefault() is { } snapshot)
         {
             _generation = snapshot.Generation;
@@ -101,14 +101,14 @@ internal sealed class ReplicatedLog
             if (entry.At.Position <= Last.Position)
             {
                 if (entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At) continue;
-                Invariant.That(entry.At.Position > agreed);
+                Invariant.That(entry.At.Position > agreed, entry.At.Position, agreed);
                 CutFrom(entry.At.Position, effects);
             }
 
             Append(entry, effects);
         }
 
-        Invariant.That(Last.Position >= agreed);
+        Invariant.That(Last.Position >= agreed, Last.Position, agreed);
     }
 
     /// <summary>
@@ -121,7 +121,9 @@ internal sealed class ReplicatedLog
     /// </remarks>
     public void Fold(StateSnapshot snapshot, Effects effects)
     {
-        Invariant.That(snapshot.At.Position > Snapshot.At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces);
+        Invariant.That(
+            snapshot.At.Position > Snapshot.At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces,
+            snapshot.At.Position, Snapshot.At.Position, snapshot.Pieces.Count, snapshot.Head.Pieces);
         var isPart = Contains(snapshot.At);
         _generation++;
         for (var i = 0; i < snapshot.Pieces.Count; i++)
@@ -133,12 +135,14 @@ internal sealed class ReplicatedLog
         if (isPart) MoveToFolded((int)(snapshot.At.Position - Snapshot.At.Position));
         else Forget();
         Snapshot = snapshot;
-        Invariant.That(Last.Position == Snapshot.At.Position + (ulong)_entries.Count);
+        Invariant.That(
+            Last.Position == Snapshot.At.Position + (ulong)_entries.Count,
+            Last.Position, Snapshot.At.Position, _entries.Count);
     }
 
     private void Forget()
     {
-        Invariant.That((_folded.Count == 0) == (_foldedBytes == 0));
+        Invariant.That((_folded.Count == 0) == (_foldedBytes == 0), _folded.Count, _foldedBytes);
         _entries.Clear();
         _folded.Clear();
         (_bytes, _foldedBytes) = (0, 0);
@@ -147,7 +151,7 @@ internal sealed class ReplicatedLog
     /// <summary>Counts only the entries that stay and those that go: a small state is folded very often.</summary>
     private void MoveToFolded(int count)
     {
-        Invariant.That(count > 0 && count <= _entries.Count);
+        Invariant.That(count > 0 && count <= _entries.Count, count, _entries.Count);
         _folded.AddRange(_entries.Take(count));
         _entries.RemoveRange(0, count);
         var left = _entries.Sum(entry => entry.Command.CountBytes());
@@ -156,22 +160,25 @@ internal sealed class ReplicatedLog
         while (_foldedBytes - _folded[first].Command.CountBytes() is >= MaxFolded and var rest)
             (first, _foldedBytes) = (first + 1, rest);
         _folded.RemoveRange(0, first);
-        Invariant.That(_folded[^1].At.Position + 1 == Oldest + (ulong)_folded.Count); // They are found by their place.
+        // They are found by their place.
+        Invariant.That(
+            _folded[^1].At.Position + 1 == Oldest + (ulong)_folded.Count,
+            _folded[^1].At.Position, Oldest, _folded.Count);
     }
 
     private void CutFrom(ulong position, Effects effects)
     {
         var kept = (int)(position - Snapshot.At.Position - 1);
-        Invariant.That(kept >= 0 && kept < _entries.Count);
+        Invariant.That(kept >= 0 && kept < _entries.Count, kept, _entries.Count);
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, position, Last.Position));
         for (var i = kept; i < _entries.Count; i++) _bytes -= _entries[i].Command.CountBytes();
         _entries.RemoveRange(kept, _entries.Count - kept);
-        Invariant.That(Last.Position == position - 1 && _bytes >= 0);
+        Invariant.That(Last.Position == position - 1 && _bytes >= 0, Last.Position, position, _bytes);
     }
 
     private void Add(LogEntry entry)
     {
-        Invariant.That(entry.At.Position == Last.Position + 1 && entry.At.Term >= Last.Term);
+        Invariant.That(entry.At.Position == Last.Position + 1 && entry.At.Term >= Last.Term, entry.At, Last);
         _entries.Add(entry);
         _bytes += entry.Command.CountBytes();
     }

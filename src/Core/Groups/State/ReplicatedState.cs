@@ -233,7 +233,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void OnProgram(Event happened, Effects effects)
     {
-        Invariant.That(_requests.Life > 0);
+        Invariant.That(_requests.Life > 0, _requests.Life);
         switch (happened)
         {
             case OpenClientSession open:
@@ -281,7 +281,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
-        Invariant.That(_machine.At.Position <= _log.Last.Position);
+        Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
             _sessions.LookForLost(current, effects);
@@ -317,7 +317,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void OnReplaced(Effects effects)
     {
-        Invariant.That(_machine.At == _log.Snapshot.At);
+        Invariant.That(_machine.At == _log.Snapshot.At, _machine.At, _log.Snapshot.At);
         if (_machine.LastOf(_self) is var last && last.Life == _requests.Life)
         {
             _requests.OnReplaced(last.Number, effects);

@@ -37,9 +37,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <param name="here">The leader itself, if it is this node.</param>
     public void Follow(ViewId view, NodeId? leader, LogLeader? here, Effects effects)
     {
-        Invariant.That(leader is null || view != ViewId.None);
+        Invariant.That(leader is null || view != ViewId.None, leader, view);
         Leader = leader is { } node ? (view, node, here) : null;
-        Invariant.That(here is null || leader == self);
+        Invariant.That(here is null || leader == self, leader, self);
         if (Leader is null) return;
         foreach (var (number, command) in _commands.Take(Window)) Give(number, command, effects);
         _isAsking = false;
@@ -66,7 +66,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         }
 
         var number = Give(command, call, effects);
-        Invariant.That(patience >= TimeSpan.Zero && _commands.Count <= MaxCommands);
+        Invariant.That(patience >= TimeSpan.Zero && _commands.Count <= MaxCommands, patience, _commands.Count);
         if (call is not null) effects.After(patience, new PatienceOver(number));
     }
 
@@ -76,7 +76,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// </summary>
     public void Read(ReadState read, Effects effects)
     {
-        Invariant.That(read.IsNewest || read.After > 0);
+        Invariant.That(read.IsNewest || read.After > 0, read.After);
         _reads.Add(++_last, new Reading(read) { From = read.IsNewest ? null : read.After });
         AskNewest(effects);
     }
@@ -84,7 +84,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>The leader has said from which position on the state is new enough.</summary>
     public void OnNewestIs(NewestIs newest, Effects effects)
     {
-        Invariant.That(newest.Number <= _last);
+        Invariant.That(newest.Number <= _last, newest.Number, _last);
         foreach (var (number, waiting) in _reads)
             if (number <= newest.Number)
                 waiting.From ??= newest.Position;
@@ -117,9 +117,10 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
 
     public void OnPatienceOver(ulong number, Effects effects)
     {
-        Invariant.That(number <= _last);
+        Invariant.That(number <= _last, number, _last);
         if (!_commands.TryGetValue(number, out var command) || command.Call is not { } call) return;
-        Invariant.That(command.IsGiven == number <= _lastGiven); // Commands are given in the order of their numbers.
+        // Commands are given in the order of their numbers.
+        Invariant.That(command.IsGiven == number <= _lastGiven, command.IsGiven, number, _lastGiven);
         var outcome = command.IsGiven ? StateOutcome.Unknown : StateOutcome.Unavailable;
         effects.Answer(call, new StateChanged(new StateResult(outcome, 0)));
         // What no leader was told is not done later either.
@@ -130,9 +131,10 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>A command of this node has been applied.</summary>
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
-        Invariant.That(number <= _last);
+        Invariant.That(number <= _last, number, _last);
         if (!_commands.Remove(number, out var command)) return;
-        Invariant.That(command.IsGiven); // Else a program may have been told that it will never be done.
+        // Else a program may have been told that it will never be done.
+        Invariant.That(command.IsGiven, number, _lastGiven);
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
         if (_commands.Count < Window) return;
         var next = _commands.ElementAt(Window - 1);
@@ -144,7 +146,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// </summary>
     public void OnReplaced(ulong last, Effects effects)
     {
-        Invariant.That(last <= _last);
+        Invariant.That(last <= _last, last, _last);
         foreach (var (number, command) in _commands.ToArray())
             if (number <= last)
                 OnApplied(number, machine.ResultOf(command.Content), effects);
@@ -170,7 +172,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <returns>Its number.</returns>
     public ulong Give(StateCommand command, ClientCall? call, Effects effects, ViewId onlyIn = default)
     {
-        Invariant.That(Life > 0);
+        Invariant.That(Life > 0, Life);
         var number = ++_last;
         var given = new Command(command) { Call = call, OnlyIn = onlyIn };
         _commands.Add(number, given);
@@ -181,9 +183,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     private void Give(ulong number, Command command, Effects effects)
     {
         if (Leader is not var (view, node, here)) return;
-        Invariant.That(number <= _last);
+        Invariant.That(number <= _last, number, _last);
         if (!command.IsGiven) (command.IsGiven, command.Previous, _lastGiven) = (true, _lastGiven, number);
-        Invariant.That(command.Previous < number);
+        Invariant.That(command.Previous < number, command.Previous, number);
         // The next command names the number of this one, so the number is given also without its content.
         var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;
         if (here is not null) here.Take(new ProgramCall(self, Life, number), command.Previous, content, effects);

@@ -22,7 +22,7 @@ internal sealed class SnapshotIntake
     /// <returns>The snapshot, if it is complete already.</returns>
     public StateSnapshot? OnOffered(NodeId from, SnapshotOffered offered, Effects effects)
     {
-        Invariant.That(offered.Head.At.Position > 0);
+        Invariant.That(offered.Head.At.Position > 0, offered.Head.At.Position);
         Forget();
         _head = offered.Head;
         return GoOn(from, offered.View, offered.Head, effects);
@@ -32,14 +32,14 @@ internal sealed class SnapshotIntake
     public StateSnapshot? OnPiece(NodeId from, PieceGiven given, Effects effects)
     {
         if (_head is not { } head || given.At != head.At || given.Index != _pieces.Count) return null;
-        Invariant.That(_pieces.Count < head.Pieces);
+        Invariant.That(_pieces.Count < head.Pieces, _pieces.Count, head.Pieces);
         _pieces.Add(given.Piece);
         return GoOn(from, given.View, head, effects);
     }
 
     private StateSnapshot? GoOn(NodeId from, ViewId view, SnapshotHead head, Effects effects)
     {
-        Invariant.That(_pieces.Count <= head.Pieces);
+        Invariant.That(_pieces.Count <= head.Pieces, _pieces.Count, head.Pieces);
         if (_pieces.Count < head.Pieces)
         {
             effects.Send(from, new PieceWanted(view, head.At, _pieces.Count));

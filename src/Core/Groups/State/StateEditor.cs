@@ -41,7 +41,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     public void Put(string key, string value, Payload data, ProgramCall? holder = null)
     {
         Invariant.That(machine.OwnerOf(key) is not null); // A procedure changes only its own entries.
-        Invariant.That(data.Bytes.Length <= StateLimits.Data);
+        Invariant.That(data.Bytes.Length <= StateLimits.Data, data.Bytes.Length);
         machine.Put(new StateEntry(key, value, Find(key)?.Created ?? Revision, Revision, holder, false, [], data));
     }
 
@@ -53,7 +53,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
 
     public StateResult Call(StateAction call, ProgramCall caller)
     {
-        Invariant.That(call.IsCall && Revision > 0);
+        Invariant.That(call.IsCall && Revision > 0, Revision);
         Caller = caller;
         return machine.OwnerOf(call.Key)?.Call(this, call) ?? new StateResult(StateOutcome.Invalid, Revision);
     }
@@ -61,7 +61,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>A command has changed entries.</summary>
     public void TellChanged(StateProcedure[] procedures, LogEntry entry)
     {
-        Invariant.That(entry.At.Position == Revision);
+        Invariant.That(entry.At.Position == Revision, entry.At.Position, Revision);
         Caller = entry.Caller ?? default;
         foreach (var procedure in procedures) procedure.OnChanged(this, entry.Command.Author);
     }
@@ -71,7 +71,8 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     {
         Caller = default;
         StateEntry[] lost = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
-        Invariant.That(lost.Length == machine.Changes.Count); // The commands of the leader add nothing.
+        // The commands of the leader add nothing.
+        Invariant.That(lost.Length == machine.Changes.Count, lost.Length, machine.Changes.Count);
         foreach (var owned in lost.GroupBy(entry => machine.OwnerOf(entry.Key))) owned.Key?.OnLost(this, owned);
     }
 }

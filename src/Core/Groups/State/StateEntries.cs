@@ -31,7 +31,7 @@ internal sealed class StateEntries
             {
                 if (!_pages[page][index].Key.StartsWith(prefix, StringComparison.Ordinal)) yield break;
                 yield return _pages[page][index];
-                Invariant.That(Count == count);
+                Invariant.That(Count == count, Count, count);
             }
     }
 
@@ -43,7 +43,8 @@ internal sealed class StateEntries
         if (index >= 0)
         {
             var known = entries[index];
-            Invariant.That(known.Changed <= entry.Changed); // Conditions rely on growing revisions.
+            // Conditions rely on growing revisions.
+            Invariant.That(known.Changed <= entry.Changed, known.Changed, entry.Changed);
             entries[index] = entry;
             return known;
         }
@@ -59,7 +60,7 @@ internal sealed class StateEntries
     public void Remove(string key)
     {
         var (page, index) = PlaceOf(key);
-        Invariant.That(index >= 0);
+        Invariant.That(index >= 0, index);
         var entries = _pages[page];
         entries.RemoveAt(index);
         Count--;
@@ -88,7 +89,7 @@ internal sealed class StateEntries
             (page, last) = string.CompareOrdinal(_pages[middle][0].Key, key) <= 0 ? (middle, last) : (page, middle - 1);
         }
 
-        Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0);
+        Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0, _pages[page].Count, Count);
         return _found = (page, Search(_pages[page], key));
     }
 

@@ -34,7 +34,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
         }
 
         var number = requests.Give(command, null, effects);
-        Invariant.That(requests.IsUnderWay(number)); // Else the hold would miss its result.
+        Invariant.That(requests.IsUnderWay(number), number); // Else the hold would miss its result.
         _holds.Add(number, new Hold(hold, null));
     }
 
@@ -65,7 +65,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
             Release(number, hold, effects);
         }
 
-        Invariant.That(_holds.Count == 0);
+        Invariant.That(_holds.Count == 0, _holds.Count);
     }
 
     /// <summary>A program wants no more answers, or has ended.</summary>
@@ -99,7 +99,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
         foreach (var (number, hold) in _holds.ToArray())
             if (!requests.IsUnderWay(number))
                 Look(number, hold, StateOutcome.Done, effects);
-        Invariant.That(machine.Changes.Count == 0);
+        Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
     }
 
     /// <summary>
@@ -108,7 +108,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     /// </summary>
     public void EndLost(LogLeader leading, View view, Effects effects)
     {
-        Invariant.That(!tenure.Fenced.Contains(self));
+        Invariant.That(!tenure.Fenced.Contains(self), tenure.Fenced, self);
         var (actions, afterwards) = (new List<StateAction>(), new List<StateAction>());
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
@@ -139,14 +139,14 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     private void Look(StateEntry? entry, Effects effects)
     {
         if (entry?.Holder is not { } holder) return;
-        Invariant.That(holder.Life > 0);
+        Invariant.That(holder.Life > 0, holder.Life);
         Look(holder, StateOutcome.Done, effects);
         foreach (var (caller, _) in entry.Waiting) Look(caller, StateOutcome.Done, effects);
     }
 
     private void Look(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
-        Invariant.That(caller.Number > 0);
+        Invariant.That(caller.Number > 0, caller.Number);
         if (caller.Node == self && caller.Life == requests.Life && _holds.TryGetValue(caller.Number, out var hold))
             Look(caller.Number, hold, outcome, effects);
     }
@@ -165,7 +165,8 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
         }
 
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
-        Invariant.That(entry is not null && (hold.Told != HoldState.Held || !isWaiting));
+        Invariant.That(
+            entry is not null && (hold.Told != HoldState.Held || !isWaiting), entry is null, hold.Told, isWaiting);
         if (hold.Told == state) return;
         _holds[number] = hold with { Told = state };
         var token = isWaiting ? 0 : entry.Created;
@@ -174,16 +175,17 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
 
     private void Release(ulong number, Hold hold, Effects effects)
     {
-        Invariant.That(!_holds.ContainsKey(number));
+        Invariant.That(!_holds.ContainsKey(number), number);
         var release = new StateAction(StateActionKind.Release, hold.Key, Number: number);
         requests.Give(StateCommand.Of(release), null, effects);
     }
 
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
-        Invariant.That(_isLeaving || !requests.IsUnderWay(number)); // Else the entry could be taken for no program.
+        // Else the entry could be taken for no program.
+        Invariant.That(_isLeaving || !requests.IsUnderWay(number), number);
         var isKnown = _holds.Remove(number);
-        Invariant.That(isKnown);
+        Invariant.That(isKnown, number);
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));
     }
 

@@ -114,11 +114,11 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
-        Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term);
+        Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);
         var (command, recalled) = (entry.Command, Recall(entry.Command));
         (At, Level) = (entry.At, entry.Level);
         _changes.Clear();
-        Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0);
+        Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0, entry.Caller, entry.At);
         if (entry.Caller is { } caller) NoteCaller(caller);
         if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
@@ -132,8 +132,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
         if (_changes.Count > 0) editor.TellChanged(_procedures, entry);
         Remember(command, result);
-        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling);
-        Invariant.That(_held <= Count);
+        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling, Bytes);
+        Invariant.That(_held <= Count, _held, Count);
         return result;
     }
 
@@ -156,8 +156,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
             pieces.Add(new StatePiece([], results));
         foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece([], [], sessions));
-        Invariant.That(pieces.Count <= SnapshotHead.MaxPieces);
-        Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count);
+        Invariant.That(pieces.Count <= SnapshotHead.MaxPieces, pieces.Count);
+        Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count, pieces.Count, Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
         // The size decides when the next snapshot is due. Many results must not be written for a few small commands.
         var size = Bytes + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
@@ -167,7 +167,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>Takes the place of whatever it held.</summary>
     public void Restore(StateSnapshot snapshot)
     {
-        Invariant.That(snapshot.At.Position >= At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces);
+        Invariant.That(
+            snapshot.At.Position >= At.Position && snapshot.Pieces.Count == snapshot.Head.Pieces,
+            snapshot.At.Position, At.Position, snapshot.Pieces.Count, snapshot.Head.Pieces);
         _entries.Clear();
         _results.Clear();
         _resultsInOrder.Clear();
@@ -183,24 +185,26 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             foreach (var result in piece.Results) Keep(result);
         }
 
-        Invariant.That(Digest == snapshot.Head.Digest);
+        Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);
     }
 
     private void CarryOut(in StateAction action, ProgramCall caller)
     {
-        Invariant.That(caller.Life > 0 || action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver);
+        Invariant.That(
+            caller.Life > 0 || action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver,
+            caller, action.Kind);
         var known = Find(action.Key);
         switch (action.Kind)
         {
             case StateActionKind.Set:
-                Invariant.That(known?.Holder is null);
+                Invariant.That(known?.Holder is null, known?.Holder, At);
                 Put(new StateEntry(
                     action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, [],
                     Type: action.Type));
                 break;
             case StateActionKind.Add:
                 var sum = StateValue.SumOf(known, action);
-                Invariant.That(sum is not null);
+                Invariant.That(sum is not null, At);
                 CarryOut(action with { Kind = StateActionKind.Set, Value = StateValue.TextOf(sum.Value) }, caller);
                 break;
             case StateActionKind.Remove:
@@ -218,7 +222,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, []));
                 break;
             case StateActionKind.Hold:
-                Invariant.That(action.IsExclusive && known is { IsExclusive: true, Holder: not null });
+                Invariant.That(
+                    action.IsExclusive && known is { IsExclusive: true, Holder: not null },
+                    action.IsExclusive, known?.IsExclusive, known?.Holder, At);
                 Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
@@ -234,7 +240,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         var isOver = action.Kind == StateActionKind.NodeOver;
         var reason = isOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;
-        Invariant.That(action.Life > 0);
+        Invariant.That(action.Life > 0, action.Life);
         if (_held == 0) return;
         foreach (var entry in _entries.All.Where(each => each.Holder is not null).ToArray())
         {
@@ -258,8 +264,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>Removes an entry, or gives it to the request that waits for it.</summary>
     public void PassOn(StateEntry entry, StateChangeReason reason)
     {
-        Invariant.That(ReferenceEquals(Find(entry.Key), entry)); // An outdated copy would spoil the digest.
-        Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive);
+        // An outdated copy would spoil the digest.
+        Invariant.That(ReferenceEquals(Find(entry.Key), entry), entry.Changed, At);
+        Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive, entry.Waiting.Count);
         if (entry.Waiting is not [var next, ..])
         {
             _entries.Remove(entry.Key);
@@ -279,8 +286,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>Returns the entry that had the key until now.</summary>
     private StateEntry? Replace(StateEntry entry)
     {
-        Invariant.That(entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0));
-        Invariant.That(entry.Changed <= At.Position);
+        Invariant.That(
+            entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0),
+            entry.Created, entry.Changed, entry.Waiting.Count);
+        Invariant.That(entry.Changed <= At.Position, entry.Changed, At.Position);
         var known = _entries.Put(entry);
         if (known is not null) Account(known, -1);
         Account(entry, 1);
@@ -289,7 +298,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     private void NoteCaller(ProgramCall caller)
     {
-        Invariant.That(caller.Life > 0); // Else a snapshot would leave it out.
+        Invariant.That(caller.Life > 0, caller.Life); // Else a snapshot would leave it out.
         if (caller.Node.Index >= _callers.Length) Array.Resize(ref _callers, NodeSet.Capacity);
         _callers[caller.Node.Index] = caller;
     }
@@ -297,7 +306,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private void Account(StateEntry entry, int sign)
     {
         if (entry.Holder is not null) _held += sign;
-        Invariant.That(_held >= 0);
+        Invariant.That(_held >= 0, _held);
         Room.Count(entry, sign);
         _digest ^= StateDigest.Of(entry);
     }
@@ -315,6 +324,6 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         _results.Add(kept.Once, kept.Result);
         _resultsInOrder.Enqueue(kept);
-        Invariant.That(_results.Count == _resultsInOrder.Count);
+        Invariant.That(_results.Count == _resultsInOrder.Count, _results.Count, _resultsInOrder.Count);
     }
 }

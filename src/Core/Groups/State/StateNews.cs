@@ -18,7 +18,7 @@ internal static class StateNews
         while (others > 0 && IsMirrored(machine, changes[others - 1].Key)) others--;
         if (others < changes.Count)
         {
-            Invariant.That(others == 0 || !IsMirrored(machine, changes[0].Key));
+            Invariant.That(others == 0 || !IsMirrored(machine, changes[0].Key), others);
             var (written, removed) = (new List<StateEntry>(changes.Count), new List<StateEntry>());
             for (var i = others; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);

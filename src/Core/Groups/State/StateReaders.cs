@@ -26,7 +26,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     public void Answer(ReadState read, Effects effects)
     {
-        Invariant.That(!_watches.ContainsKey(read.Call));
+        Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
         if (read.IsWatch) _watches.Add(read.Call, read);
         if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position;
         if (read is { IsWatch: true, After: > 0 } && read.After >= _recentAfter && read.After <= machine.At.Position)
@@ -38,7 +38,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     public void End(ClientCall call)
     {
         if (!_watches.Remove(call)) _behind.Remove(call);
-        Invariant.That(!_behind.ContainsKey(call));
+        Invariant.That(!_behind.ContainsKey(call), call);
     }
 
     /// <summary>A command has been applied.</summary>
@@ -49,7 +49,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         var change = new Change(machine.At.Position, [.. machine.Changes]);
         _recent.Enqueue(change);
         if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
-        Invariant.That(_recentAfter < _recent.Peek().Revision);
+        Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches) Tell(watch, change, effects);
     }
@@ -59,7 +59,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         _recent.Clear();
         _recentAfter = machine.At.Position;
-        Invariant.That(_recentAfter > 0);
+        Invariant.That(_recentAfter > 0, _recentAfter);
         foreach (var (call, watch) in _watches) _behind.Add(call, watch);
         _watches.Clear();
         TellThoseBehind(effects);
@@ -80,14 +80,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     private void TellAll(ReadState read, Effects effects)
     {
-        Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key);
+        Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key, read.Key.Length);
         var entries = machine.Select(read.Key, read.IsPrefix).Where(entry => IsMeant(read, entry.Key));
         Tell(read, machine.At.Position, isWhole: true, entries, [], effects);
     }
 
     private void TellSince(ReadState watch, Effects effects)
     {
-        Invariant.That(watch.After >= _recentAfter); // Else the program would miss a change.
+        Invariant.That(watch.After >= _recentAfter, watch.After, _recentAfter); // Else the program would miss a change.
         Invariant.That(watch.IsWatch);
         foreach (var change in _recent)
             if (change.Revision > watch.After)
@@ -99,7 +99,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>Tells what one command has done to the entries that the program watches.</summary>
     private void Tell(ReadState watch, Change change, Effects effects)
     {
-        Invariant.That(change.Parts.Length > 0);
+        Invariant.That(change.Parts.Length > 0, change.Parts.Length);
         var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
         if (parts.Length == 0) return;
         // An entry that the command changed twice is told as the command has left it.
@@ -127,7 +127,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             away.Add(each);
         }
 
-        Invariant.That(there.Count + away.Count <= StatePiece.MaxParts);
+        Invariant.That(there.Count + away.Count <= StatePiece.MaxParts, there.Count, away.Count);
         effects.Answer(read.Call, new StateTold(revision, isWhole, false, there, away), !read.IsWatch);
 
         void MakeRoom(int needed)

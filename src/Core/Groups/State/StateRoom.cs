@@ -55,7 +55,7 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         var before = _used.GetValueOrDefault(reserve.Name);
         var after = _used[reserve.Name] = before + sign * bytes;
         _reserved += Math.Min(after, reserve.Bytes) - Math.Min(before, reserve.Bytes);
-        Invariant.That(after >= 0 && _reserved <= Bytes);
+        Invariant.That(after >= 0 && _reserved <= Bytes, after, _reserved, Bytes);
     }
 
     /// <summary>Changes that need no further shared room fit also a state that is beyond its limit.</summary>

@@ -37,7 +37,7 @@ internal static class StateValue
     /// <summary>What the entry is after an addition; null if it is no integer, or the sum does not fit.</summary>
     public static long? SumOf(StateEntry? known, in StateAction add)
     {
-        Invariant.That(add is { Kind: StateActionKind.Add, Type: StateType.Integer });
+        Invariant.That(add is { Kind: StateActionKind.Add, Type: StateType.Integer }, add.Kind, add.Type);
         if (known is { Type: not StateType.Integer }) return null;
         var sum = (Int128)IntegerOf(known?.Value ?? "0") + IntegerOf(add.Value);
         return sum < long.MinValue || sum > long.MaxValue ? null : (long)sum;

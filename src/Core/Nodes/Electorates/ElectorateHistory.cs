@@ -53,7 +53,7 @@ public sealed partial record ElectorateHistory(
     {
         ElectorateAttempt[] attempts =
             [Attempts[0], .. Attempts.Skip(1).Where(each => each.Electorate != attempt.Electorate), attempt];
-        Invariant.That(attempts.Length <= MaxAttempts);
+        Invariant.That(attempts.Length <= MaxAttempts, attempts.Length);
         return this with { Attempts = attempts };
     }
 

@@ -33,7 +33,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>Nothing comes of the proposal; the members that have accepted it need not wait for its view.</summary>
     public void GiveUp(Effects effects)
     {
-        Invariant.That(Proposal is null || Proposal.Epoch == promise.Epoch);
+        Invariant.That(Proposal is null || Proposal.Epoch == promise.Epoch, Proposal?.Epoch, promise.Epoch);
         if (Proposal is { } proposal)
             effects.Send(proposal.Propose.Members - state.Self, new Withdraw(proposal.Epoch));
         Proposal = null;
@@ -41,8 +41,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
     public void Begin(NodeSet members, Effects effects)
     {
-        Invariant.That(members.Contains(state.Self));
-        Invariant.That(Proposal is null && !state.IsListeningOrDeparted);
+        Invariant.That(members.Contains(state.Self), members, state.Self);
+        Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
         var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
@@ -60,9 +60,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// </summary>
     public void OnRepeatDue(Instant now, RepeatDue due, Effects effects)
     {
-        Invariant.That(due.Epoch <= promise.Epoch);
+        Invariant.That(due.Epoch <= promise.Epoch, due.Epoch, promise.Epoch);
         if (due.Epoch != promise.Epoch || state.View?.Id == promise.View || state.IsListeningOrDeparted) return;
-        Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null);
+        Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
         var awaited = Proposal is null ? state.PeersIn(promise.View) : Proposal.Missing - state.Self;
         if (Proposal is not null) effects.Send(awaited, Proposal.Propose);
         else SendAccept(state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited, effects);
@@ -82,7 +82,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         if (Proposal is { } proposal)
         {
-            Invariant.That(!proposal.Missing.IsEmpty);
+            Invariant.That(!proposal.Missing.IsEmpty, proposal.Epoch);
             var elapsed = now - proposal.AskedAt;
             if (elapsed >= state.Deadline(proposal.Propose.Members)) return proposal.Missing - state.Self;
             var members = state.View?.Nodes ?? NodeSet.Empty;
@@ -110,7 +110,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!state.Configured.Contains(propose.Members) || !state.Speaks.Contains(propose.Level)) return;
         // One of the two is about to take up a change; the proposer asks again soon.
         if (!state.Votes.Knows(propose) || !state.Admitted.Contains(propose.Named())) return;
-        Invariant.That(from != state.Self);
+        Invariant.That(from != state.Self, from, state.Self);
         promise.Hear(propose.Epoch);
         if (promise.IsFor(propose, from) && state.Phase == MembershipPhase.Promised)
         {
@@ -134,7 +134,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
         Proposal = null;
         GivePromise(propose, from, effects);
-        Invariant.That(promise.IsFor(propose, from)); // Else a repetition of it would be rejected.
+        // Else a repetition of it would be rejected.
+        Invariant.That(promise.IsFor(propose, from), propose.Epoch, from, promise.Epoch, promise.Founder);
         state.Tell(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
         (_promised, _promisedAt, _viewDueFrom) = (propose.Members, now, now);
@@ -187,7 +188,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (from == state.Self)
         {
             // Its own answer waited for its own disk, as the proposal did: no node is judged before it was asked.
-            Invariant.That(now < proposal.AskedAt); // The time of the others begins once.
+            Invariant.That(now < proposal.AskedAt, now, proposal.AskedAt); // The time of the others begins once.
             proposal.AskedAt = now;
             effects.After(state.Timing.Consensus, LookDue.Instance);
             effects.After(state.Deadline(proposal.Propose.Members), LookDue.Instance);
@@ -203,7 +204,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <param name="to">The founder, and each other node that has installed the promised view.</param>
     public void OnAcceptHeld(Accept accept, NodeSet to, Effects effects)
     {
-        Invariant.That(accept.Epoch <= promise.Epoch);
+        Invariant.That(accept.Epoch <= promise.Epoch, accept.Epoch, promise.Epoch);
         if (accept.Epoch != promise.Epoch || accept.Epoch == _heldEpoch) return; // One of many that were held.
         _heldEpoch = accept.Epoch;
         if (state.Phase == MembershipPhase.Promised || Proposal is not null) effects.Send(to, OwnAccept());
@@ -218,7 +219,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         if (Proposal is not { } proposal || reject.Epoch != proposal.Epoch) return false;
         if (!proposal.Propose.Members.Contains(from)) return false;
-        Invariant.That(state.Phase == MembershipPhase.Stable);
+        Invariant.That(state.Phase == MembershipPhase.Stable, state.Phase);
         promise.Hear(reject.Promised);
         GiveUp(effects);
         if (_rejections++ == 0) return true;
@@ -231,7 +232,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         if (state.Phase != MembershipPhase.Promised || withdraw.Epoch != promise.Epoch || from != promise.Founder)
             return false;
-        Invariant.That(Proposal is null);
+        Invariant.That(Proposal is null, Proposal?.Epoch);
         state.Phase = MembershipPhase.Stable;
         return true;
     }
@@ -247,7 +248,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!state.Configured.Contains(view.Nodes) || !state.Admitted.Contains(view.Remotes)) return false;
         state.Adopt(view);
         promise.Learn(view);
-        Invariant.That(Proposal is null);
+        Invariant.That(Proposal is null, Proposal?.Epoch);
         _rejections = 0;
         if (state.Votes.Install() is { } votes)
         {
@@ -266,7 +267,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// </summary>
     private bool TryComplete(Proposal proposal, Effects effects)
     {
-        Invariant.That(proposal.Epoch == promise.Epoch && promise.Founder == state.Self);
+        Invariant.That(
+            proposal.Epoch == promise.Epoch && promise.Founder == state.Self,
+            proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
         var electorates = proposal.ToElectorates(state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
@@ -279,7 +282,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return false;
         }
 
-        Invariant.That(view.Level == promise.Level); // What is in force must outlive each member.
+        // What is in force must outlive each member.
+        Invariant.That(view.Level == promise.Level, view.Level, promise.Level);
         Proposal = null;
         state.Phase = MembershipPhase.Promised;
         // To itself too: a founder that is alone has asked no other, so nothing has waited for its promise to be
@@ -310,14 +314,14 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
     private void SendAccept(NodeSet to, Effects effects)
     {
-        Invariant.That(promise.Epoch > 0 && state.Configured.Contains(to));
+        Invariant.That(promise.Epoch > 0 && state.Configured.Contains(to), promise.Epoch, state.Configured, to);
         if (!to.IsEmpty) effects.Send(to, OwnAccept(), state.Timing.Heartbeat);
     }
 
     private Accept OwnAccept()
     {
         var born = state.View?.BornOf(state.Self) ?? 0;
-        Invariant.That(born <= promise.Epoch);
+        Invariant.That(born <= promise.Epoch, born, promise.Epoch);
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
             promise.Before.Packed, state.Pair.Required, state.Electorates.Report);

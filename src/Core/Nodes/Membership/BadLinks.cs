@@ -16,7 +16,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     /// <param name="members">The peers; without any, all nodes that are heard.</param>
     public NodeSet Lossy(NodeSet members)
     {
-        Invariant.That(heard.Contains(members));
+        Invariant.That(heard.Contains(members), heard, members);
         var (peers, lossy) = (members.IsEmpty ? heard : members, NodeSet.Empty);
         foreach (var node in heard & Ends)
             if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
@@ -38,7 +38,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
     public NodeSet ExcludedFrom(View view, bool isSpent)
     {
-        Invariant.That(view.Contains(picture.Self));
+        Invariant.That(view.Contains(picture.Self), view, picture.Self);
         var members = view.Nodes;
         if (Ends.IsEmpty || !votes.AreMostlyWith(members)) return NodeSet.Empty;
         // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
@@ -61,7 +61,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     /// </summary>
     public NodeSet WorseOf(NodeSet ends, NodeSet members)
     {
-        Invariant.That(heard.Contains(ends));
+        Invariant.That(heard.Contains(ends), heard, ends);
         if (ends.Count != 2 || !(members & (picture.Hears + picture.Self)).Contains(ends)) return NodeSet.Empty;
         var (one, other) = (ends.Lowest, (ends - ends.Lowest).Lowest);
         var more = (picture.Said[one.Index].Hears - members).Count - (picture.Said[other.Index].Hears - members).Count;
@@ -70,7 +70,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
 
     private static NodeSet EndsIn(Connectivity picture)
     {
-        Invariant.That(picture.Said.Length <= NodeSet.Capacity);
+        Invariant.That(picture.Said.Length <= NodeSet.Capacity, picture.Said.Length);
         var ends = NodeSet.Empty;
         foreach (var node in NodeSet.FirstNodes(picture.Said.Length))
             if (picture.Said[node.Index].Doubts is { IsEmpty: false } doubts)
@@ -80,7 +80,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
 
     private bool IsBad(NodeId node, NodeSet members, NodeSet staying)
     {
-        Invariant.That(members.Contains(staying));
+        Invariant.That(members.Contains(staying), members, staying);
         var ends = picture.BadLinksOf(node, members, members & picture.Reachable);
         if (ends.IsEmpty) return false;
         // Silence alone may be short, but a member that loses many heartbeats proves that the others lost them too.
@@ -98,7 +98,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
 
     private bool IsInContactWithAll(NodeId node, NodeSet others)
     {
-        Invariant.That(!others.Contains(node));
+        Invariant.That(!others.Contains(node), others, node);
         if (!HeardInFullBy(node).Contains(others)) return false;
         foreach (var other in others)
             if (!HeardInFullBy(other).Contains(node))

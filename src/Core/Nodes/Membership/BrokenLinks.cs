@@ -66,12 +66,12 @@ internal sealed class BrokenLinks
             contacts[other.Index] += one;
         }
 
-        Invariant.That(members.Contains(Open | GivenUp) && !Open.Overlaps(GivenUp));
+        Invariant.That(members.Contains(Open | GivenUp) && !Open.Overlaps(GivenUp), members, Open, GivenUp);
     }
 
     private NodeSet FindAtFault(Connectivity picture, NodeSet members, NodeSet[] contacts)
     {
-        Invariant.That(members.Count > 1);
+        Invariant.That(members.Count > 1, members);
         members.MakeRoomIn(ref _troubled);
         var suspects = NodeSet.Empty;
         foreach (var node in members)
@@ -97,13 +97,13 @@ internal sealed class BrokenLinks
         foreach (var broken in _breaks)
             if (now - broken.Since >= patience)
                 ends = ends + broken.One + broken.Other;
-        Invariant.That(ends.Count != 1);
+        Invariant.That(ends.Count != 1, ends);
         return ends;
     }
 
     private Instant? SinceOf(NodeId one, NodeId other)
     {
-        Invariant.That(one.Index < other.Index);
+        Invariant.That(one.Index < other.Index, one, other);
         foreach (var broken in _earlier)
             if (broken.One == one && broken.Other == other)
                 return broken.Since;

@@ -18,7 +18,7 @@ internal sealed class Changeover
     /// <summary>A life that has begun for a change may be the first with it.</summary>
     public void OnStarted(Instant now, ClusterConfiguration configuration, Effects effects)
     {
-        Invariant.That(_end == default);
+        Invariant.That(_end == default, _end);
         if (configuration.Agreed.IsNew) Begin(now, configuration.Timing.Patience, effects);
     }
 
@@ -26,7 +26,7 @@ internal sealed class Changeover
 
     private void Begin(Instant now, TimeSpan span, Effects effects)
     {
-        Invariant.That(span > TimeSpan.Zero);
+        Invariant.That(span > TimeSpan.Zero, span);
         _end = now + span;
         effects.After(span, LookDue.Instance);
     }

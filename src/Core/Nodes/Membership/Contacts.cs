@@ -110,7 +110,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         if (!_spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
             (_nodes, _spared) = (_nodes | _spared, NodeSet.Empty);
-        Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes));
+        Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes), _nodes, self, _heard);
     }
 
     /// <summary>
@@ -136,7 +136,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     public NodeId Leader(NodeSet group)
     {
-        Invariant.That(_nodes.Contains(group));
+        Invariant.That(_nodes.Contains(group), _nodes, group);
         if (_hasEarlierRelease) return group.Lowest;
         var oldest = First(group);
         var connected = group & _precedence.MembersWith(oldest) - WithOpenBreaks;
@@ -182,7 +182,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
-        Invariant.That(_heard.Contains(Members));
+        Invariant.That(_heard.Contains(Members), _heard, Members);
         if (view is not { Level: >= DoubtsSince } || Members.IsEmpty || !HaveMostVotes(view.Nodes)
             || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
         {
@@ -201,7 +201,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     public bool LearnOfNewDisk(NodeId node)
     {
-        Invariant.That(!_spared.Overlaps(_nodes));
+        Invariant.That(!_spared.Overlaps(_nodes), _spared, _nodes);
         var isNews = !_newDisks.Contains(node);
         _newDisks += node;
         return isNews && !_spared.IsEmpty;
@@ -279,7 +279,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _broken.See(now, picture, members, _of, configuration.Timing, effects);
         HasGoneMember = !_heard.Contains(view.Nodes);
         HasLostMember = members != view.Nodes || !_broken.GivenUp.IsEmpty;
-        Invariant.That(HasLostMember || !HasGoneMember);
+        Invariant.That(HasLostMember || !HasGoneMember, Members, _nodes, _heard);
     }
 
     /// <summary>

@@ -103,7 +103,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
 
     public void OnCaughtUp(Effects effects)
     {
-        Invariant.That(_view?.Electorates is not null && _ready is null);
+        Invariant.That(_view?.Electorates is not null && _ready is null, _view, _ready is null);
         HasWon = true;
         Store(_view.Electorates.History, _view.Id, effects);
         if (_quorum is null) return;

@@ -15,7 +15,7 @@ internal sealed class ElectorateProposer(View view)
 
     public void OnReady(NodeId from, VoterReady ready, Effects effects)
     {
-        Invariant.That(view.Contains(from));
+        Invariant.That(view.Contains(from), view, from);
         _reports[from.Index] = ready;
         if (ready.Attempt != _attempt || !_awaited.Contains(from)) return;
         _awaited -= from;

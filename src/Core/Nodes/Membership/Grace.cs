@@ -18,7 +18,7 @@ internal sealed class Grace(MembershipState state)
     /// <summary>A view of the group is due. Until its time has come, an alarm is set for it.</summary>
     public bool IsOver(Instant now, NodeSet group, bool isLeftOver, Effects effects)
     {
-        Invariant.That(group.Contains(state.Self));
+        Invariant.That(group.Contains(state.Self), group, state.Self);
         // The first member to miss a dead node is left over for a moment, however long another view has been due
         // (the-first-member-to-miss-a-node-does-not-leave-the-majority).
         if (_since is null || (isLeftOver && !_wasLeftOver)) _since = now;
@@ -38,7 +38,7 @@ internal sealed class Grace(MembershipState state)
     /// </summary>
     private TimeSpan Of(NodeSet group, bool isLeftOver)
     {
-        Invariant.That(state.Contacts.Nodes.Contains(group));
+        Invariant.That(state.Contacts.Nodes.Contains(group), state.Contacts.Nodes, group);
         var timing = state.Timing;
         var grace = isLeftOver ? timing.Consensus : TimeSpan.Zero;
         if (state.IsView(group)) return state.IsRenewalDue ? grace : timing.Consensus;

@@ -22,7 +22,7 @@ internal sealed class LossyNodes(BrokenLinks broken)
     /// <param name="witnesses">The members of the owner's view that have not started again.</param>
     public NodeSet Find(Instant now, BadLinks links, NodeSet members, NodeSet witnesses, TimeSpan token)
     {
-        Invariant.That(broken.AtFault.Count <= 1);
+        Invariant.That(broken.AtFault.Count <= 1, broken.AtFault);
         var lossy = links.Lossy(members);
 
         // A member that joins has not seen the past, and would choose the other end.
@@ -40,7 +40,7 @@ internal sealed class LossyNodes(BrokenLinks broken)
 
     private void Remember(Instant now, NodeSet lossy, NodeSet withBadLinks, TimeSpan token)
     {
-        Invariant.That(withBadLinks.Contains(lossy));
+        Invariant.That(withBadLinks.Contains(lossy), withBadLinks, lossy);
         lossy.MakeRoomIn(ref _clearedAt);
         foreach (var node in _suspects | lossy)
         {

@@ -78,8 +78,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (Phase == MembershipPhase.Promised) _grace.OnPromised();
         if (_agreement.Joiners != _joiners)
             effects.Raise(new JoinersPromised(_joiners = _agreement.Joiners, View?.Id ?? ViewId.None));
-        Invariant.That(_agreement.Proposal is null || Phase == MembershipPhase.Stable);
-        Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch);
+        Invariant.That(
+            _agreement.Proposal is null || Phase == MembershipPhase.Stable, _agreement.Proposal?.Epoch, Phase);
+        Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch, View, _promise.Epoch);
     }
 
     public void Describe(StateText state)
@@ -238,7 +239,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
 
     private void OnStarted(Instant now, Started started, Effects effects)
     {
-        Invariant.That(View is null);
+        Invariant.That(View is null, View);
         _state.Incarnation = started.Incarnation;
         _state.Speaks = started.Speaks;
         _promise.Restore(started);
@@ -309,7 +310,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>
     private void Await(NodeId leader, NodeSet group, Instant now, Effects effects)
     {
-        Invariant.That(leader != _state.Self && group.Contains(leader));
+        Invariant.That(leader != _state.Self && group.Contains(leader), leader, _state.Self, group);
         // The leader may wait for a broken link, and then spend the whole deadline on a proposal that fails
         // (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And behind such a link the leader may know of a
         // member that this node takes for gone.
@@ -338,7 +339,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
 
     private void Refuse(NodeSet nodes, Instant now, Effects effects)
     {
-        Invariant.That(!nodes.Contains(_state.Self));
+        Invariant.That(!nodes.Contains(_state.Self), nodes, _state.Self);
         foreach (var node in nodes) _state.Refusals.Add(node, now, effects);
     }
 }

@@ -105,8 +105,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void See(Connectivity connectivity)
     {
-        Invariant.That(connectivity.Self == self);
-        Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
+        Invariant.That(connectivity.Self == self, connectivity.Self, self);
+        Invariant.That(
+            connectivity.Said[self.Index].Incarnation == Incarnation,
+            connectivity.Said[self.Index].Incarnation, Incarnation);
         _withRemotes = connectivity;
         // Remote nodes have no say in which nodes are members. And liveness may have yet to learn of a removal.
         var hasOthers = !Latest.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
@@ -127,14 +129,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void Take(NodesDismissed dismissed)
     {
-        Invariant.That(!dismissed.Nodes.Contains(self));
+        Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
         if (_withRemotes is { } picture) See(picture);
     }
 
     public void Take(ClusterConfiguration next)
     {
-        Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self));
+        Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self), next.MemberNodes, View, self);
         var last = Latest;
         _added |= next.AllNodes - last.AllNodes;
         IsOutdated |= View is { } view && (view.Level < Reconfigured.InViewLevel || next.Quorum != last.Quorum
@@ -163,8 +165,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void Take(RemotesWanted wanted)
     {
-        Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes));
-        Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self)); // This node asks, so it yields too.
+        Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes), Latest.RemoteNodes, wanted.Nodes);
+        // This node asks, so it yields too.
+        Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         (_remotes, Yielding) = (wanted.Nodes, wanted.Yielding);
         IsSpent |= wanted.Outdated == View?.Id;
     }
@@ -176,7 +179,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         foreach (var member in members)
         {
             lives[member.Index] = LifeOf(member);
-            Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
+            Invariant.That(lives[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
         if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members) || Contacts.CanFound(members)
@@ -191,9 +194,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void Adopt(View view)
     {
-        Invariant.That(!IsListeningOrDeparted);
-        Invariant.That(view.Contains(self) && view.IncarnationOf(self) == Incarnation);
-        Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0);
+        Invariant.That(!IsListeningOrDeparted, Phase);
+        Invariant.That(
+            view.Contains(self) && view.IncarnationOf(self) == Incarnation,
+            view, self, view.LastLifeOf(self), Incarnation);
+        Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0, view, View);
         View = view;
         (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest));
         Electorates.OnInstalled(view);
@@ -225,7 +230,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         }
 
         var group = Contacts.OwnGroup(out isLeftOver);
-        Invariant.That(group.Contains(self) && Configured.Contains(group));
+        Invariant.That(group.Contains(self) && Configured.Contains(group), group, self, Configured);
         return group;
     }
 
@@ -244,7 +249,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>Whether these are the nodes of the view, in their present lives.</summary>
     public bool IsView(NodeSet group)
     {
-        Invariant.That(group.Contains(self));
+        Invariant.That(group.Contains(self), group, self);
         if (View is not { } view || view.Nodes != group) return false;
         for (var i = 0; i < view.Members.Count; i++)
             if (view.Members[i].Incarnation != LifeOf(view.Members[i].Node))
@@ -276,7 +281,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>The peers in contact that say that they have installed this view.</summary>
     public NodeSet PeersIn(ViewId view)
     {
-        Invariant.That(view != ViewId.None);
+        Invariant.That(view != ViewId.None, view);
         var peers = NodeSet.Empty;
         if (Connectivity is { } picture)
             foreach (var node in picture.Reachable - self)
@@ -317,8 +322,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </summary>
     public void Tell(int level, Effects effects)
     {
-        Invariant.That(Speaks.Contains(level));
-        Invariant.That((Beacon & ViewId.Spent) == 0); // No founder has that bit.
+        Invariant.That(Speaks.Contains(level), Speaks, level);
+        Invariant.That((Beacon & ViewId.Spent) == 0, Beacon); // No founder has that bit.
         // A leader that misses the news of a broken link would renew the view in vain with every round trip
         // (a-member-that-loses-packets-is-excluded-alone, a-view-is-not-renewed-again-while-a-link-stays-broken).
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;

@@ -17,7 +17,7 @@ internal sealed class Precedence(NodeSet configured)
     /// <param name="isNew">Members that have yet to install the view are about to.</param>
     public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow, Majorities votes)
     {
-        Invariant.That(nodes.Contains(picture.Self));
+        Invariant.That(nodes.Contains(picture.Self), nodes, picture.Self);
         nodes.MakeRoomIn(ref _places);
         Majority = NodeSet.Empty;
         foreach (var node in nodes)

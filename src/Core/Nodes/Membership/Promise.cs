@@ -47,7 +47,7 @@ internal sealed class Promise(NodeSet configured)
 
     public void Restore(Started started)
     {
-        Invariant.That(Epoch == 0);
+        Invariant.That(Epoch == 0, Epoch);
         Level = HighestLevel = started.Level;
         foreach (var record in started.Records)
         {
@@ -68,7 +68,7 @@ internal sealed class Promise(NodeSet configured)
     {
         configured |= nodes;
         configured.MakeRoomIn(ref _lastSeen);
-        Invariant.That(_lastSeen.Length <= NodeSet.Capacity);
+        Invariant.That(_lastSeen.Length <= NodeSet.Capacity, _lastSeen.Length);
     }
 
     /// <summary>Whether it is the very proposal that was promised last.</summary>
@@ -87,23 +87,25 @@ internal sealed class Promise(NodeSet configured)
 
     public void Give(Propose propose, NodeId founder, Effects effects)
     {
-        Invariant.That(propose.Epoch > Epoch);
-        Invariant.That(configured.Contains(founder) && configured.Contains(propose.Members));
+        Invariant.That(propose.Epoch > Epoch, propose.Epoch, Epoch);
+        Invariant.That(
+            configured.Contains(founder) && configured.Contains(propose.Members), configured, founder, propose.Members);
         if (founder != Founder || propose.LifeOf(founder) != FounderLife) Before = View;
         Epoch = propose.Epoch;
         Founder = founder;
         FounderLife = propose.LifeOf(founder);
         LifeList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
-        Invariant.That(Before.Epoch < Epoch);
-        Invariant.That(Level <= HighestLevel); // Else the next proposal could be below what this node promised.
+        Invariant.That(Before.Epoch < Epoch, Before.Epoch, Epoch);
+        // Else the next proposal could be below what this node promised.
+        Invariant.That(Level <= HighestLevel, Level, HighestLevel);
         Write(effects);
     }
 
     /// <summary>The members of the view have told this node all that it may have forgotten.</summary>
     public void CatchUp(Effects effects)
     {
-        Invariant.That(IsNew && Epoch > 0);
+        Invariant.That(IsNew && Epoch > 0, IsNew, Epoch);
         IsNew = false;
         Write(effects);
     }
@@ -111,7 +113,7 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>Writes the same again, so that liveness learns how long the next promise may take.</summary>
     public void TryDisk(Effects effects)
     {
-        Invariant.That(Level <= HighestLevel);
+        Invariant.That(Level <= HighestLevel, Level, HighestLevel);
         Write(effects);
         effects.Raise(DiskAnswered.Instance);
     }
@@ -119,7 +121,7 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>The members of an installed view know of newer lives.</summary>
     public void Learn(View view)
     {
-        Invariant.That(view.Id.Epoch <= Epoch);
+        Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
         LifeList.Merge(_lastSeen, view.LastSeen);
     }
 

@@ -20,7 +20,9 @@ internal sealed class Proposal(Propose propose)
 
     public void Add(NodeId from, Accept accept)
     {
-        Invariant.That(Missing.Contains(from) && accept.Epoch == Epoch && accept.Level == propose.Level);
+        Invariant.That(
+            Missing.Contains(from) && accept.Epoch == Epoch && accept.Level == propose.Level,
+            Missing, from, (accept.Epoch, accept.Level), (Epoch, propose.Level));
         _accepts[from.Index] = accept;
         Missing -= from;
     }
@@ -33,18 +35,18 @@ internal sealed class Proposal(Propose propose)
     /// <param name="yielding">Members that cannot lead well now, and so count as the youngest.</param>
     public View ToView(NodeId founder, NodeSet yielding, ViewElectorates? electorates)
     {
-        Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder));
+        Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder), Missing, propose.Members, founder);
         var kept = _accepts[founder.Index]?.View ?? 0;
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
         var (isNext, required) = (true, NodeSet.Empty);
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last life of a node would let an old confirmation that it is off count again.
-        Invariant.That(lastSeen.Length >= propose.Members.IndexLimit);
+        Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
         var ordered = new List<Member>(propose.Members.Count);
         foreach (var node in propose.Members)
         {
             var accept = _accepts[node.Index];
-            Invariant.That(accept is not null);
+            Invariant.That(accept is not null, propose.Members, Missing);
             LifeList.Merge(lastSeen, accept.LastSeen);
             isNext &= accept.Before <= kept;
             required |= accept.Required;
@@ -53,7 +55,7 @@ internal sealed class Proposal(Propose propose)
         }
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
-        Invariant.That(ordered.Count == propose.Members.Count);
+        Invariant.That(ordered.Count == propose.Members.Count, ordered.Count, propose.Members.Count);
         var id = new ViewId(Epoch, founder);
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
         if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
@@ -74,7 +76,7 @@ internal sealed class Proposal(Propose propose)
     /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>
     private NodeSet RemotesIn(ulong[] lastSeen)
     {
-        Invariant.That(lastSeen.Length >= propose.Lives.Count);
+        Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
         var named = NodeSet.Empty;
         for (var i = 0; i < propose.Lives.Count && propose.Level >= MembershipState.RemotesSince; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])

@@ -24,12 +24,12 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
         configured |= nodes;
         configured.MakeRoomIn(ref _until);
         configured.MakeRoomIn(ref _count);
-        Invariant.That(_until.Length == _count.Length);
+        Invariant.That(_until.Length == _count.Length, _until.Length, _count.Length);
     }
 
     public void Add(NodeId node, Instant now, Effects effects)
     {
-        Invariant.That(configured.Contains(node));
+        Invariant.That(configured.Contains(node), configured, node);
         var span = new TimeSpan(First.Ticks << Math.Min(_count[node.Index]++, MaxDoublings));
         _until[node.Index] = now + span;
         Nodes += node;
@@ -39,7 +39,7 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     /// <summary>They took part: what they did not do before is forgotten.</summary>
     public void Forgive(NodeSet nodes)
     {
-        Invariant.That(configured.Contains(nodes));
+        Invariant.That(configured.Contains(nodes), configured, nodes);
         Nodes -= nodes;
         foreach (var node in nodes) _count[node.Index] = 0;
     }
@@ -50,6 +50,6 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
         foreach (var node in Nodes)
             if (_until[node.Index] <= now)
                 Nodes -= node;
-        Invariant.That(configured.Contains(Nodes));
+        Invariant.That(configured.Contains(Nodes), configured, Nodes);
     }
 }

@@ -129,14 +129,14 @@ public sealed partial record View(
         foreach (var member in _members)
             if (member.Node == node)
                 return member.Incarnation;
-        Invariant.That(!Contains(node)); // A copy with other members would keep the set of the old ones.
+        Invariant.That(!Contains(node), this, node); // A copy with other members would keep the set of the old ones.
         return 0;
     }
 
     /// <summary>The members that are not known to have started again.</summary>
     public NodeSet InSameLifeAs(Connectivity picture)
     {
-        Invariant.That(Contains(picture.Self));
+        Invariant.That(Contains(picture.Self), this, picture.Self);
         var same = NodeSet.Empty;
         foreach (var member in _members)
             if (picture.LifeOf(member.Node) <= member.Incarnation)

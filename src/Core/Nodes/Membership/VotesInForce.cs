@@ -29,7 +29,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
 
     public void Take(ClusterConfiguration next)
     {
-        Invariant.That(next.MemberNodes.Overlaps(_inForce.Members));
+        Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);
         _next = hash == _inForce.Hash ? null : new Choice(next, hash);
         if (_next is null) _inForce = new Choice(next, hash);
@@ -39,7 +39,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     public bool AreDue(NodeSet peers, Connectivity? picture)
     {
         if (_next is not { } next) return false;
-        Invariant.That(next.Hash != _inForce.Hash);
+        Invariant.That(next.Hash != _inForce.Hash, next.Hash, _inForce.Hash);
         // The only node of a cluster would give up its quorum for a node that has yet to come.
         if (peers.IsEmpty && _inForce.Members.Count == 1
             && !new Votes(next.Configuration.Nodes).AreMostlyWith(_inForce.Members)) return false;
@@ -68,9 +68,9 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     /// <returns>The configuration with the promised votes.</returns>
     public ClusterConfiguration Promise(Propose propose)
     {
-        Invariant.That(Knows(propose));
+        Invariant.That(Knows(propose), propose.Epoch, propose.Members);
         _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
-        Invariant.That(_promised.Value.Members.Contains(propose.Members));
+        Invariant.That(_promised.Value.Members.Contains(propose.Members), _promised.Value.Members, propose.Members);
         return _promised.Value.Configuration;
     }
 

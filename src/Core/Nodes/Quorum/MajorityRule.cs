@@ -14,7 +14,7 @@ public sealed class MajorityRule(IReadOnlyList<NodeConfiguration> nodes) : IQuor
     public bool IsQuorate(NodeSet members)
     {
         var votes = _votes.Of(members);
-        Invariant.That(votes < 2 * Needed); // Else two disjoint sets could each have enough.
+        Invariant.That(votes < 2 * Needed, votes, Needed); // Else two disjoint sets could each have enough.
         return votes >= Needed;
     }
 }

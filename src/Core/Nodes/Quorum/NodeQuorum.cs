@@ -109,7 +109,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 _generation = started.Generation;
                 break;
             case ViewInstalled installed:
-                Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0);
+                Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
                 View = installed.View;
                 // The new view may know a later life of a node that was off: fencing says anew which nodes are.
                 _knownOff = NodeSet.Empty;
@@ -142,13 +142,13 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 Decide(effects);
                 break;
             case NodesKnownOff off:
-                Invariant.That(off.Nodes.Contains(off.Fenced));
+                Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
                 _knownOff = off.Nodes;
                 Decide(effects);
                 break;
         }
 
-        Invariant.That(!IsWaiting || (_waitForAll && !IsQuorate));
+        Invariant.That(!IsWaiting || (_waitForAll && !IsQuorate), _waitForAll, IsQuorate, View);
     }
 
     public void Describe(StateText state)
@@ -201,7 +201,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     private void Decide(Effects effects)
     {
         if (View is null) return;
-        Invariant.That(_configured.Contains(View.Nodes));
+        Invariant.That(_configured.Contains(View.Nodes), _configured, View.Nodes);
         var mayWin = (Ruling is { } ruling ? !ruling.IsLost && !Voters(View).IsEmpty : _rule.IsQuorate(Voters(View)))
             && View.Nodes.Contains(View.Required) && !HasStoodDown;
         var hasVotes = mayWin && _missingVotes.Count == 0;
@@ -223,7 +223,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Invariant.That(View is not null);
         if (decided == _decided) return;
         // Waiting only ends, and the rule is pure: within a view quorum is gained and never lost.
-        Invariant.That(decided.Quorate || !IsQuorate || _decided?.View.Id != View.Id);
+        Invariant.That(decided.Quorate || !IsQuorate || _decided?.View.Id != View.Id, _decided?.View, View);
         _decided = decided;
         if (decided.Quorate && !View.Newcomers.IsEmpty) effects.Raise(new PastIsKnown(View.Id));
         effects.Raise(decided);
@@ -236,7 +236,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// </summary>
     private NodeSet Voters(View view)
     {
-        Invariant.That(view.Nodes.Contains(view.Newcomers));
+        Invariant.That(view.Nodes.Contains(view.Newcomers), view.Nodes, view.Newcomers);
         var remembering = view.Nodes - view.Newcomers;
         return (remembering.IsEmpty && _generation is null) || view.Nodes == _configured ? view.Nodes : remembering;
     }

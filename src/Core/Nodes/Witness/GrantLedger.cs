@@ -54,7 +54,7 @@ internal sealed partial record GrantLedger(
     /// <summary>Adds an eligible claim, and drops the grants that can no longer refuse any.</summary>
     public GrantLedger With(PartitionReport report)
     {
-        Invariant.That(report.Claim is not null && report.Generation >= Generation);
+        Invariant.That(report.Claim is not null && report.Generation >= Generation, report.Generation, Generation);
         if (HasGranted(report)) return this;
         var grants = In(report.Generation).Grants.ToList();
 

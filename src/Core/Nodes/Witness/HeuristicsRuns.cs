@@ -38,7 +38,7 @@ internal sealed class HeuristicsRuns(Func<long> nextCall)
 
     public void OnReply(HeuristicsReply reply, Effects effects)
     {
-        Invariant.That(_isRunning && reply.Id == _call);
+        Invariant.That(_isRunning && reply.Id == _call, reply.Id, _call);
         _isRunning = false;
         if (_isOutdated)
         {

@@ -55,7 +55,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         (IsDue, _call, _askedAt) = (false, nextCall(), now);
         _writer.Clear();
         Codec.Encode(new QuorumSector(beat, poll.Report, Wanted), _writer);
-        Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes);
+        Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
         effects.Ask(new QuorumDiskCall(_call, path, _identity, new Payload(_writer.Written.ToArray()), timeout));
     }

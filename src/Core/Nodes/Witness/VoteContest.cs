@@ -33,7 +33,7 @@ internal sealed class VoteContest
     /// <summary>Judges the last report of that node.</summary>
     public VoteVerdict Judge(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
     {
-        Invariant.That(_connected.Contains(node));
+        Invariant.That(_connected.Contains(node), _connected, node);
         var (report, _, trustedAt, claimedAt) = _reporters[node.Index];
         var verdict = ledger.Check(report, identity);
         if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;

@@ -118,39 +118,6 @@ public sealed class Fencer : IFencing, IDescribed
             case Started started:
                 OnStarted(started, effects);
                 break;
-            case Message or ResourcesLeftRunning or LeaseChanged:
-                StepMessages(input, effects);
-                break;
-            default:
-                StepAlarms(input, effects);
-                break;
-        }
-
-        _orders.Settle(effects);
-        _attempts.TellBarred(effects);
-        _backlog.Offer(_configuration, effects);
-        Invariant.That(!KnownOff.Contains(_self));
-        // The manager recovers nothing before it was told about its own view.
-        Invariant.That(_off.View is null || _attempts.Told.View == _off.View.Id);
-    }
-
-    public void Describe(StateText state)
-    {
-        state.Add("wanted", _attempts.Wanted);
-        state.Add("known off", KnownOff);
-        foreach (var attempt in _attempts.All)
-            state.Add(
-                $"attempt on {state.NameOf(attempt.Target)}",
-                $"number {attempt.Number}, id {attempt.Id}, life {attempt.Life}, "
-                + (attempt.IsExecuting ? $"executing on {state.NameOf(attempt.Executor)}" : "waiting"));
-        foreach (var fact in _off.Facts)
-            state.Add($"off: {state.NameOf(fact.Node)}", $"every life up to {fact.Life} ({fact.Reason})");
-    }
-
-    private void StepMessages(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
             case FenceExecute execute:
                 if (!_access.TryHold((input.From, execute), execute.Target, _configuration, effects))
                     OnFenceExecute(input.Now, input.From, execute, effects);
@@ -187,13 +154,6 @@ public sealed class Fencer : IFencing, IDescribed
                     && _access.TryHold(request, target, _configuration, effects);
                 if (!isHeld) OnFenceNode(input.Now, request, effects);
                 break;
-        }
-    }
-
-    private void StepAlarms(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
             case FenceDue due:
                 _attempts.OnDue(input.Now, due, effects);
                 break;
@@ -226,6 +186,26 @@ public sealed class Fencer : IFencing, IDescribed
                 Report(input.Now, _execution.OnHeld(input.Now, call), effects);
                 break;
         }
+
+        _orders.Settle(effects);
+        _attempts.TellBarred(effects);
+        _backlog.Offer(_configuration, effects);
+        Invariant.That(!KnownOff.Contains(_self));
+        // The manager recovers nothing before it was told about its own view.
+        Invariant.That(_off.View is null || _attempts.Told.View == _off.View.Id);
+    }
+
+    public void Describe(StateText state)
+    {
+        state.Add("wanted", _attempts.Wanted);
+        state.Add("known off", KnownOff);
+        foreach (var attempt in _attempts.All)
+            state.Add(
+                $"attempt on {state.NameOf(attempt.Target)}",
+                $"number {attempt.Number}, id {attempt.Id}, life {attempt.Life}, "
+                + (attempt.IsExecuting ? $"executing on {state.NameOf(attempt.Executor)}" : "waiting"));
+        foreach (var fact in _off.Facts)
+            state.Add($"off: {state.NameOf(fact.Node)}", $"every life up to {fact.Life} ({fact.Reason})");
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)

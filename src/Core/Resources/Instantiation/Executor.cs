@@ -121,19 +121,6 @@ public sealed class Executor : IInstantiation, IDescribed
             case LeavingWithQuorum:
                 _resources.IsQuorumEnding = true;
                 break;
-            default:
-                StepEvents(input, effects);
-                break;
-        }
-
-        _expiry.AfterStep(effects);
-        _detach.AfterStep(effects);
-    }
-
-    private void StepEvents(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
             case Started started:
                 _watch.Begin(input.Now, started);
                 OnStarted(started, effects);
@@ -180,19 +167,6 @@ public sealed class Executor : IInstantiation, IDescribed
             case NodeNewsWanted news:
                 _resources.IsPublished = news.IsWanted;
                 break;
-            case Message:
-                StepOrders(input, effects);
-                break;
-            case Alarm:
-                StepAlarms(input, effects);
-                break;
-        }
-    }
-
-    private void StepOrders(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
             case RunAction action:
                 _orders.Take(input.From, action, effects);
                 break;
@@ -214,13 +188,6 @@ public sealed class Executor : IInstantiation, IDescribed
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
                 _reconciler.OnStopOrphan(order, effects);
                 break;
-        }
-    }
-
-    private void StepAlarms(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
             case ProbeAgainDue due:
                 _calls.OnProbeAgainDue(due, effects);
                 break;
@@ -238,6 +205,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 _expiry.OnStopAgainDue(due, effects);
                 break;
         }
+
+        _expiry.AfterStep(effects);
+        _detach.AfterStep(effects);
     }
 
     private void OnStarted(Started started, Effects effects)
