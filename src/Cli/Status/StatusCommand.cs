@@ -41,6 +41,9 @@ internal static class StatusCommand
         {
             try
             {
+                // The first socket that is found stays. Else another node that starts on this machine, or the socket
+                // that it leaves behind, would take the watch away from its cluster.
+                socket ??= LocalNode.PathOf(null);
                 var status = await ReadAsync(socket, format, stop);
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };

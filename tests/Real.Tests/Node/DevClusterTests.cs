@@ -38,9 +38,14 @@ public sealed class DevClusterTests : IDisposable
             0, "done", "resource create web ocf:test:daemon op monitor interval=1 --group site --unchecked");
         var daemon = DaemonOn("n1");
         await UntilServedAsync(dev, "n1", "running/site", "site is running on n1");
+        // A fenced node is back in two seconds. If n2 is held up for that long, n1 would be as good a place again.
+        await ExpectAsync(0, "done", "resource update site meta resource-stickiness=10");
+        await ExpectAsync(0, "done", "constraint location site prefers n2=5");
         await ExpectAsync(0, "n1: off", "fence n1");
         Assert.True(Patience.IsGone(daemon));
-        await Patience.UntilAsync(() => watch.Output.Contains("Started n2"), "the watch shows the failover");
+        await ExpectAsync(0, "true", "wait owner(web)==n2 --timeout 300");
+        await Patience.UntilAsync(() => watch.Output.Contains("Started n2") || watch.HasExited, "the watch shows it");
+        Assert.False(watch.HasExited, $"{watch}");
         await ExpectAsync(0, "true", "wait member(n1) --timeout 300");
         await UntilServedAsync(dev, "n1", "health", "n1 has quorum");
         await ExpectAsync(0, "done", "constraint location site prefers n1=100");
