@@ -6,6 +6,7 @@ namespace Ocf.Kernel;
 /// <summary>Asserts what only a bug of ours can break, in release builds too; never what the world may do.</summary>
 public static class Invariant
 {
+    [OverloadResolutionPriority(5)]
     public static void That(
         [DoesNotReturnIf(false)] bool condition,
         [CallerArgumentExpression(nameof(condition))] string text = "",
@@ -16,8 +17,10 @@ public static class Invariant
 
     /// <summary>
     /// Also prints the values. A real node has no seed to replay, so its log is all that a report of the bug can show.
-    /// They are computed even where the condition holds. Name no string, and nothing that holds a client's data.
+    /// They are computed even where the condition holds. Name nothing that holds a client's data. The priorities keep a
+    /// last value that is a string from being taken for the text; as the first value it is the text.
     /// </summary>
+    [OverloadResolutionPriority(1)]
     internal static void That<TA>(
         [DoesNotReturnIf(false)] bool condition, TA a,
         [CallerArgumentExpression(nameof(condition))] string text = "",
@@ -27,6 +30,7 @@ public static class Invariant
         if (!condition) Fail(text, member, (nameOfA, a));
     }
 
+    [OverloadResolutionPriority(2)]
     internal static void That<TA, TB>(
         [DoesNotReturnIf(false)] bool condition, TA a, TB b,
         [CallerArgumentExpression(nameof(condition))] string text = "",
@@ -37,6 +41,7 @@ public static class Invariant
         if (!condition) Fail(text, member, (nameOfA, a), (nameOfB, b));
     }
 
+    [OverloadResolutionPriority(3)]
     internal static void That<TA, TB, TC>(
         [DoesNotReturnIf(false)] bool condition, TA a, TB b, TC c,
         [CallerArgumentExpression(nameof(condition))] string text = "",
@@ -48,6 +53,7 @@ public static class Invariant
         if (!condition) Fail(text, member, (nameOfA, a), (nameOfB, b), (nameOfC, c));
     }
 
+    [OverloadResolutionPriority(4)]
     internal static void That<TA, TB, TC, TD>(
         [DoesNotReturnIf(false)] bool condition, TA a, TB b, TC c, TD d,
         [CallerArgumentExpression(nameof(condition))] string text = "",

@@ -229,7 +229,7 @@ public sealed class GroupQuorum : IComponent
 
     private void Decide(string group, bool isOwn, Effects effects)
     {
-        Invariant.That(_groups.ContainsKey(group), group);
+        Invariant.That(_groups.ContainsKey(group), _groups.Count, group);
         var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
         var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
         var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;

@@ -166,7 +166,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
 
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
         Invariant.That(
-            entry is not null && (hold.Told != HoldState.Held || !isWaiting), entry is null, hold.Told, isWaiting);
+            entry is not null && (hold.Told != HoldState.Held || !isWaiting), hold.Told, isWaiting);
         if (hold.Told == state) return;
         _holds[number] = hold with { Told = state };
         var token = isWaiting ? 0 : entry.Created;

@@ -183,7 +183,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnRestartWanted(wanted, effects);
                 break;
             case ReloadWanted wanted when _resources.TryTake(input.From, wanted):
-                if (_resources.Find(wanted.Resource) is { } changed) _reconciler.OnReloadWanted(changed, effects);
+                if (_resources.Find(wanted.Resource) is { } reloaded) _reconciler.OnReloadWanted(reloaded, effects);
                 break;
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
                 _reconciler.OnStopOrphan(order, effects);
