@@ -66,6 +66,16 @@ public sealed partial class TreeTests
         "Add it with `dotnet sln add`:");
 
     [Fact]
+    public void A_project_with_a_public_type_lists_its_api() => SourceTree.AssertNone(
+        from source in SourceTree.Product
+        where source.Lines.Any(line => line.StartsWith("public "))
+        let project = source.Path.Split('/')[1]
+        where project != "Generator" // The compiler finds only a public generator, and no program calls it.
+        where !File.Exists(Path.Combine(SourceTree.Root, "src", project, "PublicAPI.Shipped.txt"))
+        select source.Path,
+        "Make the type internal, or give its project PublicAPI.Shipped.txt and PublicAPI.Unshipped.txt:");
+
+    [Fact]
     public void Every_package_has_one_exact_version() => SourceTree.AssertNone(
         from line in SourceTree.Read("Directory.Packages.props").Split('\n')
         where line.Contains("PackageVersion ") && line.AsSpan().ContainsAny("*[],()")
