@@ -36,6 +36,8 @@ internal static class ProtoFile
         _ => (field.Default is null ? "" : "optional ") + field.Form.Proto,
     };
 
+    public static string LineOf(Field field) => $"{TypeOf(field)} {Words.Snake(field.Name)} = {field.Number};";
+
     private static void AddNumbers(List<string> lines)
     {
         lines.Add("// The number before the fields of each message and record, as a varint.");
@@ -54,8 +56,7 @@ internal static class ProtoFile
         lines.Add("");
         lines.Add($"message {type.Name} {{");
         if (type.Retired.Count > 0) lines.Add($"  reserved {string.Join(", ", type.Retired)};");
-        foreach (var field in type.Fields)
-            lines.Add($"  {TypeOf(field)} {Words.Snake(field.Name)} = {field.Number};");
+        foreach (var field in type.Fields) lines.Add($"  {LineOf(field)}");
         lines.Add("}");
     }
 

@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using static Ocf.Tests.LabRuns;
 
 namespace Ocf.Tests;
@@ -7,11 +8,16 @@ namespace Ocf.Tests;
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Git, Need.History)]
 public sealed class LabUpgradeTests(ITestOutputHelper output)
 {
-    [Fact]
-    public async Task Nodes_of_an_earlier_release_are_upgraded_one_by_one_while_machines_crash()
+    [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]
+    public async Task Nodes_of_an_earlier_release_are_upgraded_one_by_one_while_machines_crash(string release)
     {
-        await Releases.BuildEarlierAsync();
-        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("upgrade.yaml"));
+        await Releases.BuildAsync(release);
+        using var folder = new TemporaryFolder();
+        await File.WriteAllTextAsync(
+            folder.At("upgrade.yaml"),
+            File.ReadAllText(Scenario("upgrade.yaml"))
+                .Replace("$old", $"{Releases.LevelOf(release)}").Replace("$new", $"{ProtocolLevel.Newest}"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", folder.At("upgrade.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         foreach (var node in (string[])["n1", "n2", "n3"])

@@ -1,8 +1,9 @@
+# LabUpgradeTests puts protocol levels in the place of $old and $new.
 ocf: 1
 name: upgrade
 summary: Three nodes of an earlier release are upgraded one after the other. Once the first one is, the machine that runs the resources crashes.
 limit: 4m
-protocol-levels: {from: 2, to: 3}
+protocol-levels: {from: $old, to: $new}
 
 cluster:
   nodes: [n1, n2, n3]
@@ -39,6 +40,6 @@ expect:
   always:
     - {id: no-split-brain, that: "active(store) <= 1 and active(httpd) <= 1"}
   eventually:
-    - {id: new-level, that: "done(others) and level(n1) == 3 and level(n2) == 3 and level(n3) == 3", after: first, within: 3m, hold: 2s}
+    - {id: new-level, that: "done(others) and level(n1) == $new and level(n2) == $new and level(n3) == $new", after: first, within: 3m, hold: 2s}
   sometimes:
-    - {id: failover-between-releases, that: "fenced(any) and running(web) and level(n1) == 2", during: first}
+    - {id: failover-between-releases, that: "fenced(any) and running(web) and level(n1) == $old", during: first}

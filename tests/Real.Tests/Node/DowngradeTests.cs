@@ -13,10 +13,10 @@ public sealed class DowngradeTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
-    public async Task A_store_of_a_newer_level_is_refused_and_left_as_it_is()
+    [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]
+    public async Task A_store_of_a_newer_level_is_refused_and_left_as_it_is(string release)
     {
-        var earlier = await PrepareAsync("only");
+        var earlier = await PrepareAsync(release, "only");
         using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, Risen);
@@ -31,10 +31,10 @@ public sealed class DowngradeTests : IDisposable
         Assert.Equal(before, Contents());
     }
 
-    [Fact]
-    public async Task An_upgrade_can_be_taken_back_while_another_node_lacks_it()
+    [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]
+    public async Task An_upgrade_can_be_taken_back_while_another_node_lacks_it(string release)
     {
-        var earlier = await PrepareAsync("only", "another");
+        var earlier = await PrepareAsync(release, "only", "another");
         using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, "only coordinates");
@@ -45,14 +45,14 @@ public sealed class DowngradeTests : IDisposable
         await SaysAsync(older, "only coordinates");
     }
 
-    [Fact]
-    public async Task An_upgrade_of_all_nodes_can_be_taken_back_while_the_level_is_held()
+    [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]
+    public async Task An_upgrade_of_all_nodes_can_be_taken_back_while_the_level_is_held(string release)
     {
-        const int Held = ProtocolLevel.Newest - 1;
-        var earlier = await PrepareAsync("only");
-        using (var newer = Start(OcfProgram.Tested, "--max-protocol-level", $"{Held}"))
+        var held = Releases.LevelOf(release);
+        var earlier = await PrepareAsync(release, "only");
+        using (var newer = Start(OcfProgram.Tested, "--max-protocol-level", $"{held}"))
         {
-            await SaysAsync(newer, $"the cluster is at protocol level {Held}");
+            await SaysAsync(newer, $"the cluster is at protocol level {held}");
             await new Client.Cluster(_folder.At("s")).State.SetAsync("written", "by the newer one");
         }
 
@@ -69,9 +69,9 @@ public sealed class DowngradeTests : IDisposable
     }
 
     /// <returns>The program of the earlier release.</returns>
-    private async Task<string> PrepareAsync(params string[] nodes)
+    private async Task<string> PrepareAsync(string release, params string[] nodes)
     {
-        var release = await Releases.BuildEarlierAsync();
+        var built = await Releases.BuildAsync(release);
         var id = Environment.ProcessId;
         var lines = nodes.Select((node, i) =>
             $"  {node}: {{address: 127.{47 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
@@ -79,7 +79,7 @@ public sealed class DowngradeTests : IDisposable
             _folder.At("cluster.yaml"),
             $"name: few\nkey-file: key\nnodes:\n{string.Concat(lines)}properties: {{fencing-enabled: false}}\n");
         using var made = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"));
-        return release.Program;
+        return built.Program;
     }
 
     private OcfProgram Start(string program, params string[] options) => new(

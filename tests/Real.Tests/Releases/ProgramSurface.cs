@@ -70,6 +70,13 @@ internal sealed partial class ProgramSurface
         return surface._keys;
     }
 
+    public static SortedSet<string> KeysOf(params (string Output, string Json)[] outputs)
+    {
+        var surface = new ProgramSurface();
+        foreach (var (output, json) in outputs) surface.Add(output, json);
+        return surface._keys;
+    }
+
     /// <summary>Which project has it depends on the release.</summary>
     private static string GoldenOf(string tree, string name) => Directory.GetDirectories($"{tree}/tests")
         .Select(project => $"{project}/{name}.verified.txt").Single(File.Exists);

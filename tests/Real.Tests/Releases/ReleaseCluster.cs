@@ -13,6 +13,9 @@ namespace Ocf.Tests;
 /// </summary>
 internal sealed class ReleaseCluster : IDisposable
 {
+    /// <summary>A recorded store names its ports, which another test may have by now on the usual address.</summary>
+    public const string RecordedAddress = "127.61.0.1";
+
     private const string Agent = """
         state=$OCF_ROOT/$OCF_RESOURCE_INSTANCE.runs
         case $1 in
@@ -40,8 +43,13 @@ internal sealed class ReleaseCluster : IDisposable
     private readonly Dictionary<string, OcfProgram> _nodes = [];
 
     public ReleaseCluster(params string[] nodes)
+        : this("127.0.0.1", nodes)
     {
-        var addresses = nodes.Select(node => $"{node}: {{address: 127.0.0.1, port: {FreePort.Take()}}}");
+    }
+
+    public ReleaseCluster(string address, string[] nodes)
+    {
+        var addresses = nodes.Select(node => $"{node}: {{address: {address}, port: {FreePort.Take()}}}");
         Configuration = $$$"""
             name: kept
             key-file: ../key
@@ -105,20 +113,32 @@ internal sealed class ReleaseCluster : IDisposable
                 process.Dispose();
     }
 
-    /// <summary>Puts the data directories in place that a release has written.</summary>
-    public void Restore(string release)
+    /// <summary>Ends all processes as a crash would, and records these files of theirs.</summary>
+    public async Task RecordAsync(string release, string archive, params string[] files)
     {
-        using var archive = new GZipStream(
-            File.OpenRead(Releases.Recording(release, "stores.tar.gz")), CompressionMode.Decompress);
-        TarFile.ExtractToDirectory(archive, _folder.Path, overwriteFiles: false);
+        Kill([.. _nodes.Keys]);
+        using var tar = new OcfProgram(
+            "tar", new DirectoryInfo(_folder.Path),
+            ["-czf", Releases.Recording(release, archive), "--exclude=agents", "--exclude=running", .. files]);
+        Assert.Equal(0, await tar.EndAsync(90));
+    }
+
+    /// <summary>Puts the files in place that a release has written.</summary>
+    public void Restore(string release, string archive = "stores.tar.gz")
+    {
+        using var files = new GZipStream(
+            File.OpenRead(Releases.Recording(release, archive)), CompressionMode.Decompress);
+        TarFile.ExtractToDirectory(files, _folder.Path, overwriteFiles: true);
     }
 
     /// <summary>Runs a command against a node; returns its output.</summary>
-    public async Task<string> RunAsync(string node, string command)
+    public Task<string> RunAsync(string node, string command) => RunAsync($"{command} --socket {node}/socket");
+
+    /// <summary>Runs a command in the cluster's folder; returns its output.</summary>
+    public async Task<string> RunAsync(string command)
     {
-        using var run = new OcfProgram(
-            Program, new DirectoryInfo(_folder.Path), [.. command.Split(' '), "--socket", SocketOf(node)]);
-        Assert.True(await run.EndAsync(70) == 0, $"{command}: {run}\n{this[node]}");
+        using var run = new OcfProgram(Program, new DirectoryInfo(_folder.Path), command.Split(' '));
+        Assert.True(await run.EndAsync(70) == 0, $"{command}: {run}");
         return run.Output.Trim();
     }
 
@@ -172,7 +192,7 @@ internal sealed class ReleaseCluster : IDisposable
     public async Task FenceAsync(string node)
     {
         Kill(node);
-        foreach (var other in _nodes.Keys)
+        foreach (var other in _nodes.Keys.Where(each => File.Exists(SocketOf(each))))
             await UntilAsync(other, "it is fenced", status => $"{status["fencing"]!["history"]}".Contains("confirmed"));
     }
 

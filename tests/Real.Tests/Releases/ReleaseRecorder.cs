@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>Runs the program of each release that has no folder here, and keeps what it writes.</summary>
 [Trait("run", "on-request")]
-[Needs(Need.Git, Need.History)]
+[Needs(Need.Git, Need.History, Need.Compiler)]
 public sealed class ReleaseRecorder
 {
     private static readonly string[] Nodes = ["a", "b", "c"];
@@ -12,19 +12,27 @@ public sealed class ReleaseRecorder
     [Theory(Explicit = true), MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
     public async Task Record(string release)
     {
-        Assert.SkipWhen(File.Exists(Releases.Recording(release, "stores.tar.gz")), "it is recorded");
-        var built = await Releases.BuildAsync(release);
+        Assert.SkipWhen(Directory.Exists(Releases.Recording(release, "")), "it is recorded");
+        // From level 3 on the simulator and the monitor are programs of their own, and the testbed's folder has all.
+        var project = Releases.LevelOf(release) < 3 ? "Cli" : "Testbed";
+        var tree = (await Releases.BuildAsync(release, project)).Folder;
+        var program = $"{tree}/src/{project}/bin/Release/net10.0/ocf";
         Directory.CreateDirectory(Releases.Recording(release, ""));
-        File.WriteAllLines(Releases.Recording(release, "commands.txt"), ProgramSurface.CommandsOf(built.Folder));
-        var keys = await ProgramSurface.KeysOfAsync(built.Folder, built.Program);
+        File.WriteAllLines(Releases.Recording(release, "commands.txt"), ProgramSurface.CommandsOf(tree));
+        var keys = await ProgramSurface.KeysOfAsync(tree, program);
         File.WriteAllLines(Releases.Recording(release, "json-keys.txt"), keys);
-        await RecordStoresAsync(release, built.Program);
+        await RecordStoresAsync(release, program);
+        if (Releases.LevelOf(release) < 3) return;
+        await RecordWitnessAsync(release, program, WitnessedPair.Arbiter);
+        await RecordWitnessAsync(release, program, WitnessedPair.Disk);
+        File.Copy($"{tree}/docs/ocf.proto", Releases.Recording(release, "ocf.proto"));
+        await RecordSymbolsAsync(release, tree);
     }
 
     /// <summary>Node c is fenced and has only a journal. The others compact their stores, and then crash.</summary>
     private static async Task RecordStoresAsync(string release, string program)
     {
-        using var cluster = new ReleaseCluster(Nodes) { Program = program };
+        using var cluster = new ReleaseCluster(ReleaseCluster.RecordedAddress, Nodes) { Program = program };
         await cluster.StartAsync(Nodes);
         await cluster.DecideAsync();
         if (release != Releases.First) await WriteClientDataAsync(cluster);
@@ -41,11 +49,49 @@ public sealed class ReleaseRecorder
         foreach (var node in Nodes[..2])
             await cluster.UntilAsync(node, "batch is disabled", status => (bool)status["groups"]![1]!["disabled"]!);
         File.WriteAllText(cluster.At("status.json"), $"{await cluster.StatusAsync("a")}\n");
-        cluster.Kill(Nodes);
-        using var tar = new OcfProgram(
-            "tar", new DirectoryInfo(cluster.At("")), "-czf", Releases.Recording(release, "stores.tar.gz"),
-            "--exclude=agents", "--exclude=running", "a/data", "b/data", "c/data", "status.json");
-        Assert.Equal(0, await tar.EndAsync(90));
+        if (Releases.LevelOf(release) >= 3)
+        {
+            await cluster.RunAsync("a", "cluster backup backup");
+            File.Copy(cluster.At("backup"), Releases.Recording(release, "cluster.backup"));
+        }
+
+        await cluster.RecordAsync(release, "stores.tar.gz", "a/data", "b/data", "c/data", "status.json");
+    }
+
+    /// <summary>Node b is lost, and a wins the vote and writes alone.</summary>
+    private static async Task RecordWitnessAsync(string release, string program, string witness)
+    {
+        using var pair = new WitnessedPair();
+        var (cluster, hasArbiter) = (pair.Cluster, witness == WitnessedPair.Arbiter);
+        cluster.Program = program;
+        await cluster.StartAsync("a", "b");
+        await cluster.UntilQuorateAsync("a", 2);
+        await (hasArbiter ? pair.AddArbiterAsync() : pair.AddDiskAsync());
+        if (hasArbiter) await pair.StartMonitorAsync();
+        await cluster.FenceAsync("b");
+        await cluster.RunAsync("a", "state set written alone");
+        string[] files = ["key", "a/cluster.yaml", "a/data", "b/cluster.yaml", "b/data", witness];
+        if (hasArbiter)
+        {
+            await Patience.UntilAsync(() => pair.AlertsDelivered > 0, "an alert is delivered");
+            File.WriteAllLines(cluster.At("events.json"), await pair.EventsAsync());
+            File.WriteAllLines(Releases.Recording(release, "witness-json-keys.txt"), await pair.JsonKeysAsync());
+            files = [.. files, "monitor", "events.json"];
+        }
+
+        await cluster.RecordAsync(release, $"{witness}.tar.gz", files);
+    }
+
+    private static async Task RecordSymbolsAsync(string release, string tree)
+    {
+        using var folder = new TemporaryFolder();
+        using var list = new OcfProgram("/bin/sh", new DirectoryInfo(folder.Path), "-ec", $"""
+            '{tree}/package' --output . c > log 2>&1
+            tar -xf libocf-*.tar.gz --strip-components=1
+            '{Beside.Me("c-symbols.sh")}' .
+            """);
+        Assert.True(await list.EndAsync(3600) == 0, $"{list}{File.ReadAllText(folder.At("log"))}");
+        File.WriteAllText(Releases.Recording(release, "c-symbols.txt"), list.Output);
     }
 
     private static async Task WriteClientDataAsync(ReleaseCluster cluster)

@@ -1,28 +1,42 @@
+using System.Text.RegularExpressions;
+
 namespace Ocf.Tests;
 
 /// <summary>Programs and scripts that were written against a release keep working.</summary>
 [Slow(BeginsFirst = true)]
-public sealed class ReleasedInterfaceTests
+public sealed partial class ReleasedInterfaceTests
 {
     private static readonly Lazy<Task<SortedSet<string>>> Keys =
         new(() => ProgramSurface.KeysOfAsync(Releases.Root, OcfProgram.Tested));
 
     [Theory, MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
     public void No_command_flag_or_argument_is_gone(string release) =>
-        AssertKept(release, "commands.txt", ProgramSurface.CommandsOf(Releases.Root));
+        Releases.AssertKept(release, "commands.txt", ProgramSurface.CommandsOf(Releases.Root));
 
     [Theory, MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
     [Needs(Need.ResourceAgents)]
     public async Task No_json_key_is_gone_or_has_another_type(string release) =>
-        AssertKept(release, "json-keys.txt", await Keys.Value);
+        Releases.AssertKept(release, "json-keys.txt", await Keys.Value);
+
+    /// <summary>By the source. <c>PackageTests</c> reads the built libraries, with their symbol versions.</summary>
+    [Theory, MemberData(nameof(Releases.FromLevel3), MemberType = typeof(Releases))]
+    public void No_c_function_is_gone(string release)
+    {
+        var exported = Directory.EnumerateFiles($"{Releases.Root}/src/Native", "*.cs", SearchOption.AllDirectories)
+            .SelectMany(file => Export().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value);
+        var released = File.ReadAllLines(Releases.Recording(release, "c-symbols.txt"));
+        Assert.NotEmpty(released);
+        Assert.Empty(released.Select(line => line.Split(' ', '@')[1]).Except(exported));
+    }
 
     [Fact]
     [Needs(Need.Git, Need.History)]
     public async Task The_packed_libraries_keep_their_api()
     {
-        // These two reference all other packed libraries.
-        await Releases.BuildEarlierAsync("Testing");
-        var release = (await Releases.BuildEarlierAsync("Client.Hosting")).Folder;
+        // These three reference all other packed libraries. The last release has passed this test for those before.
+        await Releases.BuildAsync(Releases.Last, "Testing");
+        await Releases.BuildAsync(Releases.Last, "Client.DistributedLock");
+        var release = (await Releases.BuildAsync(Releases.Last, "Client.Hosting")).Folder;
         var packed =
             from folder in Directory.GetDirectories(Path.Combine(release, "src"))
             let project = File.ReadAllText(Directory.GetFiles(folder, "*.csproj").Single())
@@ -31,10 +45,14 @@ public sealed class ReleasedInterfaceTests
         using var check = Compare(release, Releases.Root, string.Join('+', packed));
         Assert.True(await check.EndAsync(300) == 0, check.Output);
 
-        // The check can fail: the release lacks the types that came after it.
-        using var reverse = Compare(Releases.Root, release, "Core");
-        Assert.Equal(1, await reverse.EndAsync(300));
-        Assert.Contains("CP0001", reverse.Output);
+        // The check can fail: another library in the place of Core lacks its types.
+        using var other = new TemporaryFolder();
+        const string Built = "bin/Release/net10.0";
+        Directory.CreateDirectory(other.At($"src/Core/{Built}"));
+        File.Copy($"{release}/src/Plugins/{Built}/Ocf.Plugins.dll", other.At($"src/Core/{Built}/Ocf.Core.dll"));
+        using var wrong = Compare(release, other.Path, "Core");
+        Assert.Equal(1, await wrong.EndAsync(300));
+        Assert.Contains("CP0001", wrong.Output);
     }
 
     private static OcfProgram Compare(string old, string next, string libraries) => new(
@@ -42,10 +60,6 @@ public sealed class ReleasedInterfaceTests
         "-nodeReuse:false", $"-p:Old={old}", $"-p:New={next}", $"-p:Libraries={libraries}",
         $"-p:Runtime={Path.GetDirectoryName(typeof(object).Assembly.Location)}");
 
-    private static void AssertKept(string release, string file, SortedSet<string> present)
-    {
-        var released = File.ReadAllLines(Releases.Recording(release, file));
-        Assert.NotEmpty(released);
-        Assert.True(present.IsSupersetOf(released), $"gone:\n{string.Join('\n', released.Except(present))}");
-    }
+    [GeneratedRegex("UnmanagedCallersOnly\\(EntryPoint = \"(\\w+)\"")]
+    private static partial Regex Export();
 }

@@ -8,7 +8,9 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class ReleasedStoreTests : IDisposable
 {
-    private readonly ReleaseCluster _cluster = new("a", "b", "c");
+    private readonly ReleaseCluster _cluster = new(ReleaseCluster.RecordedAddress, ["a", "b", "c"]);
+
+    private Cluster ClientOfA => new(_cluster.SocketOf("a"));
 
     public void Dispose() => _cluster.Dispose();
 
@@ -33,7 +35,25 @@ public sealed class ReleasedStoreTests : IDisposable
         await _cluster.AssertDecisionsAsync("c");
         await _cluster.UntilAsync("c", "the history is kept", now => HistoryOf(now).SequenceEqual(HistoryOf(before)));
         Assert.False(_cluster.HasFenced);
-        if (release != Releases.First) await AssertClientDataAsync();
+        if (release == Releases.First) return;
+        await AssertReplicatedDataAsync();
+        await using var transaction = await ClientOfA.Transactions.BeginAsync();
+        var branch = await transaction.OpenAsync(await ClientOfA.Transactions.OpenNodeStoreAsync());
+        Assert.Equal("10", await branch.GetAsync("alice"));
+    }
+
+    [Theory, MemberData(nameof(Releases.FromLevel3), MemberType = typeof(Releases))]
+    public async Task A_backup_is_restored(string release)
+    {
+        string[] nodes = ["a", "b", "c"];
+        File.Copy(Releases.Recording(release, "cluster.backup"), _cluster.At("backup"));
+        foreach (var node in nodes)
+            await _cluster.RunAsync(
+                node, $"cluster restore backup --node {node} --config {node}/cluster.yaml --data {node}/data");
+        await _cluster.StartAsync(nodes);
+        await _cluster.AssertDecisionsAsync("a");
+        await AssertReplicatedDataAsync();
+        await _cluster.UntilAsync("a", "the history is kept", now => HistoryOf(now).Any());
     }
 
     private static IEnumerable<string> HistoryOf(JsonNode status) =>
@@ -41,17 +61,13 @@ public sealed class ReleasedStoreTests : IDisposable
         select $"{entry["target"]} {entry["coordinator"]} {entry["executor"]} {entry["device"]} {entry["attempt"]} "
             + $"{entry["outcome"]} {string.Concat($"{entry["text"]}".Take(100))}";
 
-    private async Task AssertClientDataAsync()
+    private async Task AssertReplicatedDataAsync()
     {
         Assert.Equal("hello", await _cluster.RunAsync("c", "state get greeting"));
         Assert.Equal("42", await _cluster.RunAsync("c", "state add counter"));
         Assert.Contains("r7", await _cluster.RunAsync("a", "node attribute rack"));
         Assert.Matches(@"(?m)^\D*1\b.*@", await _cluster.RunAsync("c", "config history"));
-        var client = new Cluster(_cluster.SocketOf("a"));
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        Assert.Equal("first", (await client.Topic("news").ReadAsync(after: 0).FirstAsync(timeout.Token)).Text);
-        await using var transaction = await client.Transactions.BeginAsync();
-        var branch = await transaction.OpenAsync(await client.Transactions.OpenNodeStoreAsync());
-        Assert.Equal("10", await branch.GetAsync("alice"));
+        Assert.Equal("first", (await ClientOfA.Topic("news").ReadAsync(after: 0).FirstAsync(timeout.Token)).Text);
     }
 }

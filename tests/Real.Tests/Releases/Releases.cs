@@ -8,28 +8,51 @@ public static class Releases
 {
     public const string First = "9af51cc4";
 
-    private static readonly string[] Commits =
+    /// <summary>With the newest protocol level of each. The first release had none.</summary>
+    private static readonly (string Commit, int Level)[] Known =
     [
-        "9af51cc461d5f3479f57e135c4dbd12e8841092d",
-        "5b75f6fe403d1acacfd2104de464dc53bbd16c50",
+        ("9af51cc461d5f3479f57e135c4dbd12e8841092d", 0),
+        ("5b75f6fe403d1acacfd2104de464dc53bbd16c50", 2),
+        ("331e2f17ea7b21df9416bce89c298470ec0b11b8", 3),
     ];
 
-    public static TheoryData<string> All => [.. Commits.Select(commit => commit[..8])];
+    public static TheoryData<string> All => [.. NamesFrom(level: 0)];
+
+    /// <summary>These have backups, witnesses, a monitor, C libraries and gRPC.</summary>
+    public static TheoryData<string> FromLevel3 => [.. NamesFrom(level: 3)];
+
+    /// <summary>
+    /// Those that can be upgraded one node at a time. Each takes a minute to build, so only <c>./test --release</c>
+    /// runs more than the last one.
+    /// </summary>
+    public static TheoryData<string> Upgradable => [.. NamesFrom(Sweep.IsRelease ? 1 : ProtocolLevel.Newest - 1)];
+
+    public static string Last => Known[^1].Commit[..8];
 
     public static string Root => Path.GetFullPath(Beside.Me("../../.."));
 
     public static string Recording(string release, string file) => Beside.Me($"{release}/{file}");
 
-    /// <summary>Builds the release that rolling upgrades begin with.</summary>
-    public static Task<EarlierRelease> BuildEarlierAsync(string project = "Cli") =>
-        BuildAsync(EarlierRelease.Of(ProtocolLevel.Newest - 1), project);
+    public static int LevelOf(string release) => Find(release).Level;
 
-    public static Task<EarlierRelease> BuildAsync(string release) =>
-        BuildAsync(new EarlierRelease(Commits.Single(commit => commit.StartsWith(release))), "Cli");
-
-    private static async Task<EarlierRelease> BuildAsync(EarlierRelease release, string project)
+    /// <param name="project">A folder of <c>src</c>.</param>
+    public static async Task<EarlierRelease> BuildAsync(string release, string project = "Cli")
     {
-        Assert.Null(await release.BuildAsync(project));
-        return release;
+        var built = new EarlierRelease(Find(release).Commit);
+        Assert.Null(await built.BuildAsync(project));
+        return built;
     }
+
+    public static void AssertKept(string release, string file, SortedSet<string> present)
+    {
+        var released = File.ReadAllLines(Recording(release, file));
+        Assert.NotEmpty(released);
+        Assert.True(present.IsSupersetOf(released), $"gone:\n{string.Join('\n', released.Except(present))}");
+    }
+
+    private static (string Commit, int Level) Find(string release) =>
+        Known.Single(each => each.Commit.StartsWith(release));
+
+    private static IEnumerable<string> NamesFrom(int level) =>
+        Known.Where(each => each.Level >= level).Select(each => each.Commit[..8]);
 }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary>Nodes of the last release are replaced one by one, under clients of both releases.</summary>
+/// <summary>Nodes of an earlier release are replaced one by one, under clients of both releases.</summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Git, Need.History)]
 public sealed class RollingUpgradeTests : IDisposable
@@ -21,14 +21,14 @@ public sealed class RollingUpgradeTests : IDisposable
 
     public void Dispose() => _cluster.Dispose();
 
-    [Fact]
-    public async Task Each_write_counts_once_on_each_node_and_no_node_is_fenced()
+    [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]
+    public async Task Each_write_counts_once_on_each_node_and_no_node_is_fenced(string release)
     {
         var risen = $"at protocol level {ProtocolLevel.Newest}";
-        var earlier = _cluster.Program = (await Releases.BuildEarlierAsync()).Program;
+        var earlier = _cluster.Program = (await Releases.BuildAsync(release)).Program;
         await _cluster.StartAsync(Nodes);
         await _cluster.DecideAsync();
-        await AdministerReleasedNodeAsync();
+        await AdministerReleasedNodeAsync(Releases.LevelOf(release));
         foreach (var node in Nodes)
         {
             await CountAsync(earlier);
@@ -50,20 +50,22 @@ public sealed class RollingUpgradeTests : IDisposable
     }
 
     /// <summary>The new program is installed, and the node has not been restarted yet.</summary>
-    private async Task AdministerReleasedNodeAsync()
+    private async Task AdministerReleasedNodeAsync(int level)
     {
         _cluster.Program = OcfProgram.Tested;
         var status = await _cluster.RunAsync("b", "status");
         Assert.All(
-            ["(version 0.1.0)", "partition with quorum", "Online: [ a b ]", "Node c: standby", "Started b"],
+            ["partition with quorum", "Online: [ a b ]", "Node c: standby", "Started b"],
             part => Assert.Contains(part, status));
+        Assert.Contains(level == 2 ? "(version 0.1.0)" : "(version 0.2.0)", status);
         await _cluster.RunAsync("b", "wait owner(httpd)==b");
         Assert.Equal("ban batch a: done", await _cluster.RunAsync("b", "resource ban batch a"));
         foreach (var option in (string[])["--dry-run", "--lifetime=1h"])
         {
-            using var refused = await OcfProgram.RunAsync(
-                70, "resource", "ban", "web", "b", option, "--socket", _cluster.SocketOf("b"));
-            Assert.Contains("the node runs an earlier release", refused.Error);
+            using var ban = await OcfProgram.RunAsync(
+                70, "resource", "ban", "batch", "b", option, "--socket", _cluster.SocketOf("b"));
+            if (level == 2) Assert.Contains("the node runs an earlier release", ban.Error);
+            else Assert.True(await ban.EndAsync(0) == 0, $"{ban}");
         }
     }
 

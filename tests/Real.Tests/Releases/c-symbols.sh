@@ -1,0 +1,7 @@
+#!/bin/sh
+# c-symbols.sh PREFIX: prints each function that a C library below PREFIX exports, with its library and symbol version.
+set -eu
+cd "$1/lib"
+for library in libocf.so.* ocf/*/*.so.*; do
+    nm -D --defined-only "$library" | awk -v library="$library" '$2 == "T" { print library, $3 }'
+done | LC_ALL=C sort
