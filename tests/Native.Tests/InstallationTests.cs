@@ -1,17 +1,17 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// From a clone of the last commit to installed programs. On request, because both native programs are compiled and a
-/// Debian root is downloaded. <c>OCF_PACKAGES</c> names a folder with packages to test instead.
+/// From packages to installed programs, on a Debian root that is downloaded. The packages are those in the folder
+/// <c>OCF_PACKAGES</c>, or else they are built from this tree.
 /// </summary>
-[Trait("run", "on-request")]
-[Needs(Need.Git, Need.Compiler, Need.Lintian)]
+[ReleaseOnly]
+[Needs(Need.Compiler, Need.Lintian)]
 public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
 {
-    [Fact(Explicit = true)]
+    [Fact]
     public void Lintian_finds_no_error() => Assert.DoesNotContain("E: ", Run("lintian packages/*-1_*.deb"));
 
-    [Fact(Explicit = true), Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap)]
+    [Fact, Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap)]
     public void Machines_without_dotnet_rehearse_upgrade_and_fail_over() => Assert.Contains(
         "ok: a frozen node is fenced, and the service fails over",
         Run("""
@@ -20,7 +20,7 @@ public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
             "$TREE/tests/Native.Tests/installation.sh" "$TREE/artifacts/bare-root" packages machines
             """));
 
-    [Fact(Explicit = true), Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap)]
+    [Fact, Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap)]
     public void The_manual_leads_from_install_through_disaster_to_restore() => Assert.Contains(
         "ok: the restored cluster fails over",
         Run("""
@@ -29,7 +29,7 @@ public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
             "$TREE/tests/Native.Tests/disaster.sh" "$TREE/artifacts/bare-root" packages disaster
             """));
 
-    [Fact(Explicit = true)]
+    [Fact]
     public void The_tool_and_the_tarballs_simulate_the_same_runs()
     {
         Run("""
@@ -43,12 +43,10 @@ public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
     }
 
     private string Run(string commands) => shell.Run($"""
-        if [ -n "$OCF_PACKAGES" ]; then ln -sfn "$OCF_PACKAGES" packages; fi
         if [ ! -e packages ]; then
-            git clone --quiet "file://$TREE" clone
-            clone/package
-            clone/package --revision 2 node
-            mv clone/artifacts/packages .
+            if [ -n "$OCF_PACKAGES" ]; then cp -R "$OCF_PACKAGES" new; else "$TREE/package" --output new; fi
+            "$TREE/package" --output new --revision 2 node
+            mv new packages
         fi
         {commands}
         """);

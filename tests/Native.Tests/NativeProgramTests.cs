@@ -14,8 +14,8 @@ public sealed class NativeProgramTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     /// <summary>D1: a run depends on its scenario and seed, and not on what has compiled the program.</summary>
-    /// <remarks>On request, because no other test needs a native testbed, which takes minutes to compile.</remarks>
-    [Theory(Explicit = true), Trait("run", "on-request")]
+    /// <remarks>A native testbed takes minutes to compile.</remarks>
+    [Theory, ReleaseOnly]
     [InlineData("scenarios/two-node-split-brain.yaml", 100)]
     [InlineData("scenarios/hosting/any-cluster-survives-random-faults.yaml", 30)]
     [InlineData("scenarios/state/the-replicated-state-survives-random-faults.yaml", 10)]

@@ -1,10 +1,16 @@
 namespace Ocf.Tests;
 
-/// <summary>Each build runs a sample of a long sweep. <c>OCF_SWEEPS=whole</c> runs all of it.</summary>
+/// <summary>How much of a long sweep runs. <c>./test</c> sets <c>OCF_SWEEPS</c> by its tier.</summary>
 internal static class Sweep
 {
-    public static bool IsWhole { get; } = Environment.GetEnvironmentVariable("OCF_SWEEPS") == "whole";
+    private static readonly string? Size = Environment.GetEnvironmentVariable("OCF_SWEEPS");
 
     /// <summary>As in <c>./test --quick</c>.</summary>
-    public static bool IsQuick { get; } = Environment.GetEnvironmentVariable("OCF_SWEEPS") == "quick";
+    public static bool IsQuick => Size == "quick";
+
+    /// <summary>At least as in <c>./test --release</c>.</summary>
+    public static bool IsRelease => Size is "release" or "whole";
+
+    /// <summary>On request only: it takes hours.</summary>
+    public static bool IsWhole => Size == "whole";
 }

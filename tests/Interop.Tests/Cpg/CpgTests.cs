@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>Programs that are built for Debian's libcpg. Where a test runs on both stacks, Corosync is right.</summary>
 [Slow, Needs(Need.Corosync)]
+[ReleaseOnly]
 public sealed class CpgTests
 {
     private const string OverOcf = "env LD_LIBRARY_PATH=$PREFIX/lib/ocf/corosync", OverCorosync = "env";

@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>Each case is a method of the <see cref="ConsumerProject"/>, which reaches all nodes' sockets.</summary>
-[Slow]
+[ReleaseOnly]
 public sealed class DotnetClientTests
 {
     [Theory]

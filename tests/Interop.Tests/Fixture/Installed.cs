@@ -67,7 +67,7 @@ public static class Installed
     {
         var root = NewFolder();
         Run($"for each in '{Packages}'/*.deb; do dpkg-deb --extract \"$each\" {root}; done");
-        Run($"sed -i 's,^prefix=,&{root},' {root}/usr/lib/pkgconfig/ocf.pc");
+        Run($"find {root} -name ocf.pc -exec sed -i 's,^prefix=,&{root},' {{}} +");
         return $"{root}/usr";
     }
 

@@ -1,5 +1,6 @@
 namespace Ocf.Tests;
 
+[ReleaseOnly]
 public sealed class DelegationTests
 {
     /// <summary>An address that was longer than the node's own once ended the node.</summary>

@@ -1,6 +1,7 @@
 namespace Ocf.Tests;
 
 [Needs(Need.Grpc)]
+[ReleaseOnly]
 public sealed class GatewayTests
 {
     private const string Clients = GatewaySite.Clients, Tls = GatewaySite.Tls;

@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>Runs the cases of <c>calls.c</c> and <c>process.c</c> on both stacks.</summary>
 [Slow, Needs(Need.Root, Need.Corosync, Need.PkgConfig)]
+[ReleaseOnly]
 public sealed class LibocfCallTests(LibocfCallTests.Nodes nodes) : IClassFixture<LibocfCallTests.Nodes>
 {
     public static MatrixTheoryData<bool, string> Calls => new(

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace Ocf.Tests;
 
 [Slow, Needs(Need.Compiler, Need.Dpkg)]
+[ReleaseOnly]
 public sealed class LibocfHeaderTests
 {
     [Theory, InlineData("gcc -x c -std=c99"), InlineData("g++ -x c++ -std=c++11")]

@@ -1,6 +1,7 @@
 namespace Ocf.Tests;
 
 [Slow, Needs(Need.Root, Need.Corosync, Need.PkgConfig)]
+[ReleaseOnly]
 public sealed class LibocfSampleTests
 {
     private static readonly Lazy<string> Samples = new(() => Installed.Run($"""

@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>Programs that are compiled and linked against Debian's libdlm, and run with ours.</summary>
 [Slow, Needs(Need.Dlm)]
+[ReleaseOnly]
 public sealed class DlmTests
 {
     private const string Ours = "LD_LIBRARY_PATH=$PREFIX/lib/ocf/dlm";

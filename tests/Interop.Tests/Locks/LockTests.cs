@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary><c>ocf/lock.h</c> and its sample.</summary>
 [Slow, Needs(Need.PkgConfig)]
+[ReleaseOnly]
 public sealed class LockTests
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace Ocf.Tests;
 
 [Slow, Needs(Need.Mpich, Need.Procps, Need.ResourceAgents)]
+[ReleaseOnly]
 public sealed class MpiJobTests(MpiCluster cluster) : IClassFixture<MpiCluster>
 {
     private const string AsUser = "setpriv --reuid 4711 --regid users --clear-groups";

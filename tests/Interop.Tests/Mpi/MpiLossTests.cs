@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>Each loss ends the job with a reason, and leaves no process and no key.</summary>
 [Slow, Needs(Need.Procps, Need.ResourceAgents)]
+[ReleaseOnly]
 public sealed class MpiLossTests(MpiCluster cluster) : IClassFixture<MpiCluster>
 {
     private Cluster Nodes => cluster.Nodes;

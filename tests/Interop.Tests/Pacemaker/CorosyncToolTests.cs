@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>libquorum, libvotequorum, libcmap and libcfg, under Debian's tools and headers.</summary>
 [Slow, Needs(Need.Corosync)]
+[ReleaseOnly]
 public sealed class CorosyncToolTests
 {
     private const string OnOcf = "env LD_LIBRARY_PATH=$PREFIX/lib/ocf/corosync";

@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>What <c>ocf import --keep-pacemaker</c> cannot keep, it reports.</summary>
 [Slow, Needs(Need.Compiler, Need.Dpkg)]
+[ReleaseOnly]
 public sealed class NodeIdTests
 {
     [Theory]

@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>Debian's Pacemaker on Ocf's libraries, as in docs/start/pacemaker-on-ocf.md.</summary>
 [Slow, Needs(Need.Corosync, Need.PacemakerDaemons, Need.ResourceAgents)]
+[ReleaseOnly]
 public sealed class PacemakerTests
 {
     private const string Access = "access: {use: haclient}";

@@ -27,7 +27,7 @@ public sealed class PackageTests
         AssertMonitorServes();
     }
 
-    [Fact, Needs(Need.Compiler, Need.Lintian, Need.PkgConfig)]
+    [Fact, Needs(Need.Compiler, Need.Lintian, Need.PkgConfig), ReleaseOnly]
     public void The_c_library_works_from_any_folder_and_replaces_no_other()
     {
         Run($"""
@@ -50,7 +50,17 @@ public sealed class PackageTests
             """));
     }
 
-    [Fact, Needs(Need.Compiler, Need.Lintian)]
+    [Fact, Needs(Need.Compiler, Need.Dpkg), ReleaseOnly]
+    public void No_symbol_of_a_released_c_library_is_gone_or_has_another_version()
+    {
+        var releases = $"{Installed.Tree}/tests/Real.Tests/Releases";
+        var recordings = Directory.GetFiles(releases, "c-symbols.txt", SearchOption.AllDirectories);
+        Assert.NotEmpty(recordings);
+        var present = Run($"'{releases}/c-symbols.sh' {Installed.Prefix}").Split('\n');
+        Assert.Empty(recordings.SelectMany(File.ReadLines).Except(present));
+    }
+
+    [Fact, Needs(Need.Compiler, Need.Lintian), ReleaseOnly]
     public void The_packages_of_the_gateway_are_complete() => Run($"""
         ln -s '{Installed.Packages}'/ocf-grpc* .
         lintian --fail-on error,warning *.deb

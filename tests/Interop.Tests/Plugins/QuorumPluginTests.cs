@@ -2,6 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>The sample of a quorum rule in C, in the packaged node.</summary>
 [Slow, Needs(Need.ResourceAgents)]
+[ReleaseOnly]
 public sealed class QuorumPluginTests
 {
     private const string File = "/var/lib/plugins/quorum/storage-side.so";

@@ -4,6 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>State, elections, votes, barriers and events through libocf. The C programs have the assertions.</summary>
 [Slow, Needs(Need.PkgConfig)]
+[ReleaseOnly]
 public sealed class ServiceTests
 {
     [Fact]

@@ -46,7 +46,7 @@ public sealed class SplitTests(ITestOutputHelper output) : ChangingCluster
     public Task A_quorum_disk_lets_one_half_write() => RunAsync("a b", "disk", token: 3, Fault.Split);
 
     /// <summary>Prints the times for reports/splits.md.</summary>
-    [Theory(Explicit = true), Trait("run", "on-request")]
+    [Theory, ReleaseOnly]
     [InlineData("a b", "arbiter", 4), InlineData("a b c d", "arbiter", 4)]
     [InlineData("a b c", "none", 2), InlineData("a b", "disk", 1)]
     public Task A_series_of_splits_has_one_winner_each_and_loses_no_write(string nodes, string witness, int kinds) =>

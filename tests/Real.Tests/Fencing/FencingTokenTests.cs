@@ -2,7 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// FE13: three real nodes, and a resource that writes to the reference storage with its fencing token.
-/// <c>OCF_FREEZE=60</c> keeps the first node frozen for so many seconds.
+/// <c>./test --release</c> keeps the first node frozen for a minute.
 /// </summary>
 [Collection(typeof(AloneCollection))]
 [Slow]
@@ -10,8 +10,7 @@ public sealed class FencingTokenTests : IDisposable
 {
     private static readonly string[] Names = ["a", "b", "c"];
 
-    private static readonly TimeSpan Freeze =
-        TimeSpan.FromSeconds(int.Parse(Environment.GetEnvironmentVariable("OCF_FREEZE") ?? "0"));
+    private static readonly TimeSpan Freeze = TimeSpan.FromSeconds(Sweep.IsRelease ? 60 : 0);
 
     private readonly TemporaryFolder _folder = new();
     private readonly List<OcfProgram> _nodes = [];

@@ -3,7 +3,7 @@ namespace Ocf.Tests;
 /// <summary>
 /// What needs a kernel of its own. The emulation takes minutes, so these tests run with <c>-explicit on</c> only.
 /// </summary>
-[Trait("run", "on-request")]
+[ReleaseOnly]
 [Needs(Need.Root, Need.Qemu)]
 public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
 {
@@ -14,7 +14,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     /// <summary>FE2, FE4: two machines, whose power is switched over IPMI.</summary>
-    [Fact(Explicit = true)]
+    [Fact]
     public async Task A_frozen_machine_is_switched_off_by_its_board_before_its_resource_is_taken_over()
     {
         // Without a script it only fetches the kernel, which cannot be done from the namespace below.
@@ -30,7 +30,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
     }
 
     /// <summary>FE1, FE4, FE9: Debian's <c>fence_scsi</c>, unmodified, against the kernel's iSCSI target.</summary>
-    [Fact(Explicit = true)]
+    [Fact]
     public async Task A_frozen_node_cannot_write_to_the_shared_disk_until_it_has_stopped_its_resource()
     {
         Assert.True(File.Exists("/sbin/iscsistart"), "install open-iscsi and sg3-utils");
@@ -41,7 +41,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
     }
 
     /// <summary>RA8, RW4, RI6.</summary>
-    [Fact(Explicit = true)]
+    [Fact]
     public async Task A_node_is_a_service_of_systemd_and_manages_another_service()
     {
         Assert.True(File.Exists("/lib/systemd/systemd"), "install systemd");

@@ -2,7 +2,7 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// FE2, FE3, FE5 on real nodes: each fault of the fence devices, on the first level or on both, with quorum or without.
-/// <c>OCF_TRUTH_TABLE=1</c> runs all rows, which takes minutes.
+/// <c>./test --release</c> runs all rows, which takes minutes.
 /// </summary>
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
 [Slow]
@@ -22,7 +22,7 @@ public sealed class LabTruthTableTests
         .. from fault in (string[])["", "error", "hang", "late, takes: 5s", "lie"]
            from levels in fault == "" ? [0] : (int[])[1, 2]
            from isQuorate in (bool[])[true, false]
-           where Environment.GetEnvironmentVariable("OCF_TRUTH_TABLE") == "1"
+           where Sweep.IsRelease
                || (fault, levels, isQuorate) is ("hang", 1, true) or ("error", 2, true) or ("", 0, false)
            select (fault, levels, isQuorate),
     ];

@@ -12,7 +12,7 @@ public sealed class ReplicaTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public Task A_replica_that_the_handler_of_DRBD_has_outdated_is_not_promoted() => RunAsync("drbd");
 
-    [Theory(Explicit = true), Trait("run", "on-request")]
+    [Theory, ReleaseOnly]
     [InlineData("paf", Need.Databases), InlineData("galera", Need.Databases), InlineData("rabbitmq", Need.RabbitMq)]
     public Task A_service_fails_over_with_its_data(string service, Need need)
     {

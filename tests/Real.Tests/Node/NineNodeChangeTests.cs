@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10 in a large lab. Five changes of nine nodes take minutes, so it runs on request.</summary>
+/// <summary>CF10 in a large lab. Five changes of nine nodes take minutes.</summary>
 [Needs(Need.Namespaces, Need.NetworkTools)]
 public sealed class NineNodeChangeTests : ChangingCluster
 {
@@ -14,7 +14,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
 
     private int _changes;
 
-    [Fact(Explicit = true), Trait("run", "on-request")]
+    [Fact, ReleaseOnly]
     public async Task Nodes_votes_and_the_key_change_and_no_resource_or_program_notices()
     {
         Lab = new NodeNamespaces();

@@ -45,7 +45,7 @@ public sealed class SporadicPriorityTests
     /// <summary>
     /// A benchmark. At the least weight beside eight others, an ordinary thread waits seconds for its next slice.
     /// </summary>
-    [Fact(Explicit = true), Trait("run", "on-request")]
+    [Fact, ReleaseOnly]
     public Task Threads_that_never_rest_do_not_starve_a_busy_thread() => OnRaisedThreadAsync(priority =>
     {
         var processor = Thread.GetCurrentProcessorId().ToString();

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Ocf.Kernel;
 using Ocf.Resources;
 
@@ -11,9 +12,9 @@ public sealed class PlannerScaleTests
     public void Four_times_the_groups_cost_nowhere_near_sixteen_times_as_much() =>
         AssertScales(GC.GetAllocatedBytesForCurrentThread);
 
-    [Fact(Explicit = true), Trait("run", "on-request")]
-    public void Four_times_the_groups_take_nowhere_near_sixteen_times_as_long() =>
-        AssertScales(System.Diagnostics.Stopwatch.GetTimestamp);
+    /// <summary>Counts the processor time of its thread, to which waiting on a busy machine adds nothing.</summary>
+    [Fact, ReleaseOnly]
+    public void Four_times_the_groups_take_nowhere_near_sixteen_times_as_long() => AssertScales(ThreadNanoseconds);
 
     [Fact]
     public void A_thousand_resources_come_up_on_sixty_four_nodes_spread_evenly()
@@ -41,6 +42,17 @@ public sealed class PlannerScaleTests
 
         return Math.Max(best, 1);
     }
+
+    private static long ThreadNanoseconds()
+    {
+        const int threadClock = 3;
+        var time = new long[2];
+        Assert.Equal(0, ReadClock(threadClock, time));
+        return time[0] * 1_000_000_000 + time[1];
+    }
+
+    [DllImport("libc", EntryPoint = "clock_gettime")]
+    private static extern int ReadClock(int clock, [Out] long[] time);
 
     private static string[] Rows(int groups) => [.. Enumerable.Repeat(new string('.', groups), 64)];
 }
