@@ -195,6 +195,8 @@ public sealed class ObserverTests : IDisposable
         await frozen.AskAsync(1, new WatchChanges(0, 0));
         var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
         for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++) await (await cluster.JoinAsync("g")).DisposeAsync();
+        // A client does not wait for its leave, and each comes on a connection of its own, so a busy node is behind.
+        await Patience.UntilAsync(async () => (await cluster.ListMembersAsync("g")).Count == 0, "all have left");
         ClientTold? told;
         do told = await frozen.HearAsync();
         while (told is { Status: ClientStatus.Answered });

@@ -41,6 +41,7 @@ public sealed partial class ReleasedInterfaceTests
             from folder in Directory.GetDirectories(Path.Combine(release, "src"))
             let project = File.ReadAllText(Directory.GetFiles(folder, "*.csproj").Single())
             where project.Contains("<IsPackable>true") && !project.Contains("<IncludeBuildOutput>false")
+                && !project.Contains("<PackAsTool>")
             select Path.GetFileName(folder);
         using var check = Compare(release, Releases.Root, string.Join('+', packed));
         Assert.True(await check.EndAsync(300) == 0, check.Output);
