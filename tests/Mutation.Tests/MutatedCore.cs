@@ -7,6 +7,7 @@ internal static class MutatedCore
 {
     private static readonly Lazy<byte[]> Compiled = new(() =>
     {
+        foreach (var mutant in SwarmHunt.Mutants) mutant.CheckPatch(Program.Root);
         using var image = new MemoryStream();
         var result = CoreSource.Compile(Program.Root, SwarmHunt.PutMutantsInto).Emit(image);
         return result.Success

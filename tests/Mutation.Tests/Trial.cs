@@ -9,7 +9,8 @@ namespace Ocf.Tests;
 /// <param name="Trace">Equal hashes mean that nothing at all was different.</param>
 public sealed record Trial(string Said, string Trace)
 {
-    public const string Held = "held";
+    public const string Held = DirectedScenario.Held;
+    public const string Assertion = "an invariant of Core";
     public const string TimedOut = "timed out";
 
     private static readonly ConcurrentDictionary<string, Scenario> Files = [];
@@ -52,7 +53,7 @@ public sealed record Trial(string Said, string Trace)
 
     private static string Why(Scenario scenario, RunResult run)
     {
-        if (run.Bug != "") return "an invariant of Core";
+        if (run.Bug != "") return Assertion;
         if (scenario.Outcome != Outcome.Pass) return Held;
         if (run.Verdict == Verdict.Held) return Exceeds(scenario, run) ?? Held;
         return string.Join(

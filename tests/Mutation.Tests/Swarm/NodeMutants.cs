@@ -15,7 +15,7 @@ internal static class NodeMutants
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
             "_peers.Excuse(late);",
             "if (!ON) _peers.Excuse(late);",
-            "The time for which the node itself stood still counts as silence of its peers."),
+            "The time for which the node itself stood still counts as silence of its peers.") { Escapes = true },
         new("a-departed-node-never-returns", "liveness", Liveness,
             "_peers.Lossy.Contains(from));",
             "_peers.Lossy.Contains(from)) with { HasDeparted = ON && peer.HasDeparted };",
@@ -23,15 +23,17 @@ internal static class NodeMutants
         new("messages-for-an-earlier-life-are-taken", "communication", Link,
             "if (data.To != _incarnation || !members.Contains(from)) return;",
             "if ((!ON && data.To != _incarnation) || !members.Contains(from)) return;",
-            "The receiver does not look for which of its lives a message is meant."),
+            "The receiver does not look for which of its lives a message is meant.") { Escapes = true },
         new("acknowledgements-of-an-older-stream-count", "communication", Link,
             "|| acknowledge.Stream != box.Stream) return;",
             "|| (!ON && acknowledge.Stream != box.Stream)) return;",
-            "After a lost contact, an old acknowledgement removes new messages that never arrived."),
+            "After a lost contact, an old acknowledgement removes new messages that never arrived.")
+            { Escapes = true },
         new("early-messages-outlive-their-stream", "communication", Link,
             "            _early = null;\n            Peer = peer;",
             "            if (!ON) _early = null;\n            Peer = peer;",
-            "A message that overtook others is kept when its stream ends, and is delivered in the next one."),
+            "A message that overtook others is kept when its stream ends, and is delivered in the next one.")
+            { Escapes = true },
         new("an-epoch-is-promised-twice", "membership", Agreement,
             "if (propose.Epoch <= promise.Epoch)",
             "if (ON ? propose.Epoch < promise.Epoch : propose.Epoch <= promise.Epoch)",
@@ -51,7 +53,8 @@ internal static class NodeMutants
         new("a-member-on-an-empty-disk-votes", "quorum", Quorum,
             "|| view.Nodes == _configured ?",
             "|| ON || view.Nodes == _configured ?",
-            "A member whose disk was replaced votes before it has been told what it may have forgotten."),
+            "A member whose disk was replaced votes before it has been told what it may have forgotten.")
+            { Escapes = true },
         new("half-of-the-votes-is-enough", "quorum", "Nodes/Quorum/MajorityRule.cs",
             "_votes.All / 2 + 1;",
             "(_votes.All + (ON ? 1 : 2)) / 2;",
@@ -63,6 +66,7 @@ internal static class NodeMutants
         new("a-raised-event-has-no-cause", "host", Host,
             "var cause = _dependsOn[component];",
             "var cause = ON ? 0 : _dependsOn[component];",
-            "A component that acts on an event of another one does not wait for the writes of that one."),
+            "A component that acts on an event of another one does not wait for the writes of that one.")
+            { Escapes = true },
     ];
 }

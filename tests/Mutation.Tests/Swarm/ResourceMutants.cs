@@ -12,11 +12,11 @@ internal static class ResourceMutants
         new("a-notice-is-taken-before-its-view", "fencing", "Resources/Fencing/OffKnowledge.cs",
             "if (View is null || notice.View.CompareTo(View.Id) > 0)",
             "if (View is null || (!ON && notice.View.CompareTo(View.Id) > 0))",
-            "What is known of nodes that are off is compared with the lives of an older view."),
+            "What is known of nodes that are off is compared with the lives of an older view.") { Escapes = true },
         new("an-outdated-alarm-fences", "fencing", "Resources/Fencing/FenceAttempts.cs",
             "attempt && attempt.Id == id ? attempt : null;",
             "attempt && (ON || attempt.Id == id) ? attempt : null;",
-            "The alarm of an attempt that is over is taken for that of the present one."),
+            "The alarm of an attempt that is over is taken for that of the present one.") { Escapes = true },
         new("a-failed-start-leaves-nothing-behind", "instantiation", "Resources/Instantiation/AgentCalls.cs",
             "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.Fail(reply, ban, effects);\n"
             + "        resources.Enter(resource, ResourceState.Failed, effects);",

@@ -13,6 +13,8 @@ internal sealed class SwarmHunt(byte[] core)
 
     public static List<SwarmMutant> Mutants { get; } = [.. SwarmTable.All.SelectMany(table => table.Mutants)];
 
+    public static SwarmMutant Named(string id) => Mutants.Single(mutant => mutant.Id == id);
+
     /// <summary>The text of a file with all its mutants in it, each behind its switch.</summary>
     public static string PutMutantsInto(string name, string text) => Mutants
         .Where(mutant => name == $"src/Core/{mutant.File}")
@@ -28,21 +30,19 @@ internal sealed class SwarmHunt(byte[] core)
         var fitting = mutants.Where(mutant => mutant.Needs(drawn)).ToList();
         if (fitting.Count == 0) return [];
         Array.Clear(_world.Reached);
-        if (Run(None, swarm, seed) is not { Said: Trial.Held, Trace: var trace }) return [];
+        if (Said(null, swarm, seed) != Trial.Held) return [];
         return
         [
             .. from mutant in fitting.FindAll(mutant => _world.Reached[SwitchOf(mutant)])
-            let said = Run(SwitchOf(mutant), swarm, seed).Said
+            let said = Said(mutant, swarm, seed)
             where mutant.IsShownBy(said)
-            select new SwarmRow(mutant.Id, seed, said, trace),
+            select new SwarmRow(mutant.Id, seed, said),
         ];
     }
 
-    /// <summary>The trace hash of the sound code.</summary>
-    public string TraceOf(string swarm, int seed) => Run(None, swarm, seed).Trace;
+    /// <summary>What one run of a scenario breaks; without a mutant, with the sound code.</summary>
+    public string Said(SwarmMutant? mutant, string file, int seed) =>
+        _world.TrySeed(mutant is null ? None : SwitchOf(mutant), MostSteps, Program.Root, file, (ulong)seed).Said;
 
     private static int SwitchOf(SwarmMutant mutant) => Mutants.IndexOf(mutant);
-
-    private Trial Run(int mutant, string swarm, int seed) =>
-        _world.TrySeed(mutant, MostSteps, Program.Root, swarm, (ulong)seed);
 }

@@ -1,39 +1,33 @@
 namespace Ocf.Tests;
 
-/// <summary>The swarms find the hand-made mutants, with the seeds in their reports.</summary>
+/// <summary>
+/// Each mutant that a swarm finds has a test that fails once the mutant is no longer shown, and that depends on no
+/// single run, so that it survives a change of a protocol.
+/// </summary>
 public sealed class SwarmHuntTests
 {
     private static readonly Lazy<SwarmHunt> Hunt = new(() => new SwarmHunt(MutatedCore.Image));
 
-    public static TheoryData<string> Found =>
-        [.. SwarmTable.All.SelectMany(table => table.Read()).Where(row => row.IsFound).Select(row => row.Id)];
+    public static TheoryData<string> Rare => [.. RareIds];
 
-    [Theory, MemberData(nameof(Found))]
-    public void A_mutant_is_found_again(string id)
+    public static TheoryData<string> Common =>
+        [.. SwarmTable.All.SelectMany(table => table.Wanted).Select(mutant => mutant.Id).Except(RareIds)];
+
+    private static IEnumerable<string> RareIds => DirectedScenarios.All.Select(scenario => scenario.Id);
+
+    [Theory, MemberData(nameof(Common))]
+    public void A_common_mutant_is_found_by_a_blind_search(string id)
     {
-        var mutant = SwarmHunt.Mutants.Single(each => each.Id == id);
-        var table = SwarmTable.All.Single(each => each.Mutants.Contains(mutant));
-        var row = table.Read().Single(each => each.Id == id);
-        new StoredSeed(id, row.Runs, row.Trace).Check(
-            seed => Hunt.Value.Try(table.Swarm, seed, [mutant]).Count > 0,
-            seed => Hunt.Value.TraceOf(table.Swarm, seed));
+        var mutant = SwarmHunt.Named(id);
+        BlindSearch.AssertCommon(id, seed => Hunt.Value.Try(SwarmTable.Of(mutant).Swarm, seed, [mutant]).Count > 0);
     }
 
-    [Fact]
-    public void Of_twenty_mutants_at_least_twelve_are_found()
+    [Theory, MemberData(nameof(Rare))]
+    public void A_rare_mutant_is_shown_by_its_scenario(string id)
     {
-        var rows = SwarmTable.Mistakes.Read();
-        Assert.Equal(SwarmTable.Mistakes.Mutants.Select(mutant => mutant.Id), rows.Select(row => row.Id));
-        Assert.Equal(20, rows.Count);
-        Assert.True(rows.Count(row => row.IsFound) >= 12);
+        var (mutant, directed) = (SwarmHunt.Named(id), DirectedScenarios.All.Single(each => each.Id == id));
+        Assert.True(mutant.IsShownBy(directed.Breaks), $"{directed.Breaks} does not fit {id}");
+        directed.Check(
+            seed => Hunt.Value.Said(null, directed.File, seed), seed => Hunt.Value.Said(mutant, directed.File, seed));
     }
-
-    [Fact]
-    public void Each_reverted_fix_is_found_within_twenty_thousand_runs() => Assert.All(
-        RevertedFixes.All,
-        mutant => Assert.True(SwarmTable.Fixes.RowOf(mutant) is { IsFound: true, Runs: <= 20_000 }));
-
-    [Fact]
-    public void Each_mistake_in_a_quorum_rule_is_found() =>
-        Assert.All(SwarmTable.Rules.Mutants, mutant => Assert.True(SwarmTable.Rules.RowOf(mutant)?.IsFound));
 }

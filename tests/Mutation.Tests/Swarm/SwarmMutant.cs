@@ -20,9 +20,21 @@ internal sealed record SwarmMutant(
     /// <summary>The generated scenarios that are worth a run. This saves time, and cannot cause a find.</summary>
     public Func<Scenario, bool> Needs { get; init; } = _ => true;
 
+    /// <summary>Its swarm is not known to find it, so only its patch is tested.</summary>
+    public bool Escapes { get; init; }
+
     public bool IsShownBy(string said) => Breaks.Count == 0 ? said != Trial.Held : said.Split(' ').Any(Breaks.Contains);
 
     public override string ToString() => Id;
+
+    /// <summary>Throws unless the patch applies. That of a file which is gone would silently be left out.</summary>
+    public void CheckPatch(string root)
+    {
+        var path = Path.Combine(root, "src/Core", File);
+        if (!System.IO.File.Exists(path))
+            throw new InvalidOperationException($"{File} is gone, so mutant '{Id}' must be written anew");
+        PutInto(System.IO.File.ReadAllText(path), number: 0);
+    }
 
     /// <summary>The text of the file with the mutant in it, behind the switch with this number.</summary>
     public string PutInto(string text, int number)

@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>The long search, which writes the reports. All mutants share the sound run of each seed.</summary>
+/// <summary>The long search. All mutants share the sound run of each seed.</summary>
 internal sealed class SwarmSearch(int runs)
 {
     /// <summary>The seeds that the processors share before their results are put in order.</summary>
@@ -9,46 +9,37 @@ internal sealed class SwarmSearch(int runs)
     private readonly SwarmHunt[] _hunts =
         [.. Enumerable.Range(0, Environment.ProcessorCount).Select(_ => new SwarmHunt(MutatedCore.Image))];
 
-    /// <summary>Searches for the named mutants; without a name for those that are new or have a stale seed.</summary>
-    /// <returns>Whether all of them were found.</returns>
-    public bool Run(string[] ids)
-    {
-        var areFound = true;
-        foreach (var table in SwarmTable.All)
-            areFound &= Search(
-                table, [.. table.Mutants.Where(each => ids.Length > 0 ? ids.Contains(each.Id) : !Renew(table, each))]);
-        return areFound;
-    }
+    public static SeedHints Hints { get; } = new(Path.Combine(Program.Root, "tests/Mutation.Tests/Swarm/hints.txt"));
 
-    /// <summary>Keeps a seed that still shows its mutant. A search that was given up is not repeated.</summary>
-    private bool Renew(SwarmTable table, SwarmMutant mutant)
+    /// <summary>Tries the hint of each mutant, and searches for those that it does not show.</summary>
+    public IEnumerable<SwarmRow> FindWithHints(string swarm, IReadOnlyList<SwarmMutant> mutants)
     {
-        if (table.RowOf(mutant) is not { } row) return false;
-        if (!row.IsFound) return true;
-        if (_hunts[0].Try(table.Swarm, row.Runs, [mutant]) is not [var found]) return false;
-        table.Keep(found);
-        return true;
-    }
-
-    private bool Search(SwarmTable table, List<SwarmMutant> open)
-    {
-        for (var tried = 0; tried < runs && open.Count > 0; tried += Batch)
+        var open = mutants.ToList();
+        foreach (var hinted in mutants.GroupBy(mutant => Hints.Of(mutant.Id)))
         {
-            foreach (var row in TryBatch(table.Swarm, tried, open).DistinctBy(row => row.Id))
+            if (hinted.Key is not { } seed || seed > runs) continue;
+            foreach (var row in _hunts[0].Try(swarm, seed, hinted))
             {
-                Console.Error.WriteLine($"swarm: {row.Id} breaks {row.BrokenBy} with seed {row.Runs}");
                 open.RemoveAll(mutant => mutant.Id == row.Id);
-                table.Keep(row);
+                yield return row;
             }
         }
 
-        foreach (var mutant in open)
-        {
-            Console.Error.WriteLine($"swarm: {mutant.Id} is not found in {runs} runs");
-            table.Keep(new SwarmRow(mutant.Id, runs));
-        }
+        foreach (var row in Find(swarm, open)) yield return row;
+    }
 
-        return open.Count == 0;
+    /// <summary>Gives the first seed of each mutant as soon as it is known.</summary>
+    public IEnumerable<SwarmRow> Find(string swarm, IEnumerable<SwarmMutant> mutants)
+    {
+        var open = mutants.ToList();
+        for (var tried = 0; tried < runs && open.Count > 0; tried += Batch)
+        {
+            foreach (var row in TryBatch(swarm, tried, open).DistinctBy(row => row.Id))
+            {
+                open.RemoveAll(mutant => mutant.Id == row.Id);
+                yield return row;
+            }
+        }
     }
 
     private IEnumerable<SwarmRow> TryBatch(string swarm, int tried, List<SwarmMutant> open)

@@ -1,13 +1,7 @@
 namespace Ocf.Tests;
 
-/// <summary>The result of the search for one mutant.</summary>
-/// <param name="Runs">The seeds that were tried; the last one showed the mutant if it was found.</param>
-/// <param name="BrokenBy">What was broken; empty if the mutant was not found.</param>
-/// <param name="Trace">The trace hash of the sound code with that seed.</param>
-internal sealed record SwarmRow(string Id, int Runs, string BrokenBy = "", string Trace = "")
-{
-    public bool IsFound => BrokenBy != "";
-}
+/// <summary>A find: with this seed of its swarm the mutant fails, and the sound code holds.</summary>
+internal sealed record SwarmRow(string Id, int Seed, string BrokenBy);
 
 /// <summary>Hand-made mutants that meet one swarm, and the report of the runs that each took.</summary>
 /// <param name="Name">Of the report.</param>
@@ -19,7 +13,8 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
         """
         # Hand-made mutants against the swarm
 
-        Each mutant is one plausible mistake in the source of Core. Any failure counts.
+        Each mutant is one plausible mistake in the source of Core. Any failure counts. Those that are not found have
+        escaped 1,000 runs, and only `Mutation.Tests swarm ID` searches for them again.
         """);
 
     public static SwarmTable Fixes { get; } = new(
@@ -41,38 +36,25 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
 
     public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules];
 
-    private string FileName => Path.Combine(Program.Root, "reports", $"{Name}.csv");
+    /// <summary>Those that the swarm must find.</summary>
+    public IReadOnlyList<SwarmMutant> Wanted => [.. Mutants.Where(mutant => !mutant.Escapes)];
 
-    public IReadOnlyList<SwarmRow> Read() =>
-        [.. Csv.ReadTable(FileName).Select(cells => new SwarmRow(cells[0], int.Parse(cells[2]), cells[3], cells[4]))];
+    public static SwarmTable Of(SwarmMutant mutant) => All.Single(table => table.Mutants.Contains(mutant));
 
-    public SwarmRow? RowOf(SwarmMutant mutant) => Read().FirstOrDefault(row => row.Id == mutant.Id);
+    public void WriteReport(IReadOnlyList<SwarmRow> found) =>
+        File.WriteAllLines(Path.Combine(Program.Root, "reports", $"{Name}.md"), Page(found));
 
-    /// <summary>Writes the row at once, so that an interrupted search keeps what it has found.</summary>
-    public void Keep(SwarmRow found)
-    {
-        var rows = Mutants.Join(
-            Read().Where(other => other.Id != found.Id).Append(found), mutant => mutant.Id, row => row.Id,
-            (mutant, row) => (Mutant: mutant, Row: row)).ToList();
-        File.WriteAllLines(
-            FileName,
-            rows.Select(each => Csv.Line(
-                each.Row.Id, each.Mutant.Part, $"{each.Row.Runs}", each.Row.BrokenBy, each.Row.Trace,
-                each.Mutant.Story)).Prepend("mutant,part,runs,broken,trace,story"));
-        File.WriteAllLines(Path.ChangeExtension(FileName, ".md"), Page(rows));
-    }
-
-    private IEnumerable<string> Page(List<(SwarmMutant Mutant, SwarmRow Row)> rows) =>
+    private IEnumerable<string> Page(IReadOnlyList<SwarmRow> found) =>
     [
         Introduction, "",
         $"The search tries [{Path.GetFileName(Swarm)}](../{Swarm})",
-        "from seed 1 on. *Runs* is the seed with which the mutant fails and the sound code holds.",
-        "Written by `tests/refresh-seeds`.", "",
-        $"Found: {rows.Count(each => each.Row.IsFound)} of {rows.Count}.", "",
+        "from seed 1 on. *Runs* is a seed with which the mutant fails and the sound code holds, so the search takes at",
+        "most that many. Written by `tests/refresh-seeds`.", "",
+        $"Found: {found.Count} of {Mutants.Count}.", "",
         "| mutant | part | what is wrong | broken | runs |",
         "|---|---|---|---|--:|",
-        .. rows.Select(each =>
-            $"| {each.Mutant.Id} | {each.Mutant.Part} | {each.Mutant.Story} "
-            + $"| {(each.Row.IsFound ? each.Row.BrokenBy : "*not found*")} | {each.Row.Runs} |"),
+        .. from mutant in Mutants
+           let row = found.FirstOrDefault(each => each.Id == mutant.Id)
+           select $"| {mutant.Id} | {mutant.Part} | {mutant.Story} | {row?.BrokenBy ?? "*not found*"} | {row?.Seed} |",
     ];
 }

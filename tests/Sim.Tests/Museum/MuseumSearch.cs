@@ -13,26 +13,29 @@ public sealed class MuseumSearch
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(55);
 
-    /// <summary>1 for all, or ids with commas between them, whose rows are measured anew.</summary>
+    /// <summary>1 for all, which writes the report, or ids with commas between them, whose rows are shown.</summary>
     private static readonly string? Asked = Environment.GetEnvironmentVariable("OCF_FIGURES");
 
     /// <summary>Else only some that are found and shrunk in a second or two, and nothing is written.</summary>
     private static readonly string Wanted =
         Asked ?? "quorum-is-never-lost,a-lost-node-counts-as-off,a-stop-under-way-counts-as-done";
 
-    [Fact]
+    [Fact, Trait("tier", "release")]
     public void Each_is_found_by_a_blind_search_and_shrinks()
     {
         var failed = new ConcurrentQueue<string>();
+        var rows = new ConcurrentDictionary<string, MuseumFigures>();
         var workers = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         var bugs = Partitioner.Create(MuseumTests.Bugs.Where(IsWanted), EnumerablePartitionerOptions.NoBuffering);
         Parallel.ForEach(bugs, workers, bug =>
         {
             var row = Measure(bug);
             TestContext.Current.SendDiagnosticMessage(row?.ToString() ?? $"not found: {bug.Id}");
-            if (row is not null && Asked is not null) MuseumFigures.Keep(row);
+            if (row is not null) rows[bug.Id] = row;
             if (row is not { IsShrunk: true }) failed.Enqueue(row?.ToString() ?? bug.Id);
         });
+        if (Asked == "1")
+            MuseumFigures.Write(MuseumTests.Bugs.Join(rows.Values, bug => bug.Id, row => row.Id, (_, row) => row));
         Assert.Empty(failed);
     }
 

@@ -1,0 +1,81 @@
+namespace Ocf.Tests;
+
+/// <summary>
+/// The scenario of each mutant that its swarm shows too rarely for a search in every build. All that meet
+/// <c>everything.yaml</c> have one, because few of its seeds have the features that a mutant needs.
+/// </summary>
+internal static class DirectedScenarios
+{
+    public static IReadOnlyList<DirectedScenario> All { get; } = [.. Mistakes, .. Fixes, .. Rules];
+
+    private static DirectedScenario[] Mistakes =>
+    [
+        new("another-life-of-a-member-may-accept", "S4",
+            "tests/Sim.Tests/Museum/Directed/an-answer-of-another-life-counts.yaml"),
+        Own("wait-for-all-is-not-passed-on", "S3"),
+        Own("half-of-the-votes-is-enough", Trial.Assertion),
+        Own("messages-do-not-wait-for-the-disk", "S6"),
+        Own("an-earlier-fencing-counts-for-every-life", "S2"),
+        new("a-failed-start-leaves-nothing-behind", "S2",
+            "scenarios/resources/a-partly-failed-start-is-stopped-first.yaml"),
+        new("orders-of-an-earlier-view-are-obeyed", Trial.Assertion,
+            "tests/Sim.Tests/Museum/Directed/orders-of-any-node-are-obeyed.yaml"),
+        new("an-earlier-report-ends-an-action", "S2",
+            "scenarios/resources/an-answer-to-an-earlier-order-is-ignored.yaml"),
+    ];
+
+    private static DirectedScenario[] Fixes =>
+    [
+        Own("a-retry-is-not-recognised", "S13", file: "a-forgotten-change-is-applied-again"),
+        Own("a-forgotten-change-is-applied-again", "S13"),
+        Own("a-client-in-doubt-retries-in-a-new-session", "S13", file: "a-forgotten-change-is-applied-again"),
+        Own("outdated-state-demotes-a-primary", "L5"),
+        Own("outdated-state-promotes-an-old-copy", "S14"),
+        new("outdated-state-starts-a-resource", "S15",
+            "scenarios/resources/a-node-that-missed-a-revocation-starts-nothing.yaml"),
+        new("only-the-first-view-waits-for-state", "S15",
+            "scenarios/resources/a-coordinator-from-a-minority-obeys-a-missed-revocation.yaml"),
+        new("overdue-state-counts-as-current", "S15",
+            "scenarios/resources/a-survivor-that-is-behind-trusts-no-attribute.yaml"),
+        new("joiners-are-not-awaited", "S15", "scenarios/resources/an-attribute-of-the-last-boot-starts-nothing.yaml"),
+        Own("a-missed-attribute-is-dampened", "S15"),
+        Own("an-outdated-copy-confirms-an-attribute", "L3"),
+        new("an-old-score-overrules-the-data-status", "S14",
+            "scenarios/resources/a-standby-that-was-cut-off-is-not-promoted-by-its-old-score.yaml"),
+        new("a-stopped-follower-moves-the-primary", "L5",
+            "scenarios/resources/a-stopped-follower-does-not-move-a-primary-that-returns.yaml"),
+        new("a-waiting-promotion-outlives-its-view", "S3",
+            "scenarios/quorum/a-promotion-behind-a-slow-monitor-ends-with-its-view.yaml"),
+        Own("an-absent-founder-holds-the-level-back", "L1"),
+        Own("a-group-forgets-its-first-primary", "S3b"),
+        Own("a-restart-for-unfencing-is-not-awaited", "L6"),
+        Own("a-storage-fenced-node-keeps-its-locks", "S7"),
+        Own("an-unfenced-node-keeps-its-locks", "S7"),
+        Own("a-revocation-waits-for-the-disk", "S7"),
+        Own("a-candidate-outlasts-its-lease", "S7"),
+        Own("an-election-waits-for-fencing-that-is-off", "L3"),
+    ];
+
+    private static DirectedScenario[] Rules =>
+    [
+        new("the-lowest-node-wins-every-tie", "S3",
+            "scenarios/quorum/the-tie-breaker-moves-with-the-last-quorate-view.yaml"),
+        new("a-majority-of-all-nodes-always-wins", "S3",
+            "scenarios/quorum/the-last-man-stands-and-a-stale-majority-waits.yaml"),
+        Own("half-of-the-members-commit", "S6"),
+        Own("a-tied-zone-votes-for-both-sides", "S3"),
+        new("an-arbiter-forgets-its-votes", "S3",
+            "scenarios/quorum/the-arbiter-remembers-who-has-the-newest-state.yaml"),
+        Own("the-last-node-needs-no-history", "S3"),
+        new("a-claimant-reads-only-its-own-ledger", "S3",
+            "scenarios/quorum/an-unplugged-node-loses-the-quorum-disk.yaml"),
+        Own("the-clusters-quorum-is-each-zones", "S3"),
+        new("a-zone-follows-no-quorum-policy", "L2",
+            "scenarios/quorum/each-site-keeps-its-own-resources-without-the-clusters-quorum.yaml"),
+        new("a-new-scope-is-trusted-at-once", "S2",
+            "scenarios/quorum/a-new-scope-waits-for-the-site-that-ran-the-resource.yaml"),
+    ];
+
+    private static DirectedScenario Own(string id, string breaks, string? file = null) =>
+        new(id, breaks, $"tests/Mutation.Tests/Swarm/Directed/{file ?? id}.yaml");
+}
