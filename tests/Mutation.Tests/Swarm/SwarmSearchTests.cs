@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>A directed scenario knows its mutant. That the swarm finds the mutant blindly takes a search.</summary>
-[Trait("tier", "release")]
+[ReleaseOnly]
 public sealed class SwarmSearchTests
 {
     private static readonly Lazy<SwarmSearch> Search = new(() => new SwarmSearch(BlindSearch.MostRuns));

@@ -20,7 +20,7 @@ public sealed class MuseumSearch
     private static readonly string Wanted =
         Asked ?? "quorum-is-never-lost,a-lost-node-counts-as-off,a-stop-under-way-counts-as-done";
 
-    [Fact, Trait("tier", "release")]
+    [Fact, ReleaseOnly]
     public void Each_is_found_by_a_blind_search_and_shrinks()
     {
         var failed = new ConcurrentQueue<string>();

@@ -42,7 +42,7 @@ public sealed class MuseumTests
         }
     }
 
-    [Theory, Trait("tier", "release")]
+    [Theory, ReleaseOnly]
     [InlineData("half-of-the-votes-is-enough")]
     [InlineData("a-promise-is-not-written")]
     [InlineData("a-lost-node-counts-as-off")]

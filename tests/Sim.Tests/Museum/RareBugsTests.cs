@@ -11,7 +11,7 @@ public sealed class RareBugsTests
 
     private static IEnumerable<string> Ids => DirectedScenarios.All.Select(scenario => scenario.Id);
 
-    [Fact, Trait("tier", "release")]
+    [Fact, ReleaseOnly]
     public void The_blind_swarm_finds_each() => AssertFound((_, _) => { });
 
     /// <summary>For <c>tests/refresh-seeds</c>.</summary>
