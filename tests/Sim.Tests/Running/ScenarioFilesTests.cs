@@ -6,6 +6,7 @@ namespace Ocf.Sim.Tests;
 /// <summary>
 /// Every scenario of the project holds, with the first seeds of each of its ranges. So a seed that is named because it
 /// once showed a bug always runs. A whole sweep runs all seeds, as the program does.
+/// <see cref="OpenFailureTests"/> runs those in <c>scenarios/open</c>.
 /// </summary>
 public sealed class ScenarioFilesTests
 {
@@ -17,7 +18,8 @@ public sealed class ScenarioFilesTests
         {
             var root = RootOf(AppContext.BaseDirectory);
             var folder = Path.Combine(root, "scenarios");
-            var files = Directory.EnumerateFiles(folder, "*.yaml", SearchOption.AllDirectories);
+            var files = Directory.EnumerateFiles(folder, "*.yaml", SearchOption.AllDirectories)
+                .Where(file => Path.GetDirectoryName(file) != OpenFailureTests.Folder);
             return [.. files.Select(file => Path.GetRelativePath(root, file)).Order(StringComparer.Ordinal)];
         }
     }

@@ -1,0 +1,29 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-node-that-once-founded-anew-gets-no-vote-of-the-arbiter
+summary: A node on an empty disk founds a cluster alone by outdated votes, and then joins its peer. When the peer is lost later, lms gives the node no quorum, and the service stays down.
+tags: [converges, arbiter, disk]
+seeds: 1..50
+limit: 6m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2]
+  quorum: {device: {host: judge, algorithm: lms}}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch", action: reboot}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
+
+steps:
+  - {at: 2s, reconfigure: {votes: [2, 1]}, for: 4s}
+  - {at: 4s, id: new-disk, disk: {node: n1, how: replaced, takes: 4s}}
+  - {at: 40s, power-off: n2}
+
+expect:
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  eventually:
+    - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: founded-alone, that: "quorate(n1) and members(n1) == [n1]", from: new-disk}

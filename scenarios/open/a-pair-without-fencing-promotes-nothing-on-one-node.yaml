@@ -1,0 +1,29 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-pair-without-fencing-promotes-nothing-on-one-node
+summary: After an outage one node of a pair without fencing returns alone. It has quorum but cannot commit a promotion score, so the database has no primary.
+tags: [converges, two-node, promotion]
+seeds: 1..50
+limit: 6m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2]
+  quorum: {two-node: true, wait-for-all: false}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch"}
+  resources:
+    - {id: db, agent: "ocf:heartbeat:pgsql", clone: {promotable: true}}
+
+steps:
+  - {at: 2s, edit: "property set fencing-enabled=false"}
+  - {at: 5s, power-off: all}
+  - {at: 10s, id: return, power-on: n1}
+
+expect:
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1"}
+  eventually:
+    - {id: starts, that: "promoted(db) == 1", within: 10s}
+  sometimes:
+    - {id: runs-alone, that: "quorate(n1) and active(db) == 1", from: return}
