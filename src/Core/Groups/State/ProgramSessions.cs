@@ -160,7 +160,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     private void LookForOff(OpenCall session, Effects effects)
     {
         if (session.UntilOff.IsEmpty) return;
-        Invariant.That(session is { IsSession: true, Timer: > 0 });
+        Invariant.That(session is { IsSession: true, Timer: > 0 }, session.IsSession, session.Timer);
         session.UntilOff -= _off;
         if (session.UntilOff.IsEmpty) Give(session, SessionStep.NodesOff, session.Timer, effects);
     }

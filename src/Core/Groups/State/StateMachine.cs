@@ -222,7 +222,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, []));
                 break;
             case StateActionKind.Hold:
-                Invariant.That(action.IsExclusive && known is { IsExclusive: true, Holder: not null }, action.IsExclusive, At);
+                Invariant.That(
+                    action.IsExclusive && known is { IsExclusive: true, Holder: not null }, action.IsExclusive, At);
                 Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
