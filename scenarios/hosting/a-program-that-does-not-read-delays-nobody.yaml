@@ -2,7 +2,7 @@
 ocf: 1
 name: a-program-that-does-not-read-delays-nobody
 summary: Programs watch the replicated state, and some read slowly or never. They lose answers and are told so, while others are answered as ever.
-tags: [workload]
+tags: [workload, long]
 seeds: 1..50
 limit: 5m
 

@@ -2,7 +2,7 @@
 ocf: 1
 name: an-order-is-carried-out-once-during-an-upgrade
 summary: Programs repeat their orders while three nodes are upgraded. The release before keeps no keys, so none is taken until the last node has the new one.
-tags: [operator, upgrade, workload]
+tags: [operator, upgrade, workload, long]
 seeds: 1..100
 limit: 10m
 

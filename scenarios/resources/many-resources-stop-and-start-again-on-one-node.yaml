@@ -2,7 +2,7 @@
 ocf: 1
 name: many-resources-stop-and-start-again-on-one-node
 summary: n1 runs 140 resources, more than one report holds. n1 loses quorum and regains it. Later all resources move during a change of view.
-tags: [quorum, many]
+tags: [quorum, many, long]
 seeds: 1..50
 limit: 3m
 

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-transaction-of-a-lost-node-ends-on-the-others
 summary: A node fails while its programs commit. The programs of the others finish its transactions within seconds, and need not wait until it is back or off.
-tags: [workload]
+tags: [workload, long]
 seeds: 1..50
 limit: 5m
 

@@ -11,7 +11,7 @@ public sealed partial class DocumentedCommandTests
     private static readonly Dictionary<string, string> Elsewhere = new()
     {
         ["./test"] = "runs this test",
-        ["./test --quick"] = "runs the tests beside this one",
+        ["./test --quick Core"] = "runs other tests",
         ["./ocf sim run scenarios"] = "minutes of work; every scenario has a test of its own",
         ["./ocf sim bench"] = "minutes of work; the benchmark has a test at a hundredth of its size",
         ["./ocf real run scenarios/two-node-split-brain.yaml"] = "needs root and namespaces: tests/Real.Tests",
@@ -42,7 +42,7 @@ public sealed partial class DocumentedCommandTests
             if (command.StartsWith("./ocf ")) AssertParses(command);
             if (Elsewhere.ContainsKey(command) || NeedsCluster(command)) continue;
             Assert.StartsWith("./ocf ", command);
-            var run = await ProgramRun.Of(Arguments(Sweep.IsWhole ? command : WithFewerSeeds(command)));
+            var run = await ProgramRun.Of(Arguments(Sweep.IsRelease ? command : WithFewerSeeds(command)));
             var expected = Failing.Contains(command) ? ExitCode.ClaimFailed : ExitCode.Success;
             Assert.True(run.ExitCode == expected, $"{command}: {run}");
         }

@@ -8,7 +8,7 @@ namespace Ocf.Tests;
 /// are saved where it says so, and what comes out is what stands below them.
 /// </summary>
 [Needs(Need.Git)]
-[Slow]
+[ReleaseOnly]
 public sealed partial class TutorialTests : IDisposable
 {
     // In a worktree '.git' is a file, by which the copy's git would find the real tree.

@@ -2,6 +2,7 @@ using System.Globalization;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
+using Ocf.Tests;
 
 namespace Ocf.Generator.Tests;
 
@@ -11,7 +12,7 @@ namespace Ocf.Generator.Tests;
 /// </summary>
 public sealed class HostileInputTests
 {
-    private const int UsualInputs = 100_000;
+    private static readonly int UsualInputs = Sweep.IsRelease ? 10_000_000 : 100_000;
     private const int SamplesOfEach = 20;
 
     /// <summary>An element of a list has two bytes at least, and becomes an object with its fields.</summary>

@@ -4,6 +4,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
 using Ocf.Protobuf;
+using Ocf.Tests;
 
 namespace Ocf.Generator.Tests;
 
@@ -18,6 +19,7 @@ public sealed class ProtobufTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Slow]
     public void Google_reads_what_we_write_and_we_what_Google_writes(string name)
     {
         var (type, descriptor) = Find(name);

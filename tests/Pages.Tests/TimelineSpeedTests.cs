@@ -8,6 +8,7 @@ namespace Ocf.Tests;
 /// <c>OCF_FIGURES=1</c> are the times judged, and written to <c>reports/timeline.csv</c>.
 /// </summary>
 [Needs(Need.Chromium)]
+[ReleaseOnly]
 public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output)
 {
     /// <summary>The best of so many: what else the machine did meanwhile only ever adds.</summary>

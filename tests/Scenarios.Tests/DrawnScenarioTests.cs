@@ -14,7 +14,7 @@ public sealed class DrawnScenarioTests
         [.. Enumerable.Range(1, 300).Select(seed => Sample.Read(Text("1..9, all-objects: true")).For((ulong)seed))];
 
     /// <summary>As a file of its own, so that a shrunk run is a plain scenario.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Every_drawn_cluster_can_be_written_and_read_without_a_complaint()
     {
         foreach (var scenario in Drawn.Concat(WithAllObjects))

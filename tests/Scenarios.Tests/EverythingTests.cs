@@ -39,7 +39,7 @@ public sealed class EverythingTests
     private static readonly Scenario Swarm = Assert.IsType<Scenario>(ScenarioReader.Read(Text, "everything").Value);
     private static readonly Scenario[] Runs = [.. Enumerable.Range(1, Seeds).Select(seed => Swarm.For((ulong)seed))];
 
-    [Fact]
+    [Fact, Slow]
     public void Every_cluster_option_is_drawn()
     {
         var source = new SourceText("everything", Text);

@@ -38,8 +38,8 @@ public sealed class ShippedScenariosTests
         Assert.Equal(
             [
                 "attributes", "barriers", "communication", "configuration", "events", "fencing", "hosting", "liveness",
-                "locks", "membership", "messaging", "operators", "quorum", "recovery", "rehearsals", "resources",
-                "scenarios", "state", "tickets", "transactions", "voting",
+                "locks", "membership", "messaging", "open", "operators", "quorum", "recovery", "rehearsals",
+                "resources", "scenarios", "state", "tickets", "transactions", "voting",
             ],
             folders.Order());
     }

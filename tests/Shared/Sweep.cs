@@ -11,6 +11,6 @@ internal static class Sweep
     /// <summary>At least as in <c>./test --release</c>.</summary>
     public static bool IsRelease => Size is "release" or "whole";
 
-    /// <summary>On request only: it takes hours.</summary>
+    /// <summary>On request only: all seeds of all scenarios take longer than ten minutes.</summary>
     public static bool IsWhole => Size == "whole";
 }

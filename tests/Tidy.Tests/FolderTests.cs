@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 /// The folders of a project use each other in one direction only, so that each can be read, and changed, without those
 /// above it. Namespaces are flat: a type that closes a circle moves to another folder without a change of code.
 /// </summary>
+[Slow]
 public sealed class FolderTests
 {
     /// <summary>The released entry to all services: it creates them, and they send their requests by it.</summary>

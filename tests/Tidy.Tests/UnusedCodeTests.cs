@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 /// <summary>
 /// What the product declares, the product uses. A member that only tests call is dead code with a test.
 /// </summary>
+[Slow]
 public sealed class UnusedCodeTests
 {
     /// <summary>Members and types that only tests use, each with its reason.</summary>

@@ -93,7 +93,7 @@ public sealed class LockRecoveryTests
     }
 
     /// <summary>LK18: the new masters fetch everything in a second, with two milliseconds a round trip.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_hundred_thousand_locks_are_taken_over_in_a_second()
     {
         const int locks = 100_000;

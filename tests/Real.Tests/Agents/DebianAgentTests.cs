@@ -75,7 +75,7 @@ public sealed class DebianAgentTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task They_keep_their_contract_but_for_what_is_known()
     {
         using var places = new SemaphoreSlim(Parallel);

@@ -17,7 +17,7 @@ public sealed class ManagedAgentTests : IDisposable
         _folder.Dispose();
     }
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task A_managed_agent_keeps_the_whole_contract()
     {
         var resource = new TestedResource(FileOf("one")) { Other = FileOf("other"), MayHaveRoles = true };

@@ -145,7 +145,8 @@ public sealed class HostileProgramTests : IDisposable
     {
         const int together = 100;
         const int ofOneProgram = 5000;
-        var left = int.Parse(Environment.GetEnvironmentVariable("OCF_INPUTS") ?? "50000", CultureInfo.InvariantCulture);
+        var inputs = Environment.GetEnvironmentVariable("OCF_INPUTS") ?? (Sweep.IsRelease ? "10000000" : "50000");
+        var left = int.Parse(inputs, CultureInfo.InvariantCulture);
         var dice = new Dice(1);
         ClientRequest[] requests = [.. DeclaredRequests.Names.Select(name => DeclaredRequests.Of(name.Data))];
         var last = 0UL;

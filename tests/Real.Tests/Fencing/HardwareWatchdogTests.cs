@@ -9,6 +9,7 @@ namespace Ocf.Tests;
 /// </summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Root, Need.Qemu)]
+[ReleaseOnly]
 public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposable
 {
     private const int HangSeconds = 1800;

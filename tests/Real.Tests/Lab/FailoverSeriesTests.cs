@@ -17,7 +17,7 @@ public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public async Task No_two_nodes_write_at_once_and_no_acknowledged_write_is_lost()
     {
-        var failovers = ScriptedLab.Failovers(Sweep.IsWhole ? 100 : 25);
+        var failovers = ScriptedLab.Failovers(Sweep.IsRelease ? 100 : 25);
         await ScriptedLab.RunAsync(Beside.Me("failovers.sh"), OcfProgram.Tested, _folder.Path, failovers);
         Judge(new FailoverSeries(_folder.Path), failovers);
     }

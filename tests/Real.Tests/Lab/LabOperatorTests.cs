@@ -3,6 +3,7 @@ namespace Ocf.Tests;
 /// <summary>The commands of operators do on real nodes what the same scenario claims in the simulator.</summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+[ReleaseOnly]
 public sealed class LabOperatorTests(ITestOutputHelper output)
 {
     [Theory]

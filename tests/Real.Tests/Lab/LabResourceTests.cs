@@ -18,7 +18,7 @@ public sealed class LabResourceTests(ITestOutputHelper output)
     }
 
     /// <summary>RM1.</summary>
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task The_instances_of_a_unique_clone_leave_a_remote_node_once_that_is_fenced()
     {
         using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("remote.yaml"));

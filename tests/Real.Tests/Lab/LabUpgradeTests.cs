@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 /// <summary>A rolling upgrade in a lab. Needs what <see cref="LabTests"/> need.</summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Git, Need.History)]
+[ReleaseOnly]
 public sealed class LabUpgradeTests(ITestOutputHelper output)
 {
     [Theory, MemberData(nameof(Releases.Upgradable), MemberType = typeof(Releases))]

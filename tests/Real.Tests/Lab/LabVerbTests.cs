@@ -21,6 +21,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
 
     [Fact]
     [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+    [ReleaseOnly]
     public async Task The_lab_does_every_verb_or_says_why_not()
     {
         var steps = new List<string>();

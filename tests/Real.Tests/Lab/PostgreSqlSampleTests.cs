@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 /// </summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services, Need.Databases)]
+[ReleaseOnly]
 public sealed class PostgreSqlSampleTests(ITestOutputHelper output)
 {
     [Theory]

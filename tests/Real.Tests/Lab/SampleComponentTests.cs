@@ -5,7 +5,7 @@ namespace Ocf.Tests;
 /// checker, metric, facts, workload, verb, status and story. One scenario runs it in both worlds, as a plug-in of the
 /// program that is deployed.
 /// </summary>
-[Slow]
+[ReleaseOnly]
 public sealed class SampleComponentTests(ITestOutputHelper output)
 {
     [Theory, InlineData("sim"), InlineData("real")]

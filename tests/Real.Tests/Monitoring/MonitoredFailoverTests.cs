@@ -7,6 +7,7 @@ namespace Ocf.Tests;
 
 /// <summary>Three real nodes, watched by Prometheus, Net-SNMP, one of Pacemaker's alert agents and Chromium.</summary>
 [Slow, Needs(Need.Prometheus, Need.Snmp, Need.Pacemaker, Need.Chromium)]
+[ReleaseOnly]
 public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDisposable
 {
     private const string Redundant = "quorate=true a=online b=online c=online a=survives b=survives c=survives";

@@ -103,7 +103,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
         Assert.Equal(new(0, ""), files.Read("edited by hand"u8));
     }
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task Five_thousand_resources_fit_and_reach_a_node_that_was_away()
     {
         var text = await StartGatedAsync("a b c", "web");

@@ -1,11 +1,13 @@
 using Ocf.Locks;
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>
 /// Transactions really wait for each other in the simulator: without the coordinator's word their locks stay taken.
 /// </summary>
+[Slow]
 public sealed class DeadlockClaimTests
 {
     private static readonly Scenario Scenario = ScenarioTexts.File(Path.Combine(

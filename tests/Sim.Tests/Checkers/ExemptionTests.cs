@@ -24,6 +24,7 @@ public sealed class ExemptionTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Slow]
     public void A_run_fails_without_it(string name)
     {
         var scenario = ExemptionRuns.Of(name, Root) with { Limit = TimeSpan.FromMinutes(10) };

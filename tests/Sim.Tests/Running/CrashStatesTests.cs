@@ -78,7 +78,7 @@ public sealed class CrashStatesTests
         Assert.True(torn > 0);
     }
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public void Saying_before_writing_is_found_at_the_step_and_in_the_state_that_show_it()
     {
         var scenario = ScenarioTexts.Read(Alone);

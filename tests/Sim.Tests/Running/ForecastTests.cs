@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary><c>ocf simulate</c> against running nodes, over generated clusters and events.</summary>
-[Slow]
+[ReleaseOnly]
 public sealed class ForecastTests(ITestOutputHelper output)
 {
     private const int Seeds = 300;

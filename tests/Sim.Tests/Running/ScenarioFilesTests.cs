@@ -10,7 +10,12 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 public sealed class ScenarioFilesTests
 {
-    private const int Seeds = 10;
+    private const ulong Seeds = 10;
+
+    /// <summary>Of a scenario with one of the <see cref="Costly"/> tags, except in <c>./test --release</c>.</summary>
+    private const ulong FewSeeds = 2;
+
+    private static readonly string[] Costly = ["chaos", "long"];
 
     public static TheoryData<string> Files
     {
@@ -30,14 +35,22 @@ public sealed class ScenarioFilesTests
     {
         var scenario = ScenarioTexts.File(Path.Combine(RootOf(AppContext.BaseDirectory), file));
         var isQuick = Sweep.IsQuick && scenario.Outcome == Outcome.Pass;
-        var most = isQuick ? 1UL : Seeds;
+        var isCut = !Sweep.IsRelease && scenario.Outcome == Outcome.Pass && scenario.Tags.Any(Costly.Contains);
+        var result = Run(scenario, Sweep.IsWhole ? ulong.MaxValue : isQuick ? 1 : isCut ? FewSeeds : Seeds);
+        // Few seeds say nothing about percentiles, or about what happens only sometimes.
+        if (result.Verdict != Verdict.Held && !result.Failures.Any() && result.Bug is null)
+        {
+            if (isQuick) return;
+            if (isCut) result = Run(scenario, Seeds);
+        }
+
+        Assert.True(result.Verdict == Verdict.Held, string.Join('\n', Reasons(result)));
+    }
+
+    private static SweepResult Run(Scenario scenario, ulong most)
+    {
         var sample = scenario.Seeds.Ranges.Select(range => range with { Count = Math.Min(range.Count, most) });
-        var seeds = Sweep.IsWhole ? scenario.Seeds : new SeedSet([.. sample]);
-        var result = SeedSweep.Run(scenario, seeds.All(), workers: 2);
-        if (result.Verdict == Verdict.Held) return;
-        // One seed says nothing about percentiles, or about what happens only sometimes.
-        if (isQuick && !result.Failures.Any()) return;
-        Assert.Fail(string.Join('\n', Reasons(result)));
+        return SeedSweep.Run(scenario, new SeedSet([.. sample]).All(), workers: 2);
     }
 
     private static IEnumerable<string> Reasons(SweepResult result)

@@ -20,7 +20,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
     private static readonly Scenario Swarm =
         ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios/everything.yaml"));
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public void The_services_that_stay_down_are_those_that_were_named()
     {
         var range = (Environment.GetEnvironmentVariable("OCF_SURVIVAL_SEEDS") ?? "1..40").Split("..");

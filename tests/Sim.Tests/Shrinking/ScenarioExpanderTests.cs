@@ -1,8 +1,10 @@
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>What a run did, written down as a scenario, is the same run: same seed, same trace hash.</summary>
+[Slow]
 public sealed class ScenarioExpanderTests
 {
     private const string EveryVerb = """

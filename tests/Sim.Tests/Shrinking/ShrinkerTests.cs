@@ -3,10 +3,12 @@ using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>A storm that breaks a promise becomes a small file that breaks the same one.</summary>
+[Slow]
 public sealed class ShrinkerTests
 {
     private static Scenario Storm { get; } = ScenarioTexts.File(Path.Combine(

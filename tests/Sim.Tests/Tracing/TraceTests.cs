@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -27,7 +28,7 @@ public sealed class TraceTests
         Assert.Equal(16, hash.Length);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Another_process_with_another_compiler_gives_the_same_hash()
     {
         var file = Path.GetTempFileName();

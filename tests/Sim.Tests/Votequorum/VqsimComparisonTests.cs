@@ -13,7 +13,7 @@ public sealed class VqsimComparisonTests
 
     private static readonly QuorumScript[] Scripts = [.. Enumerable.Range(1, 300).Select(n => new QuorumScript(n))];
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task Each_difference_is_of_a_known_kind()
     {
         var recorded = await File.ReadAllLinesAsync(Recording, TestContext.Current.CancellationToken);

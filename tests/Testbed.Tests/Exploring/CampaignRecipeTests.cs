@@ -4,7 +4,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>The recipes of docs/test/campaign, run here shard by shard as their engines would run them.</summary>
-[Slow]
+[ReleaseOnly]
 public sealed class CampaignRecipeTests
 {
     private const string Scenario = "scenarios/two-node-split-brain.yaml";

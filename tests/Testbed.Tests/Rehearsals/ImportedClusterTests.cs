@@ -37,6 +37,7 @@ public sealed class ImportedClusterTests
     }
 
     [Theory, InlineData("text"), InlineData("json"), InlineData("html")]
+    [ReleaseOnly]
     public async Task Every_format_says_what_it_knows(string format)
     {
         var output = WebUtility.HtmlDecode((await Rehearse("cloud.xml", "-o", format)).Output);

@@ -107,7 +107,7 @@ public sealed class RehearsalTests
         Directory.Delete(folder, recursive: true);
     }
 
-    [Fact]
+    [Fact, ReleaseOnly]
     public async Task Random_faults_find_a_threshold_without_a_timeout()
     {
         var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;

@@ -4,7 +4,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>D1: the same program, scenario and seed give the same bytes, in another process too.</summary>
-[Slow]
+[ReleaseOnly]
 public sealed class TwoProcessesTests
 {
     [Theory]

@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests.Nodes;
 
 /// <summary>A crash between any two effects, not only between steps.</summary>
+[Slow]
 public sealed class MembershipCrashTests
 {
     private const int Victims = 3;

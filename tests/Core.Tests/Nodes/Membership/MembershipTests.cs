@@ -110,7 +110,7 @@ public sealed class MembershipTests
     }
 
     /// <summary>MB13: whatever crashes, two nodes in one view name the same members.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_node_crashed_at_any_step_never_breaks_agreement_and_comes_back()
     {
         var steps = StepsOfFormation();

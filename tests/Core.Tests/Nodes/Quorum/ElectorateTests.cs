@@ -36,6 +36,7 @@ public sealed class ElectorateTests
     }
 
     [Theory, MemberData(nameof(Rules))]
+    [Slow]
     public void Nor_has_any_after_interrupted_changes_and_lost_disks(string rule) =>
         Assert.True(Enumerable.Range(0, 20).Sum(seed => Walk(seed, [rule])) > 0);
 

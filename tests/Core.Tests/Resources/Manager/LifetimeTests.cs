@@ -60,7 +60,7 @@ public sealed class LifetimeTests
     }
 
     /// <summary>A node fails at a message that is too long, and each view begins with this one.</summary>
-    [Fact]
+    [Fact, Slow]
     public void The_decisions_never_outgrow_a_datagram()
     {
         var cluster = new ResourceCluster(TestResources.Cluster(

@@ -13,7 +13,7 @@ public sealed class OrderCallsTests
 
     private ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, 1));
 
-    [Fact]
+    [Fact, Slow]
     public void A_command_reaches_more_instances_than_can_wait_and_is_answered_once()
     {
         StartClone();

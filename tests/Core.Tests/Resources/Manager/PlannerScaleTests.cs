@@ -8,7 +8,7 @@ namespace Ocf.Tests.Resources;
 public sealed class PlannerScaleTests
 {
     /// <summary>Counts allocated bytes, which no load changes.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Four_times_the_groups_cost_nowhere_near_sixteen_times_as_much() =>
         AssertScales(GC.GetAllocatedBytesForCurrentThread);
 

@@ -49,6 +49,7 @@ public sealed class ContractTests : IDisposable
     [InlineData("one-left", "[ $1 != stop ] || rm -f ${f%2}")]
     [InlineData("without-file", "[ $1 != validate-all ] || exit 0")]
     [InlineData("meta-data", "", "required=\"1\"", "needed=\"1\"")]
+    [Slow]
     public async Task Every_mistake_is_found(string id, string mistake, string text = " ", string instead = " ")
     {
         var rules = await RunAsync(ModelAgent.Body(mistake).Replace(text, instead));
