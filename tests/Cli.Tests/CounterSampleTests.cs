@@ -25,7 +25,8 @@ public sealed class CounterSampleTests : IDisposable
         string[] hive = ["--debug:custom-hive", Path.Combine(_folder.FullName, "hive")];
         Dotnet(["new", "install", template, .. hive]);
         Dotnet(["new", "ocf-service", "-n", "Orders", "-o", "services/Orders", .. hive]);
-        if (!Sweep.IsRelease) TakeFewerSeeds(Directory.GetFiles(Path.Combine(services, "Orders"), "*Tests.cs").Single());
+        if (!Sweep.IsRelease)
+            TakeFewerSeeds(Directory.GetFiles(Path.Combine(services, "Orders"), "*Tests.cs").Single());
         var said = Dotnet("run", "-c", "Release", "--project", "services/Orders", "--", "-noColor");
         Assert.Contains("COUNTER fails", said);
         Assert.Contains("The smallest scenario that fails", said);
