@@ -1,6 +1,7 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -31,7 +32,7 @@ public sealed class TicketBugTests
     public void A_site_that_never_releases_is_caught() => PlantedBugTests.AssertCaught(
         Text("{at: 10s, other-site: take}"), Planting.Hears<TicketsIdle>("tickets", _ => null), "L7");
 
-    [Fact]
+    [Fact, Slow]
     public void The_swarm_finds_a_reservation_that_is_shorter_than_the_lease()
     {
         var swarm = ScenarioTexts.Read(Shipped("../everything"));

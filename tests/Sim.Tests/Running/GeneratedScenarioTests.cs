@@ -1,4 +1,5 @@
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -14,7 +15,7 @@ public sealed class GeneratedScenarioTests
         """;
 
     /// <summary>The user saves the first text. The shrinker begins with the second.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_written_seed_makes_the_same_run()
     {
         var swarm = Read("scenarios/everything.yaml");

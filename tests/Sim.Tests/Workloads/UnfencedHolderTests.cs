@@ -1,5 +1,6 @@
 using Ocf.Nodes;
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -14,6 +15,7 @@ public sealed class UnfencedHolderTests
     [InlineData(Swarm)]
     [InlineData("a-long-absence-does-not-shorten-the-wait-for-a-lock")]
     [InlineData("a-pair-without-fencing-promotes-its-survivor")]
+    [Slow]
     public void One_holder_remains(string name)
     {
         var scenario = Read(name);

@@ -1,4 +1,5 @@
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -6,6 +7,7 @@ namespace Ocf.Sim.Tests;
 /// FE11, a poison pill on a shared disk: what becomes of a node that is cut off from the others, and of its resource,
 /// for each fault of the disk, for the node alone or for all, in a partition with quorum or without.
 /// </summary>
+[Slow]
 public sealed class PoisonPillTruthTableTests
 {
     private const string Recovered =

@@ -23,6 +23,7 @@ public sealed class GroupLimitTests
     [Theory]
     [InlineData(GroupQuorumRule.Cluster, 10_000, 10_000)]
     [InlineData(GroupQuorumRule.LastView, 5000, QuorumRules.MaxDynamic)]
+    [Slow]
     public void Many_groups_with_a_quorum_rule_survive_a_view_change(GroupQuorumRule rule, int asked, int made)
     {
         JoinMany(asked, i => new JoinGroup($"g{i}", "", true, new GroupRules(false, false, rule)));

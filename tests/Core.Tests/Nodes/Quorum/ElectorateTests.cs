@@ -40,11 +40,12 @@ public sealed class ElectorateTests
     public void Nor_has_any_after_interrupted_changes_and_lost_disks(string rule) =>
         Assert.True(Enumerable.Range(0, 20).Sum(seed => Walk(seed, [rule])) > 0);
 
-    [Fact]
+    [Fact, Slow]
     public void Nor_has_any_while_nodes_have_files_with_different_rules() =>
         Assert.True(Enumerable.Range(0, 150).Sum(seed => Walk(seed, [.. Names, "", ""])) > 0);
 
     [Theory, MemberData(nameof(Rules))]
+    [Slow]
     public void Nor_has_any_after_small_views_in_which_few_members_catch_up(string rule)
     {
         var (random, model) = (new Random(1), new ElectorateModel(ClusterOf(4, rule), 1));

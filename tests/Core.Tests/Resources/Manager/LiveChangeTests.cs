@@ -61,7 +61,7 @@ public sealed class LiveChangeTests
         Assert.Equal(OperatorOutcome.Done, Assert.Single(_cluster[0].Raised.OfType<OperatorAnswer>()).Outcome);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Five_thousand_resources_are_compared_and_reported_without_a_timer_for_each_page()
     {
         var many = TestResources.Cluster(3, [.. Enumerable.Repeat(1, 5000)]);

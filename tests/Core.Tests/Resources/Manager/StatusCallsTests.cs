@@ -64,7 +64,7 @@ public sealed class StatusCallsTests
             cluster[1].Answers.SelectMany(part => ((StatusTold)part.Answer).Resources).Select(each => each.Id));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_status_of_5000_resources_fits_the_frames_and_the_queue_of_a_client()
     {
         // No node may run them, so each resource has an obstacle to describe and three bans.
