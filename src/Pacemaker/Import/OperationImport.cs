@@ -111,7 +111,9 @@ internal sealed class OperationImport(
             ledger.Add(
                 each.Source, ImportImpact.Cosmetic,
                 $"the monitor {each.Source.Id} is merged with that of nearly the same interval");
-        if (plain.DistinctBy(each => each.Source.Role).ToList() is [{ Source.Role: > Role.Started } only])
+        // In Pacemaker a monitor without a role watches only the unpromoted instances.
+        if (plain.Find(each => each.Source.Role > Role.Started) is { } only
+            && plain.DistinctBy(each => each.Source.Role == Role.Promoted).Count() == 1)
             ledger.Add(
                 only.Source, ImportImpact.Cosmetic,
                 $"the monitor {only.Source.Id} watches all roles here, not only {only.Source.Role}");
