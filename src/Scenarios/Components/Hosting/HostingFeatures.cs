@@ -28,6 +28,16 @@ internal static class HostingFeatures
         {
             Excludes = ["an upgrade", "a rolling restart"],
         },
+        // No peer brings the state, so the node coordinates while it still waits for its own log.
+        new("a single node that restarts on a slow disk", 3, draft =>
+        {
+            var (node, at) = (draft.Nodes[0], draft.OneOf("6s", "12s", "24s"));
+            draft.AddStep($"at: {at}, for: 5s, disk: {{node: {node}, how: slow, takes: 200ms}}");
+            draft.AddStep($"at: {at}, kill: {{node: {node}, down-for: 100ms..1s}}");
+        })
+        {
+            Fits = draft => draft.Nodes.Length == 1,
+        },
         new("a wrong clock", 8, draft =>
             draft.SetOnNode(draft.OneOf(draft.Nodes), "clock", $"{{offset: {draft.OneOf("-20s", "1h")}}}")),
     ];
