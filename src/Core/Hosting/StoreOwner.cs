@@ -43,7 +43,9 @@ internal static class StoreOwner
     {
         if (!speaks.Contains(level))
             return $"this store is at protocol level {level}, and this program speaks {speaks}: run "
-                + (level > speaks.Newest ? "the newer release again" : "the releases between first");
+                + (level > speaks.Newest
+                    ? "the newer release again, without --max-protocol-level"
+                    : "the releases between first");
         if (last is null) return "";
         if (last.Self != self && last.Self.Index < last.Members.Count)
             return $"this store belongs to node {last.Members[last.Self.Index]}, not to {configuration.NameOf(self)}: "

@@ -69,7 +69,8 @@ public sealed class ProtocolLevelTests
         var effects = node.Effects;
         node.Boot();
         Assert.Equal(
-            $"this store is at protocol level {Newest}, and this program speaks level 1: run the newer release again",
+            $"this store is at protocol level {Newest}, and this program speaks level 1: run the newer release again, "
+            + "without --max-protocol-level",
             node.HaltReason);
         Assert.Equal(effects, node.Effects);
     }
