@@ -23,7 +23,11 @@ public sealed class LevelTests
         foreach (var line in File.Exists(file) ? File.ReadAllLines(file) : [])
         {
             var parts = line.Split(' ', 4);
-            Assert.Equal(line, LineOf(Read(Convert.FromHexString(parts[2])), parts[1], level));
+            var now = LineOf(Read(Convert.FromHexString(parts[2])), parts[1], level);
+            var remedy = level < ProtocolLevel.Newest
+                ? $"Level {level} is released, so a new field needs [Since({ProtocolLevel.Newest})]."
+                : $"Delete the line from {Path.GetFileName(file)}, and renew it with OCF_ACCEPT=1.";
+            Assert.True(line == now, $"{parts[1]} has changed. {remedy}\nwas: {line}\nis:  {now}");
             lines.Add(int.Parse(parts[0]), line);
         }
 
