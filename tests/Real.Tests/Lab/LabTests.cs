@@ -209,8 +209,9 @@ public sealed partial class LabTests(ITestOutputHelper output)
 
     private static async Task NodesRun(OcfProgram run)
     {
-        bool AllSpeak() => LeftBy(run) is { Length: > 0 } left
-            && Directory.GetFiles(left[0], "control.sock", SearchOption.AllDirectories).Length == 3;
+        // A run that begins during the listing has its processes in it, and not yet its folder.
+        bool AllSpeak() => LeftBy(run) is [['/', ..] folder, ..]
+            && Directory.GetFiles(folder, "control.sock", SearchOption.AllDirectories).Length == 3;
         await Patience.UntilAsync(() => run.HasExited || AllSpeak(), "three nodes run");
         Assert.False(run.HasExited, run.ToString());
         Assert.Contains(LeftBy(run), left => left.Contains("node run"));
