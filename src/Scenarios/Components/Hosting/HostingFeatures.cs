@@ -37,6 +37,7 @@ internal static class HostingFeatures
         })
         {
             Fits = draft => draft.Nodes.Length == 1,
+            Excludes = ["a pair", "remote nodes", "an outage"],
         },
         new("a wrong clock", 8, draft =>
             draft.SetOnNode(draft.OneOf(draft.Nodes), "clock", $"{{offset: {draft.OneOf("-20s", "1h")}}}")),
