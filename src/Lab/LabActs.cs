@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -53,10 +54,13 @@ internal sealed class LabActs(LabCluster lab) : IActs
         lab.Tell(node, new DaemonFrozen(false));
     }
 
-    public void ReplaceDisk(NodeId node, Action done)
+    public void SnapshotDisk(NodeId node) => throw new InvariantViolation("the lab takes no snapshots");
+
+    public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how = DiskFaultKind.Replaced)
     {
         if (lab[node].Daemon != 0) Kill(node, "is stopped for a new disk");
         lab[node].ReplaceDisk();
+        if (how == DiskFaultKind.Reinstalled) new FoundingEvidence(lab.FileOf(lab[node])).Write(0);
         lab.Truth.DiskReplaced(node);
         lab.Tell(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
         done();

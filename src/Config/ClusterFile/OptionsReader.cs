@@ -93,6 +93,9 @@ internal sealed class OptionsReader(ValueReader values)
             SymmetricCluster = values.Flag(properties.Take("symmetric-cluster"), "'symmetric-cluster'", true),
             ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
+            IsFounded = values.Word(
+                properties.Take("initial-cluster-state"), "'initial-cluster-state'", false,
+                [("new", false), ("existing", true)]),
             Routers = ReadRouters(properties.Take("routers")),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),

@@ -125,6 +125,7 @@ internal sealed class ClusterWriter(
             .AddFlag("symmetric-cluster", given.SymmetricCluster, true)
             .AddFlag("shutdown-lock", given.ShutdownLock)
             .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
+            .AddUnless(!given.IsFounded, "initial-cluster-state", "existing")
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
             .AddTime("sick-node-handover", given.SickNodeHandover)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)

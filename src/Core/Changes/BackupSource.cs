@@ -22,7 +22,8 @@ internal sealed class BackupSource(ChangeContext context)
         if (request.Next == 0)
         {
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
-            var head = new BackupHead(request.Host.Date, view.Id.Epoch, context.Revision, view.LastSeen, snapshot.Head);
+            var date = request.Host.Date;
+            var head = new BackupHead(date, context.EpochAt(date), context.Revision, view.LastSeen, snapshot.Head);
             _parts = new(Split(snapshot.Pieces, SizeOf).Select(some => new BackupPart(head, some, []))
                 .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, [], some))));
         }

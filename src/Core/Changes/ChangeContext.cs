@@ -26,6 +26,12 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public View? View { get; private set; }
 
+    /// <inheritdoc cref="Started.Cluster"/>
+    public ClusterIdentity? Cluster { get; private set; }
+
+    /// <inheritdoc cref="Started.Generation"/>
+    public ClusterGeneration? Generation { get; private set; }
+
     public bool IsQuorate { get; private set; }
 
     /// <summary>The electorates of the view as they are now, if it has any.</summary>
@@ -43,6 +49,12 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     /// <summary>The nodes that were off in some view. Each view since has had quorum, and lacked them.</summary>
     public NodeSet AbsentSinceOff { get; private set; }
+
+    public void Identify(Event happened)
+    {
+        if (happened is Started started) (Cluster, Generation) = (started.Cluster, started.Generation);
+        else if (happened is ClusterIdentified identified) Cluster = identified.Cluster;
+    }
 
     public void Take(QuorumDecided decided)
     {
@@ -64,6 +76,22 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         IsRemote && !IsQuorate && View is { } last && !next.AllNodes.Contains(last.Nodes | last.Remotes)
             ? ["nodes"]
             : restarts(Configuration, next, Level);
+
+    /// <summary>
+    /// The epoch above which a recovery or a restore skips. It grows with the age of this history, so that the fencing
+    /// tokens of a second recovery pass those of a first one that no survivor knows of. No order of histories rests on
+    /// that, and a clock that is far ahead uses up a quarter of the remaining epochs at most.
+    /// </summary>
+    public ulong EpochAt(long date)
+    {
+        var epoch = View?.Id.Epoch ?? 0;
+        if (Cluster is null || epoch >= EpochGaps.MaxEpoch) return epoch;
+        var first = EpochGaps.FirstEpochOf(Generation);
+        var (from, since) = first > Cluster.Epoch && Generation is { Date: not 0 }
+            ? (first, Generation.Date)
+            : (Cluster.Epoch, Cluster.Date);
+        return Math.Clamp(from + EpochGaps.Within(date - since), epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
+    }
 
     /// <summary>A number for a call or a timer.</summary>
     public long NextId() => ++_lastId;

@@ -159,6 +159,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     private IEnumerable<Objection> JudgeElectorate()
     {
+        if (context.Level < ClusterIdentity.Level && next.Properties.IsFounded && !_now.Properties.IsFounded)
+            yield return new Objection(
+                $"'initial-cluster-state' needs protocol level {ClusterIdentity.Level}; first upgrade all nodes");
         if (context.Level < Electorate.Level && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
             yield return new Objection(
                 $"these quorum rules need protocol level {Electorate.Level}; first upgrade all nodes");

@@ -20,6 +20,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
     private readonly RemovalGuard _removal;
     private readonly RevisionFollower _follower;
     private readonly Recovery _recovery;
+    private readonly Allegiance _allegiance;
     private readonly BackupSource _backups;
     private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
@@ -35,6 +36,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         _removal = new RemovalGuard(context);
         _follower = new RevisionFollower(context, _removal);
         _recovery = new Recovery(context, _follower);
+        _allegiance = new Allegiance(context);
         _backups = new BackupSource(context);
     }
 
@@ -51,12 +53,13 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
             RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire,
         ],
-        Records = [RemovalRecord.Wire, GenerationRecord.Wire],
+        Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire],
         Hears =
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
-            typeof(ElectorateEstablished), typeof(DefinitionsStored),
+            typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
+            typeof(RivalsGone),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
@@ -69,6 +72,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed
 
     public void Step(in Input input, Effects effects)
     {
+        _context.Identify(input.Event);
+        if (!_recovery.IsRestarting) _allegiance.Step(input, effects);
+        if (_allegiance.IsRestarting) return;
         _recovery.Step(input, effects);
         if (_recovery.IsRestarting) return;
         switch (input.Event)

@@ -7,8 +7,8 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Moves this node to another <see cref="ClusterGeneration"/>: on an operator's command, or when a peer shows a newer
-/// one. Lost nodes keep their place in the configuration without a vote, so they still get the survivors' heartbeats.
+/// Begins another <see cref="ClusterGeneration"/> on an operator's command. Lost nodes keep their place in the
+/// configuration without a vote, so they still get the survivors' heartbeats.
 /// </summary>
 /// <remarks>
 /// The generation is durable before the new votes are. A crash in between leaves a node without quorum, and the
@@ -16,9 +16,7 @@ namespace Ocf.Changes;
 /// </remarks>
 internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
 {
-    private ClusterGeneration? _generation;
     private ClusterGeneration? _next;
-    private bool _hasHistory;
     private bool _isSpoken;
     private ViewId _currentIn;
     private RecoverCluster? _request;
@@ -43,24 +41,10 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         switch (input.Event)
         {
             case Started started:
-                (_generation, _hasHistory) = (started.Generation, started.History is { IsNew: false });
                 _isSpoken = started.Speaks.Contains(ClusterGeneration.Level);
-                break;
-            case QuorumDecided { Quorate: true }:
-                _hasHistory = !context.IsRemote;
                 break;
             case StateCurrent current:
                 _currentIn = current.View;
-                break;
-            case NewerGenerationSeen seen when _isSpoken && !IsRestarting:
-                if (RoleIn(seen.Generation) is not { } role) break;
-                effects.Write(new GenerationRecord(_next = seen.Generation with { Role = role }));
-                effects.Send(context.Self, new GenerationStored());
-                break;
-            case GenerationStored when input.From == context.Self && _next is { } next:
-                effects.Raise(new GenerationEnded(next.Role == GenerationRole.StoodDown
-                    ? "stands down, because the cluster was recovered without it"
-                    : "joins a cluster that was recovered or restored"));
                 break;
             case RecoverCluster request when IsAsked || IsRestarting:
                 effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
@@ -86,20 +70,13 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
             if (request.Lost != plan.Lost)
                 plan = new RecoveryPlan($"the absent members are {NamesOf(plan.Lost)}; name exactly these");
             else if (_parsed.File is { } file
-                && SettingList.AreSame(file.Cluster, WithoutVotes(running, plan.Voteless))) Begin(plan, file, effects);
+                && SettingList.AreSame(file.Cluster, WithoutVotes(running, plan.Voteless)))
+                Begin(request, plan, file, effects);
             else plan = new RecoveryPlan("the configuration or the members have changed meanwhile; try again");
         }
 
         effects.Answer(request.Call, plan);
     }
-
-    /// <summary>A restore on one node by mistake must not stop a cluster that runs, so it changes no role.</summary>
-    private GenerationRole? RoleIn(ClusterGeneration next) =>
-        _generation?.Role == GenerationRole.StoodDown || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
-            ? null
-        : !_hasHistory ? GenerationRole.Joiner
-        : next.Founders.Contains(context.Self) && next.Parent == (_generation?.Number ?? 0) ? GenerationRole.Founder
-        : GenerationRole.StoodDown;
 
     private RecoveryPlan Plan()
     {
@@ -115,7 +92,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");
 
         var survivors = view.Nodes - view.Newcomers;
-        if (survivors.IsEmpty && _generation?.Role == GenerationRole.Founder) survivors += context.Self;
+        if (survivors.IsEmpty && context.Generation?.Role == GenerationRole.Founder) survivors += context.Self;
         if (!survivors.Contains(context.Self))
             return new("this node has never had quorum with its data directory: recover on a node that has, or use "
                 + "'ocf cluster restore'");
@@ -128,17 +105,24 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         return new RecoveryPlan("", survivors, cluster.MemberNodes - view.Nodes, voteless, revision);
     }
 
-    private void Begin(RecoveryPlan plan, ParsedFile file, Effects effects)
+    private void Begin(RecoverCluster request, RecoveryPlan plan, ParsedFile file, Effects effects)
     {
         Invariant.That(context.View is not null);
 
-        // Two survivors that get the command in one view found the same generation.
-        var number = new ViewId(context.View.Id.Epoch + EpochGaps.Recovery, plan.Survivors.Lowest).Packed;
-        var parent = _generation?.Number ?? 0;
+        var epoch = Math.Max(context.EpochAt(request.Host.Date), request.AfterEpoch) + EpochGaps.Recovery;
+        var number = new ViewId(epoch, plan.Survivors.Lowest).Packed;
+        var parent = context.Generation?.Number ?? 0;
         Invariant.That(number > parent);
         effects.Raise(new RevisionProgress(
             $"{file.By} recovers the cluster without {NamesOf(plan.Lost)}, as change {plan.Revision}"));
         _next = new ClusterGeneration(number, parent, plan.Survivors, plan.Lost, GenerationRole.Founder);
+        if (context.Level >= ClusterIdentity.Level)
+            _next = _next with
+            {
+                Ancestors =
+                    [.. (context.Generation?.Ancestors ?? []).TakeLast(ClusterGeneration.MaxAncestors - 1), parent],
+                Date = request.Host.Date,
+            };
         effects.Write(new GenerationRecord(_next));
         var next = file.Cluster with { Agreed = new AgreedText(plan.Revision, file.Text) { IsNew = true } };
         effects.Ask(new InstallRevision(context.NextId(), file, next, IsLive: false));

@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Changes;
 
@@ -7,9 +8,11 @@ namespace Ocf.Changes;
 /// <param name="Lost">All absent members: the administrator confirms that they are off. Empty for a dry run.</param>
 /// <param name="File">The running cluster file, with <c>votes: 0</c> for the nodes that the dry run names.</param>
 /// <param name="By">For the history of the configuration.</param>
+/// <param name="AfterEpoch">An epoch that the lost nodes are known to have reached; else zero.</param>
 [Wire(40, 12), Since(3)]
 internal sealed partial record RecoverCluster(
-    NodeSet Lost, [Max(ChangeConfiguration.MaxFile)] Payload File, [Max(255)] string By) : ClientRequest
+    NodeSet Lost, [Max(ChangeConfiguration.MaxFile)] Payload File, [Max(255)] string By,
+    [Since(ClusterIdentity.Level), Max((long)EpochGaps.MaxEpoch)] ulong AfterEpoch = 0) : HostedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
@@ -31,9 +34,9 @@ internal sealed partial record RecoveryPlan(
     internal override string Audited => Refusal == "" ? "done" : $"refused: {Refusal}";
 }
 
-/// <summary>A node sends it to itself behind a <see cref="GenerationRecord"/>, to learn that it is durable.</summary>
+/// <summary>A node sends it to itself behind a change of its history, to learn that it is durable.</summary>
 [Wire(40, 14), Since(3)]
 internal sealed partial record GenerationStored : Message;
 
-/// <summary>The node restarts in the generation that it has stored.</summary>
+/// <summary>The node restarts with the history that it has stored.</summary>
 internal sealed record GenerationEnded(string Why) : LifeOver(Why);

@@ -8,7 +8,7 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// The store that a backup becomes. Its generation follows from the backup alone, so that nodes which are restored at
-/// different times agree on it.
+/// different times agree on it. It drops the identity of the cluster: the original may still run, as during a drill.
 /// </summary>
 /// <param name="date">Now, in seconds since 1970.</param>
 /// <param name="afterEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
@@ -23,9 +23,9 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     /// <summary>
     /// The views begin above it. It grows with the age of the backup, faster than a cluster forms views, so a second
-    /// restore of one backup passes the tokens of the first: by one a second for a day, and then by one a minute.
+    /// restore of one backup passes the tokens of the first.
     /// </summary>
-    public ulong Epoch => FirstEpoch + (ulong)(Math.Min(Age, Day) + Math.Max(0, Age - Day) / 60);
+    public ulong Epoch => FirstEpoch + EpochGaps.Within(date - _head.Date);
 
     /// <summary>Why the backup cannot be restored; null if it can.</summary>
     public string? Objection =>
@@ -35,7 +35,7 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
 
     private ulong FirstEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
 
-    private long Age => Math.Max(0, date - _head.Date);
+    private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
 
     public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
     {
@@ -47,9 +47,11 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
         if (role == GenerationRole.Joiner) yield break;
 
         yield return new PromiseRecord(Epoch, node, [], IsNew: true);
-        yield return new SnapshotRecord(1, _head.Snapshot);
+        if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
+            yield return new LevelRecord(ClusterIdentity.Level);
+        yield return new SnapshotRecord(1, _head.Snapshot with { Cluster = null });
         foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())
             yield return new SnapshotPieceRecord(1, (ulong)index, piece);
-        foreach (var entry in backup.SelectMany(part => part.Entries)) yield return new LogRecord(entry);
+        foreach (var entry in Entries) yield return new LogRecord(entry with { Cluster = null });
     }
 }

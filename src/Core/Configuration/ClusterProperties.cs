@@ -49,6 +49,9 @@ public sealed record ClusterProperties(
     /// <summary>How long a shutdown lock lasts; zero for no limit.</summary>
     public TimeSpan ShutdownLockLimit { get; init; }
 
+    /// <summary><c>initial-cluster-state: existing</c>: nodes with empty stores never found a cluster.</summary>
+    public bool IsFounded { get; init; }
+
     /// <summary>How long the half of a split with the less important resources waits before it fences.</summary>
     public TimeSpan PriorityFencingDelay { get; init; }
 

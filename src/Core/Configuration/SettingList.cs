@@ -144,6 +144,7 @@ public sealed class SettingList
         if (properties.MaintenanceMode) Vital("properties.maintenance-mode", Text(true));
         if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));
         if (!properties.SymmetricCluster) Vital("properties.symmetric-cluster", Text(false));
+        if (properties.IsFounded) Lesser("properties.initial-cluster-state", "existing");
         if (properties.ShutdownLock) Lesser("properties.shutdown-lock", Text(true));
         if (properties.ShutdownLockLimit > TimeSpan.Zero)
             Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));

@@ -58,3 +58,8 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
     : ConfigurationCall(Id);
 
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
+
+/// <summary>Notes beside the cluster file that this cluster exists; see <see cref="Started.Evidence"/>.</summary>
+internal sealed record KeepEvidence(long Id, ulong Cluster) : ConfigurationCall(Id);
+
+internal sealed record EvidenceKept(long Id, string Error = "") : Reply(Id);

@@ -19,5 +19,14 @@ public sealed partial record BootRecord(
 [Wire(40, 33), Since(ClusterGeneration.Level)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
 {
-    int ILevelRecord.Level => ClusterGeneration.Level;
+    int ILevelRecord.Level => Generation.Ancestors.Count > 0 ? ClusterIdentity.Level : ClusterGeneration.Level;
 }
+
+/// <summary>The cluster that the store belongs to. The log has it too, but not as a node starts.</summary>
+[Wire(10, 37), Since(ClusterIdentity.Level)]
+internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
+
+/// <summary>The node stands down, because these nodes served an unrelated history.</summary>
+/// <param name="Generation">Its own when it wrote this. The record is void in any other.</param>
+[Wire(40, 34), Since(ClusterIdentity.Level)]
+internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;

@@ -35,6 +35,7 @@ public sealed class NodeHost
     private readonly bool[] _hasStarted;
     private BootRecord? _boot;
     private long _written;
+    private int _level;
     private long _durable;
     private Instant _diskSilentSince;
 
@@ -60,6 +61,18 @@ public sealed class NodeHost
     /// <summary>The protocol levels that this node speaks: fewer where it stands for an older program.</summary>
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
 
+    /// <inheritdoc cref="Started.Entropy"/>
+    internal ulong Entropy { get; init; }
+
+    /// <inheritdoc cref="Started.Evidence"/>
+    internal ulong Evidence { get; init; }
+
+    /// <summary>The <see cref="IncarnationRefused.Last"/> that has ended the last incarnation; else zero.</summary>
+    internal ulong RefusedUpTo { get; init; }
+
+    /// <summary>Zero before the start, and if the store is refused.</summary>
+    internal ulong Incarnation => _boot?.Incarnation ?? 0;
+
     /// <summary>The components of this node and what they are, for pages that show their state.</summary>
     public Stack Stack => _stack;
 
@@ -79,8 +92,8 @@ public sealed class NodeHost
 
     /// <summary>Starts every component, lowest layer first, with what the last life left on disk.</summary>
     /// <param name="leastIncarnation">
-    /// Where the store may be new on an old node (a disk was replaced), a number that every earlier life was below,
-    /// such as the seconds of the wall clock: a life that counts as older than a dead one would be taken for dead.
+    /// A guess at a number above those on the node's earlier disks, such as the wall clock. If it is too low, the peers
+    /// refuse the incarnation, and the node must start again.
     /// </param>
     /// <param name="machine">See <see cref="Started.Boot"/>, and for the date <see cref="Started.Date"/>.</param>
     public void Start(IReadOnlyList<Record> records, ulong leastIncarnation = 1, string machine = "", long date = 0)
@@ -95,20 +108,28 @@ public sealed class NodeHost
         }
 
         SetLevel(level);
-        var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
-        Write(_boot = StoreOwner.Note(last, incarnation, level, Self, configuration));
+        var incarnation = Incarnations.After(
+            Math.Max(last?.Incarnation ?? 0, RefusedUpTo), leastIncarnation,
+            Speaks.Contains(ClusterIdentity.Level) ? Entropy : 0);
+        _boot = StoreOwner.Note(last, incarnation, level, Self, configuration);
+
+        // The refusal shows that the node has run on another store since this one began.
+        Write(_boot = RefusedUpTo > 0 ? _boot with { FirstLife = incarnation } : _boot);
+        var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
+        var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == (generation?.Number ?? 0));
         var started = StoreOwner.StartOf(_boot) with
         {
             Boot = machine, Date = date, Speaks = Speaks, Level = level,
-            Generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation,
+            Generation = generation, YieldsTo = yielded?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
+            Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
         };
         foreach (var (component, own) in _routes.ByOwner(records).Index())
             Tell(component, own is null ? started : started with { Records = own }, _written);
         Drain();
-        if (started.Generation?.Role != GenerationRole.StoodDown) return;
+        if (!started.HasStoodDown) return;
 
-        // The survivors run the resources, and take this node for off.
+        // Other nodes run the resources, and take this one for off.
         var stopping = configuration.Properties with { NoQuorumPolicy = NoQuorumPolicy.Stop };
         OnCommand(new Reconfigured(configuration with { Properties = stopping }, date));
     }
@@ -280,14 +301,14 @@ public sealed class NodeHost
 
     private void Write(Record record)
     {
-        if (record is ILevelRecord { Level: var level }) SetLevel(level);
+        if (record is ILevelRecord { Level: var level } && level > _level) SetLevel(level);
         _ports.Disk.Write(NextWrite(), record);
     }
 
     private void SetLevel(int level)
     {
         Invariant.That(Speaks.Contains(level));
-        _ports.Network.Level = level;
+        _ports.Network.Level = _level = level;
         _ports.Disk.Level = level;
     }
 

@@ -9,11 +9,34 @@ namespace Ocf.Kernel;
 /// <param name="Founders">The members that bring its state. Its first quorum needs all of them.</param>
 /// <param name="Lost">The members that the operator has declared off. Empty after a restore.</param>
 /// <param name="Role">That of the node which stores or sends this.</param>
+/// <param name="Ancestors">
+/// The numbers of the generations that it descends from, the parent last; zero is the first one. Empty after a restore.
+/// </param>
+/// <param name="Date">Of the recovery, in seconds since 1970.</param>
 [Wire, Since(ClusterGeneration.Level)]
 public sealed partial record ClusterGeneration(
-    ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role)
+    ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role,
+    [Since(ClusterIdentity.Level), Max(ClusterGeneration.MaxAncestors)] IReadOnlyList<ulong> Ancestors,
+    [Since(ClusterIdentity.Level)] long Date = 0)
 {
     internal const int Level = 3;
+
+    /// <summary>An older ancestor counts as unrelated.</summary>
+    internal const int MaxAncestors = 16;
+
+    /// <summary>With the fields of protocol level 3.</summary>
+    public ClusterGeneration(ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role)
+        : this(Number, Parent, Founders, Lost, Role, [])
+    {
+    }
+
+    public void Deconstruct(
+        out ulong Number, out ulong Parent, out NodeSet Founders, out NodeSet Lost, out GenerationRole Role) =>
+        (Number, Parent, Founders, Lost, Role, _, _) = this;
+
+    /// <summary>Two survivors have got the same command, each by its own clock. The higher number counts.</summary>
+    internal bool IsTwinOf(ClusterGeneration? other) =>
+        other is { Lost.IsEmpty: false } && (Parent, Founders, Lost) == (other.Parent, other.Founders, other.Lost);
 }
 
 /// <summary>How a node stands to a <see cref="ClusterGeneration"/>.</summary>

@@ -121,4 +121,19 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     /// <summary>Null on an empty store, and on a remote node.</summary>
     internal IViewHistory? History { get; init; }
+
+    /// <summary>Random bits of this incarnation.</summary>
+    internal ulong Entropy { get; init; }
+
+    /// <summary>Null until the store has learnt it.</summary>
+    internal ClusterIdentity? Cluster { get; init; }
+
+    /// <summary>The id of the cluster that is noted outside the data directory; zero if none is.</summary>
+    internal ulong Evidence { get; init; }
+
+    /// <summary>The nodes that served an unrelated history, for which this one has stood down.</summary>
+    internal NodeSet YieldsTo { get; init; }
+
+    /// <summary>Other nodes run the resources, so this one has no peers and no quorum.</summary>
+    internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !YieldsTo.IsEmpty;
 }

@@ -40,7 +40,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     public event Action<Departing>? Left;
 
     /// <summary>This life of the node counts as over.</summary>
-    public event Action? Overruled;
+    public event Action<LifeOver>? Overruled;
 
     /// <summary>
     /// Members take up a change one after the other. That they differ meanwhile is nothing to mend, so the log is
@@ -101,8 +101,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 ExpectDifferences();
                 break;
             case LifeOver over:
-                log.Error("fence", $"this node {over.Why}; it restarts as a new incarnation");
-                Overruled?.Invoke();
+                log.Error(
+                    over is IncarnationRefused ? "start" : "fence",
+                    $"this node {over.Why}; it restarts as a new incarnation");
+                Overruled?.Invoke(over);
                 break;
             default:
                 OnVoting(raised);

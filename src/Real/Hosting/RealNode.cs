@@ -1,5 +1,6 @@
 using System.Net;
 using System.Reflection;
+using System.Security.Cryptography;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -32,6 +33,12 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
 
     /// <summary>The clock of its alarms and of its network.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <inheritdoc cref="NodeHost.Evidence"/>
+    public ulong Evidence { get; init; }
+
+    /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
+    public ulong RefusedUpTo { get; init; }
 }
 
 /// <summary>Why a node ended by itself.</summary>
@@ -47,11 +54,6 @@ internal enum NodeEnd
 /// </summary>
 internal sealed class RealNode : IClusterFile, IDisposable
 {
-    // A node whose store is lost counts its lives by the wall clock, which every earlier life was below. In seconds,
-    // a node that lost its store and was back within the same second had the number of its dead life.
-    private static readonly DateTimeOffset FirstLife = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    private static readonly TimeSpan LifeUnit = TimeSpan.FromMilliseconds(10);
-
     private static readonly string Version = (typeof(RealNode).Assembly
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown").Split('+')[0];
 
@@ -109,7 +111,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             IsCrowded = Pump.IsCrowded,
         };
         Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply) { Time = place.Time };
-        _host = CreateHost(place.Speaks);
+        _host = CreateHost(place);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
         {
@@ -165,11 +167,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void Start()
     {
         // The host's start is the first thing in the queue, before anything that the network hears.
-        var life = Math.Max(1, (DateTimeOffset.UtcNow - FirstLife) / LifeUnit);
+        var life = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         // No life may begin in the unit that its number names, or the next one could have the same number.
-        if (_disk.Recovered.Count == 0) Thread.Sleep(LifeUnit);
+        if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.Unit);
         Pump.Start(_host, [Clients, Network], () => _host.Start(
-            _disk.Recovered, (ulong)life, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
+            _disk.Recovered, life, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
         Network.Start(Pump.Poller);
@@ -269,7 +271,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _disk.Dispose();
     }
 
-    private NodeHost CreateHost(LevelRange speaks)
+    private NodeHost CreateHost(RealNodePlace place)
     {
         var history = new ChangeHistory(Stack.Context, () => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
         {
@@ -282,7 +284,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             ClusterFile = this, Witnesses = Witnesses,
         };
-        return new NodeHost(Self, Stack, ports, recorder) { Speaks = speaks, Machine = ReadMachine };
+        return new NodeHost(Self, Stack, ports, recorder)
+        {
+            Speaks = place.Speaks, Machine = ReadMachine, Evidence = place.Evidence, RefusedUpTo = place.RefusedUpTo,
+            Entropy = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))),
+        };
     }
 
     /// <summary>Agents on other nodes find the promoted instance by this, also while this node is slow.</summary>

@@ -145,6 +145,9 @@ internal sealed class ClusterFilePort(
     {
         switch (call)
         {
+            case KeepEvidence evidence:
+                new FoundingEvidence(options.ConfigPath).Write(evidence.Cluster);
+                return new EvidenceKept(call.Id);
             case PrepareRevision { File: Parsed file } prepare:
                 var key = options.LoadKey(file.Settings, file.Cluster);
                 hosts.Inherit(_installed, file.Cluster);
@@ -194,6 +197,7 @@ internal sealed class ClusterFilePort(
         return call switch
         {
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
+            KeepEvidence => new EvidenceKept(call.Id, why),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),
             _ => new FileParsed(call.Id, null, [why]),

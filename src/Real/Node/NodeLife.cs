@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -6,7 +7,8 @@ namespace Ocf.Real;
 
 /// <summary>How a life of a node ended.</summary>
 /// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
-internal readonly record struct LifeEnd(int Code, NextConfiguration? Next);
+/// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
+internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0);
 
 /// <param name="File">The content of the cluster file.</param>
 internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
@@ -22,6 +24,10 @@ internal sealed class NodeLife(
     // Null: the next life has the configuration that this one has at its end.
     private readonly TaskCompletionSource<LifeEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Departing? _departure;
+    private ulong _refusedUpTo;
+
+    /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
+    public ulong RefusedUpTo { get; init; }
 
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">What it says.</param>
@@ -75,7 +81,7 @@ internal sealed class NodeLife(
         var said = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
         await port.StopAsync().ConfigureAwait(false);
-        var end = said ?? new LifeEnd(0, port.Running);
+        var end = said ?? new LifeEnd(0, port.Running, _refusedUpTo);
         if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
         return end;
     }
@@ -88,6 +94,8 @@ internal sealed class NodeLife(
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
             Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
+            Evidence = new FoundingEvidence(options.ConfigPath).Read(),
+            RefusedUpTo = RefusedUpTo,
         };
 
     private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>
@@ -110,7 +118,11 @@ internal sealed class NodeLife(
             _departure = departure;
             _ended.TrySetResult(departure.Restarts ? null : new LifeEnd(NodeExitCode.Left, null));
         };
-        events.Overruled += () => _ended.TrySetResult(null);
+        events.Overruled += over =>
+        {
+            if (over is IncarnationRefused refused) _refusedUpTo = Math.Max(_refusedUpTo, refused.Last);
+            _ended.TrySetResult(null);
+        };
         var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
         node.LastChange = revision => ConfigurationChange.HeaderOf(revision.Text) is var (at, by)
             ? (at.ToUnixTimeSeconds(), by)

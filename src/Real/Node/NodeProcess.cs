@@ -25,17 +25,18 @@ public static class NodeProcess
             var file = ReadFile(options.ConfigPath);
             var agreed = default(AgreedText);
             var last = default(byte[]);
+            var refusedUpTo = 0UL;
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
                 Tell(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var life = new NodeLife(options, read, log, signals);
+                var life = new NodeLife(options, read, log, signals) { RefusedUpTo = refusedUpTo };
                 try
                 {
                     var end = await life.RunAsync(file, settings, agreed).ConfigureAwait(false);
                     if (end.Next is not { } next) return end.Code;
-                    (file, agreed, last) = (next.File, next.Agreed, next.Fallback);
+                    (file, agreed, last, refusedUpTo) = (next.File, next.Agreed, next.Fallback, end.RefusedUpTo);
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
                 {

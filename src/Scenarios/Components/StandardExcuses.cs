@@ -50,7 +50,7 @@ internal static class StandardExcuses
         new(
             "The disk of one of two nodes is replaced: what that node agreed on alone, while the other was off, was on "
             + "no other disk.",
-            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            verb => verb is DiskFault { ChangesDisk: true },
             RestsOnState)
         {
             Name = "pair-disk-replaced",
@@ -58,18 +58,36 @@ internal static class StandardExcuses
             When = (verb, quorums) => verb is DiskFault fault && fault.Nodes.Named.Overlaps(quorums.WereAlone),
         },
         new(
-            "A majority has empty disks, replaced or never used, and no contact with a node that has data: it cannot "
-            + "tell that from a first start, and founds an empty cluster.",
-            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no "
+            + "contact with a node that has data: it cannot tell that from a first start, and founds an empty cluster.",
+            verb => verb is DiskFault { ChangesDisk: true },
             RestsOnState)
         {
             Name = "founded-anew",
             When = (_, quorums) => quorums.IsFoundedAnew,
         },
         new(
+            "The disks of a majority are lost before any of them has caught up again. Once all nodes are present, the "
+            + "cluster goes on with what is left, and warns.",
+            verb => verb is DiskFault { ChangesDisk: true },
+            RestsOnState)
+        {
+            Name = "majority-disks-lost",
+            When = (_, quorums) => quorums.HasLostMajority,
+        },
+        new(
+            "A disk is rolled back to a snapshot, and its node votes before it meets a peer that remembers a later "
+            + "promise. It is then a disk that forgets what it confirmed.",
+            verb => verb is DiskFault { How: DiskFaultKind.RolledBack },
+            promise => promise != ResourcesTestbed.Converges)
+        {
+            Name = "unnoticed-rollback",
+            When = (_, quorums) => quorums.HasUnnoticedRollback,
+        },
+        new(
             "A quorum rule or their zones have let some nodes commit by themselves, and all of their disks are "
             + "replaced before the others have caught up.",
-            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            verb => verb is DiskFault { ChangesDisk: true },
             RestsOnState)
         {
             Name = "winners-disks-replaced",
@@ -78,7 +96,7 @@ internal static class StandardExcuses
         new(
             "A node's disk is replaced without a reboot, while it still runs an instance that its cluster file has "
             + "changed or deleted. No agent can find that instance without its old parameters.",
-            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            verb => verb is DiskFault { ChangesDisk: true },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == ResourcesTestbed.Converges || promise == TicketsTestbed.OneSite)
         {

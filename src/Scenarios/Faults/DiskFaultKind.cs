@@ -56,4 +56,13 @@ public enum DiskFaultKind
     /// runs, and starts again as a new member, which remembers nothing of what the node has promised.
     /// </summary>
     Replaced,
+
+    /// <summary>As <see cref="Replaced"/>, and the id beside the cluster file is gone too.</summary>
+    Reinstalled,
+
+    /// <summary>No fault: an operator takes a snapshot of it, while the daemon runs.</summary>
+    Snapshot,
+
+    /// <summary>As <see cref="Replaced"/>, but the new disk has the last snapshot, if there is one.</summary>
+    RolledBack,
 }

@@ -60,8 +60,11 @@ internal interface IActs
 
     void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes);
 
-    /// <summary>Ends the cluster process, if it runs, and puts in an empty disk.</summary>
-    void ReplaceDisk(NodeId node, Action done);
+    /// <summary>Ends the cluster process, if it runs, and puts in another disk.</summary>
+    /// <param name="how">Replaced, reinstalled or rolled back.</param>
+    void ReplaceDisk(NodeId node, Action done, DiskFaultKind how = DiskFaultKind.Replaced);
+
+    void SnapshotDisk(NodeId node);
 
     /// <summary>Has a power switch go wrong; gives back how to end that.</summary>
     /// <param name="device">Index in <c>ClusterConfiguration.Fencing</c>.</param>

@@ -27,6 +27,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
     long LastFaultAt { get; }
 
+    /// <summary>Whether something outside the data directory of that machine shows that the cluster exists.</summary>
+    bool HasEvidence(NodeId node);
+
     /// <summary>The nodes that no longer have their first disk.</summary>
     NodeSet ReplacedDisks { get; }
 
@@ -69,9 +72,6 @@ internal readonly record struct IssuedOrder(
 /// <param name="View">The view of its log entry; none for a ticket that was never granted.</param>
 internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long Since)
 {
-    /// <summary>The nodes that were no members when it was committed, and have not applied it since.</summary>
-    public NodeSet MissedBy { get; init; }
-
     /// <summary>A node that had missed it has continued the log after a gap.</summary>
     public bool IsSkipped { get; init; }
 

@@ -10,6 +10,7 @@ internal sealed class QuorumHistory
     // Each was the only node with quorum, and has shared no quorate view since. View ids cannot show that, because the
     // loser of a split pair may have the higher one.
     private NodeSet _survivors;
+    private NodeSet _rolledBack;
 
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
@@ -20,8 +21,17 @@ internal sealed class QuorumHistory
     /// <summary>The nodes that have had quorum in a view of their own.</summary>
     public NodeSet WereAlone { get; private set; }
 
-    /// <summary>A view with quorum has had only empty disks, of which one had replaced another.</summary>
+    /// <summary>
+    /// A view with quorum has had only empty disks, of which one had replaced another. It lacked a node, and no
+    /// member's machine had evidence of the cluster, or it was below protocol level 4.
+    /// </summary>
     public bool IsFoundedAnew { get; private set; }
+
+    /// <summary>All members have met, and those with replaced disks had a majority among them.</summary>
+    public bool HasLostMajority { get; private set; }
+
+    /// <summary>A node has voted on a disk that was rolled back, before any peer could tell.</summary>
+    public bool HasUnnoticedRollback { get; private set; }
 
     /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
     public bool HasLostDefinition { get; set; }
@@ -45,6 +55,9 @@ internal sealed class QuorumHistory
 
     public void OnConfirmedOff(NodeId node) => IsSurvivorGivenUp |= _survivors.Contains(node);
 
+    public void OnNewDisk(NodeId node, bool isRolledBack) =>
+        _rolledBack = isRolledBack ? _rolledBack + node : _rolledBack - node;
+
     public void Look(ITruth truth, Aspect changed)
     {
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
@@ -54,18 +67,32 @@ internal sealed class QuorumHistory
         var quorate = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
-            if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;
+            if (truth.ViewOf(node) is not { } view) continue;
+            if (view.Newcomers.Contains(node)) _rolledBack -= node;
+            if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
             quorate |= view.Nodes;
             if (view.Nodes.Count == 1) WereAlone += node;
             else _survivors -= node;
-            IsFoundedAnew |= view.Newcomers == view.Nodes
-                && view.Members.Any(member => truth.DiskOf(member.Node, member.Incarnation) > 0);
+            LookAtDisks(truth, view);
         }
 
         if (quorate.Count == 1) _survivors |= quorate;
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
+    }
+
+    private void LookAtDisks(ITruth truth, View view)
+    {
+        foreach (var node in (view.Nodes & _rolledBack) - view.Newcomers)
+            HasUnnoticedRollback |= truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
+        if (view.Newcomers.Those(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
+        var file = truth.Cluster;
+        if (view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
+            HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
+        else if (view.Newcomers == view.Nodes)
+            IsFoundedAnew |= view.Level < ClusterIdentity.Level
+                || truth is not IServiceTruth exact || view.Nodes.Those(exact.HasEvidence).IsEmpty;
     }
 }

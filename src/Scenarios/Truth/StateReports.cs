@@ -15,4 +15,8 @@ internal static class StateReports
         && !(truth.Exemptions.Quorums.Winners is { } due && due.Include(due.Keepers(view.Nodes)))
         && truth.StatusOf(view.Coordinator, "state") is { } state
         && state.Warnings.Any(each => each.StartsWith("may lack changes", StringComparison.Ordinal));
+
+    /// <summary>The node is the last of a pair, and warns that it has not caught up since it returned.</summary>
+    public static bool StartsNothing(this ITruth truth, NodeId node) => truth.StatusOf(node, "state") is { } state
+        && state.Warnings.Any(each => each.Contains("and starts nothing", StringComparison.Ordinal));
 }

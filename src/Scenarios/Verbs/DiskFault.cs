@@ -16,6 +16,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         ("full", DiskFaultKind.Full), ("eio", DiskFaultKind.Eio), ("torn", DiskFaultKind.Torn),
         ("lose-sync", DiskFaultKind.LoseSync), ("bit-rot", DiskFaultKind.BitRot), ("rot-tail", DiskFaultKind.RotTail),
         ("misdirect", DiskFaultKind.Misdirect), ("replaced", DiskFaultKind.Replaced),
+        ("reinstalled", DiskFaultKind.Reinstalled), ("snapshot", DiskFaultKind.Snapshot),
+        ("rolled-back", DiskFaultKind.RolledBack),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -28,7 +30,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         properties:
           node: {$ref: "#/definitions/nodes", description: The nodes whose disks have the fault.}
           how:
-            enum: [slow, stall, ok, full, eio, torn, lose-sync, bit-rot, rot-tail, misdirect, replaced]
+            enum: [slow, stall, ok, full, eio, torn, lose-sync, bit-rot, rot-tail, misdirect, replaced, reinstalled,
+              snapshot, rolled-back]
             description: The kind of the fault.
             enumDescriptions:
               - Every sync is slow.
@@ -48,16 +51,20 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
               - >-
                 An operator replaces the disk by an empty one. The cluster process ends and starts again as
                 a new member.
+              - As replaced, and the file with the cluster's id beside the cluster file is gone too.
+              - An operator takes a snapshot of the disk, while the cluster process runs.
+              - As replaced, but the new disk has the last snapshot, if there is one.
           takes:
             $ref: "#/definitions/span"
             description: >-
               For slow: how long a sync takes. For lose-sync: how long after its confirmation a write is
-              durable; without this key it never is. For replaced: how long the node is down.
+              durable; without this key it never is. For replaced, reinstalled and rolled-back: how long the
+              node is down.
           for:
             $ref: "#/definitions/span"
             description: >-
-              The disk works again after this time. Not allowed for bit-rot, rot-tail, misdirect and
-              replaced, which are permanent.
+              The disk works again after this time. Not allowed for bit-rot, rot-tail, misdirect, replaced,
+              reinstalled, snapshot and rolled-back, which are permanent.
         examples:
           - {node: n1, how: slow, takes: 500ms, for: 20s}
         """,
@@ -84,18 +91,21 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     public override VerbKind Kind => Word;
 
-    public override Lasting Lasts => How == DiskFaultKind.Replaced ? Lasting.UntilBoot : Lasting.UntilEnded;
+    public override Lasting Lasts => ChangesDisk ? Lasting.UntilBoot : Lasting.UntilEnded;
 
     /// <summary>It happens once, and nothing undoes it.</summary>
-    public bool IsDamage => How
-        is DiskFaultKind.BitRot or DiskFaultKind.RotTail or DiskFaultKind.Misdirect or DiskFaultKind.Replaced;
+    public bool IsDamage => ChangesDisk
+        || How is DiskFaultKind.BitRot or DiskFaultKind.RotTail or DiskFaultKind.Misdirect or DiskFaultKind.Snapshot;
+
+    /// <summary>The node starts again on another disk, which lacks what it has promised.</summary>
+    internal bool ChangesDisk => Changes(How);
 
     internal override IReadOnlyList<Act> Needs => How switch
     {
         DiskFaultKind.None or DiskFaultKind.Slow or DiskFaultKind.Stall => [Act.SlowDisk],
         DiskFaultKind.Full => [Act.FillDisk],
         DiskFaultKind.BitRot or DiskFaultKind.RotTail => [Act.DamageStore],
-        DiskFaultKind.Replaced => [Act.ReplaceDisk],
+        DiskFaultKind.Replaced or DiskFaultKind.Reinstalled => [Act.ReplaceDisk],
         _ => [Act.BreakDisk],
     };
 
@@ -106,7 +116,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => How == DiskFaultKind.Replaced
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => ChangesDisk
         ? choose.EachDown(
             choose.Any(Nodes), Takes,
             (nodes, down) => this with { Nodes = nodes, Takes = down ?? SpanDistribution.Zero })
@@ -114,16 +124,30 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     internal override Action Do(IStage stage)
     {
-        if (How == DiskFaultKind.Replaced)
+        if (ChangesDisk)
         {
             foreach (var node in Nodes.Named)
-                stage.Acts.ReplaceDisk(node, () => stage.After(Takes.First, () => Restart.SwitchOn(stage, node)));
+                stage.Acts.ReplaceDisk(node, () => stage.After(Takes.First, () => Restart.SwitchOn(stage, node)), How);
+            return Nothing;
+        }
+
+        if (How == DiskFaultKind.Snapshot)
+        {
+            foreach (var node in Nodes.Named)
+            {
+                stage.Acts.SnapshotDisk(node);
+                stage.Tell(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
+            }
+
             return Nothing;
         }
 
         Set(stage, How);
         return () => Set(stage, DiskFaultKind.None);
     }
+
+    private static bool Changes(DiskFaultKind how) =>
+        how is DiskFaultKind.Replaced or DiskFaultKind.Reinstalled or DiskFaultKind.RolledBack;
 
     private void Set(IStage stage, DiskFaultKind how)
     {
@@ -154,7 +178,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         reading.TakeFor(disk);
         var nodes = reading.Nodes(disk.Require("node"), "'node'");
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
-        var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.Replaced
+        var takes = how == DiskFaultKind.LoseSync || Changes(how)
             ? reading.Values.Span(disk.Take("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.TakeTakes(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();

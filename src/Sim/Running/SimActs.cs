@@ -80,7 +80,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         world.Truth.DiskChanged(node, how == DiskFaultKind.None);
     }
 
-    public void ReplaceDisk(NodeId node, Action done) => Machine(node).ReplaceDisk(done);
+    public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how) => Machine(node).ReplaceDisk(done, how);
+
+    public void SnapshotDisk(NodeId node) => Machine(node).Disk.TakeSnapshot();
 
     public Action BreakSwitch(int device, DeviceFault fault)
     {

@@ -4,7 +4,7 @@ namespace Ocf.Sim;
 /// One node's clocks as views of virtual time. The monotonic one has an offset (nodes did not boot together) and a
 /// drift in parts per million. It is the only clock that a protocol sees. The wall clock can be set, which moves
 /// nothing in a simulated node: of the real stack only the log's times, the date that rules see
-/// and, on a store that is new, the first incarnation come from it.
+/// and the guess at the next incarnation come from it.
 /// <para><b>Freeze.</b> A clock that stands still (a clock source that broke, or CLOCK_MONOTONIC while the machine is
 /// suspended) shows the same moment until it goes on from there; no alarm set by it rings meanwhile.</para>
 /// </summary>
@@ -34,6 +34,9 @@ internal sealed class NodeClock
 
     /// <summary>Seconds since 1970 by the wall clock.</summary>
     public long Date(long now) => FirstDay + (now + JumpedTicks) / TimeSpan.TicksPerSecond;
+
+    /// <summary>The same in milliseconds.</summary>
+    public long ExactDate(long now) => FirstDay * 1000 + (now + JumpedTicks) / TimeSpan.TicksPerMillisecond;
 
     public long Read(long now)
     {

@@ -16,7 +16,7 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
     /// <summary>The disk that was read is replaced. The store has no copy, so the empty disk has another one.</summary>
     public bool IsGone => IsRead && _disk != Disk;
 
-    private int Disk => Store.Disk.NumberIn((ulong)Store.Life);
+    private int Disk => Store.Disk.Number;
 
     public ReadStore Question => new([.. Keys.Select(each => each.Key)]);
 

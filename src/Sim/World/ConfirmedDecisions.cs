@@ -63,7 +63,7 @@ internal sealed class ConfirmedDecisions(World world)
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
             };
-            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExempt(node, cluster))
+            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExempt(cluster))
                 world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
@@ -83,15 +83,15 @@ internal sealed class ConfirmedDecisions(World world)
         _ => false,
     };
 
-    /// <summary>Whether the node's partition can act without a member that knows the command.</summary>
-    private bool IsExempt(NodeId node, ClusterConfiguration cluster)
+    /// <summary>Whether a partition can act without a member that knows the command.</summary>
+    private bool IsExempt(ClusterConfiguration cluster)
     {
         var (isPair, properties) = (world.Exemptions.Quorums.MayBePair(cluster), cluster.Properties);
         var actsAlone = properties.NoQuorumPolicy == NoQuorumPolicy.Ignore || (isPair && !properties.FencingEnabled);
         return (actsAlone && Grant(ServiceExemptions.LonePartition))
             || (world.Truth.MayHaveLostState && Grant(ServiceExemptions.StateLost))
-            || (isPair && world.Truth.Beliefs.ViewOf(node) is { Nodes.Count: 1 }
-                && Grant(ServiceExemptions.ReturnedSurvivor));
+            || (isPair && world.Exemptions.Quorums is { IsSurvivorGivenUp: true }
+                && Grant(ServiceExemptions.CommandGivenUp));
     }
 
     private bool Grant(Exemption exemption) => world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, exemption);

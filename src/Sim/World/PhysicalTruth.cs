@@ -61,14 +61,14 @@ internal sealed class PhysicalTruth
 
     public bool MayHaveLostState => _world.Exemptions.Quorums switch
     {
-        { IsFoundedAnew: true } or { Winners.HasLostWriteQuorum: true } => true,
+        { IsFoundedAnew: true } or { HasLostMajority: true } or { Winners.HasLostWriteQuorum: true } => true,
         { HasRules: true, IsRevived: false } when !_world.Files.Exists(file => file.Quorum.TwoNode) => false,
         var quorums => ReplacedDisks.Count * 2 >= _world.Configuration.MemberNodes.Count
             || ReplacedDisks.Overlaps(quorums.WereAlone),
     };
 
     public NodeSet ReplacedDisks =>
-        _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.NumberIn(ulong.MaxValue) > 0);
+        _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.Number > 0);
 
     public int ResourceCount => _resources.Length;
 

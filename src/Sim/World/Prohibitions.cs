@@ -110,7 +110,6 @@ internal sealed class Prohibitions(World world)
             && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
             && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
             yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit);
-        // Without MissedBy: even the survivor of a pair promotes nothing before its copy is current.
         foreach (var (_, banned, nodes, commit) in _promotionBans)
             if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(place))
                 yield return new Prohibition(
@@ -122,19 +121,12 @@ internal sealed class Prohibitions(World world)
                 yield return byRule;
     }
 
-    private Prohibition Forbid(string what, bool isTicket, Commit commit)
-    {
-        var missedBy = NodeSet.Empty;
-        foreach (var node in world.Configuration.MemberNodes - commit.Members)
-            if (_applied[node.Index] < commit.At.Position)
-                missedBy += node;
-        return new Prohibition(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time)
+    private Prohibition Forbid(string what, bool isTicket, Commit commit) =>
+        new(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time)
         {
-            MissedBy = missedBy,
             IsSkipped = !commit.Members.Contains(_gap.By)
                 && commit.At.Position > _gap.Before && commit.At.Position < _gap.After,
         };
-    }
 
     private void Take(ClusterEntry entry, Commit commit)
     {

@@ -13,6 +13,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     private static readonly SpanDistribution Quick = SpanDistribution.Uniform(default, TimeSpan.FromMilliseconds(20));
     private static readonly SpanDistribution Slow = SpanDistribution.Uniform(default, TimeSpan.FromSeconds(3));
 
+    private static readonly TimeSpan EvidenceTakes = TimeSpan.FromMilliseconds(20);
+
     private Dice? _dice;
 
     public NodeId? Owner => node.Id;
@@ -20,13 +22,22 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void Ask(int component, ConfigurationCall call)
     {
         var dice = _dice ??= new Dice(world.Choices, "changes", world.Configuration.NameOf(node.Id));
-        var takes = dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
-        if (call is InstallRevision) world.Simulation.Schedule(takes, new(this, 0, node.Life, component, call));
+        var takes = call is KeepEvidence
+            ? EvidenceTakes.Ticks
+            : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
+        if (call is InstallRevision or KeepEvidence)
+            world.Simulation.Schedule(takes, new(this, 0, node.Life, component, call));
         else node.Schedule(takes, NodeInput.Reply, component, Answer(call));
     }
 
     public void Happen(in Occurrence occurrence)
     {
+        if (occurrence.Life == node.Life && occurrence.Content is KeepEvidence evidence)
+        {
+            node.Program.Evidence = evidence.Cluster;
+            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(evidence.Id));
+        }
+
         if (occurrence.Life != node.Life || occurrence.Content is not InstallRevision install) return;
         var (id, next) = (install.Id, install.Next);
         if (node.StandsStill)

@@ -27,8 +27,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly Queue<Pending> _pending = new();
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
-    private readonly List<int> _firstLives = [1];
+    private readonly List<(ulong Incarnation, int Disk)> _starts = [];
     private StoreImage _image = new();
+    private StoreImage? _snapshot;
     private DiskFaultKind _how;
     private SpanDistribution _drain;
     private bool _misdirects;
@@ -76,8 +77,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// </summary>
     public int CountStates => 2 * _pending.Count + 1;
 
-    /// <summary>Above every life that the node had on an earlier disk.</summary>
-    public ulong FirstLife => (ulong)_firstLives[^1];
+    /// <summary>How often it was replaced or rolled back.</summary>
+    public int Number { get; private set; }
+
+    public bool HasSnapshot => _snapshot is not null;
 
     public void Write(long sequence, Record record)
     {
@@ -152,23 +155,29 @@ internal sealed class SimDisk : IDisk, IWorldPart
         Work();
     }
 
-    /// <summary>The number of the disk on which the node had that life, in the order in which it got them.</summary>
+    public void NoteStart(ulong incarnation) => _starts.Add((incarnation, Number));
+
+    /// <summary>The <see cref="Number"/> with which the node had that incarnation; -1 for zero.</summary>
     public int NumberIn(ulong incarnation)
     {
-        var number = _firstLives.Count - 1;
-        while (number >= 0 && (ulong)_firstLives[number] > incarnation) number--;
-        return number;
+        for (var i = _starts.Count - 1; i >= 0; i--)
+            if (_starts[i].Incarnation == incarnation)
+                return _starts[i].Disk;
+        return incarnation == 0 ? -1 : Number;
     }
 
-    /// <summary>An empty disk that works takes its place, while no daemon writes.</summary>
-    /// <param name="life">The next of the node.</param>
-    public void Replace(int life)
+    /// <summary>Copies what is durable now, as a hypervisor does while the daemon runs.</summary>
+    public void TakeSnapshot() => _snapshot = _image.Copy();
+
+    /// <summary>A disk that works takes its place, while no daemon writes.</summary>
+    /// <param name="isRolledBack">It has the last snapshot; else it is empty.</param>
+    public void Replace(bool isRolledBack = false)
     {
         Invariant.That(!_node.IsRunning);
         Fail(DiskFaultKind.None, SpanDistribution.Zero);
         _misdirects = false;
-        _image = new StoreImage();
-        _firstLives.Add(life);
+        _image = isRolledBack && _snapshot is not null ? _snapshot.Copy() : new StoreImage();
+        Number++;
     }
 
     /// <summary>Makes durable at once what is under way, as a lucky cache does.</summary>

@@ -18,6 +18,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly NodeAlarms _alarms;
     private readonly Dice _dice;
     private int _departures;
+    private ulong _refusedUpTo;
     private bool _isRestarting;
     private NodeHost? _host;
     private SimClusterFile? _file;
@@ -182,9 +183,19 @@ internal sealed class SimNode : IWorldPart, IClock
             ClusterFile = _file ??= new SimClusterFile(_world, this),
             Witnesses = new SimWitnessPort(_world, this),
         };
-        _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
+        var (now, stack) = (_world.Simulation.Now, _world.BuildStack(Id));
+        var host = _host = new NodeHost(Id, stack, ports, _world)
+        {
+            Speaks = Program.Start(), Evidence = Program.Evidence, RefusedUpTo = _refusedUpTo,
+
+            // No choice, so that a shrunk run has different identities too.
+            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)Life), (ulong)now),
+        };
+        _refusedUpTo = 0;
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
-        _host.Start(_world.Records.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);
+        var byClock = Incarnations.ByClock(Clock.ExactDate(now));
+        host.Start(_world.Records.Decode(store), byClock, $"{PowerLife}.{_departures}", Date);
+        Disk.NoteStart(host.Incarnation);
         new MembershipWatcher(_world, Id).Begin(_host, Programs);
         EndIfHalted(_host);
     }
@@ -195,21 +206,27 @@ internal sealed class SimNode : IWorldPart, IClock
         if (IsRunning && !_sleep.Postpones(() => StopDaemon(why))) EndLife(why);
     }
 
-    /// <summary>An operator ends the daemon, if it runs, and puts an empty disk in the place of the old one.</summary>
-    public void ReplaceDisk(Action done)
+    /// <summary>An operator ends the daemon, if it runs, and puts another disk in the place of the old one.</summary>
+    public void ReplaceDisk(Action done, DiskFaultKind how = DiskFaultKind.Replaced)
     {
-        if (_sleep.Postpones(() => ReplaceDisk(done))) return;
+        if (_sleep.Postpones(() => ReplaceDisk(done, how))) return;
         StopDaemon("is stopped for a new disk");
-        Disk.Replace(Life);
+        var isRolledBack = how == DiskFaultKind.RolledBack && Disk.HasSnapshot;
+        Disk.Replace(isRolledBack);
+        _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
+        if (how == DiskFaultKind.Reinstalled) Program.Evidence = 0;
         _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
-        _world.Tell(Id, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
+        _world.Tell(Id, new PartChanged(
+            MachinePart.Disk,
+            isRolledBack ? "has its disk rolled back" : "has an empty disk in the place of the old one"));
         done();
     }
 
     /// <summary>The daemon ends itself, and is started again by its supervisor.</summary>
-    public void BeginAnew(string why)
+    public void BeginAnew(string why, ulong refusedUpTo = 0)
     {
+        _refusedUpTo = refusedUpTo;
         _host?.Halt(why);
         _isRestarting = true;
         _world.Simulation.Schedule(TimeSpan.TicksPerSecond, new Occurrence(this, NodeInput.Boot, PowerLife));

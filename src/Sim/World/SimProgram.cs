@@ -10,6 +10,9 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     /// <summary>The cluster file on the machine: the next start of the daemon reads it.</summary>
     public ClusterConfiguration File { get; set; } = world.Configuration;
 
+    /// <summary>See <see cref="Started.Evidence"/>. It lies beside the cluster file.</summary>
+    public ulong Evidence { get; set; }
+
     /// <summary>The protocol levels of the installed program: the next start of the daemon runs it.</summary>
     public LevelRange Installed { get; set; } = world.Options.Speaks;
 

@@ -33,6 +33,17 @@ internal sealed class StoreImage
     /// <summary>How long the real journal would be.</summary>
     public long JournalBytes { get; private set; } = HeaderLength;
 
+    public StoreImage Copy()
+    {
+        var copy = new StoreImage
+        {
+            _snapshot = _snapshot, _written = new StoredRecords(_written), _folded = _folded, _last = _last,
+            _snapshotBytes = _snapshotBytes, _isHeaderBad = _isHeaderBad, JournalBytes = JournalBytes,
+        };
+        copy._journal.AddRange(_journal);
+        return copy;
+    }
+
     public void Append(in StoreChange change)
     {
         Add(new Slot(change, ++_last));

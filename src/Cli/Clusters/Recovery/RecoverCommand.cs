@@ -16,18 +16,23 @@ internal static class RecoverCommand
             Description = "All absent members: you confirm that they are off. Without it nothing is changed",
             HelpName = "NODE,...",
         };
+        var after = NumberOption.Optional(
+            "--after-epoch", "N", "The last known view of the lost nodes, before its dot: fencing tokens pass it", 1,
+            (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Recovery));
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         return ClientCommand.CreateVerdict(
-            "recover", "Go on with the survivors after a majority is permanently lost", [], [lost, timeout],
+            "recover", "Go on with the survivors after a majority is permanently lost", [], [lost, after, timeout],
             async (parsed, cluster, stop) =>
             {
                 using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-                await RecoverAsync(cluster, parsed.GetValue(lost), terminal.Output, limit.Token);
+                var afterEpoch = (ulong)(parsed.GetValue(after) ?? 0);
+                await RecoverAsync(cluster, parsed.GetValue(lost), afterEpoch, terminal.Output, limit.Token);
                 return ExitCode.Success;
             });
     }
 
-    private static async Task RecoverAsync(Cluster node, string? confirmed, TextWriter output, CancellationToken stop)
+    private static async Task RecoverAsync(
+        Cluster node, string? confirmed, ulong afterEpoch, TextWriter output, CancellationToken stop)
     {
         var plan = (await node.CallAsync<RecoveryPlan>(new RecoverCluster(default, default, ""), stop)).Parts[0];
         if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
@@ -41,7 +46,8 @@ internal static class RecoverCommand
                 + $"ocf cluster recover --lost {string.Join(',', lost)}");
 
         var file = EditCommand.Change(new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0"), running.File);
-        var request = new RecoverCluster(plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}");
+        var request = new RecoverCluster(
+            plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}", afterEpoch);
         if ((await node.TryCallAsync<RecoveryPlan>(request, stop))?.Parts is [{ Refusal: not "" and var why }])
             throw new RequestRefusedException(why);
         await node.Configuration.WaitForAsync(plan.Revision, Groups.ChangeState.MaxPatience, stop);

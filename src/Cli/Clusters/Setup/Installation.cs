@@ -17,6 +17,8 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
 
     public string Config => Given("--config") ?? UsualConfig;
 
+    public FoundingEvidence Evidence => new(Config);
+
     /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
     public bool IsService => Config == UsualConfig && (Given("--data") ?? Given("--socket")) is null
         && Directory.Exists("/run/systemd/system");
@@ -125,7 +127,8 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
     }
 
     /// <summary>The cluster file comes last: a machine that has it has everything.</summary>
-    public void Write(byte[] file, IEnumerable<(string Path, byte[] Content)> keys)
+    /// <param name="cluster">The id of the cluster that it joins; zero if that has none yet.</param>
+    public void Write(byte[] file, IEnumerable<(string Path, byte[] Content)> keys, ulong cluster = 0)
     {
         foreach (var (path, content) in keys)
         {
@@ -135,6 +138,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         }
 
         DurableFile.Delete(Config + ".revision");
+        Evidence.Write(cluster);
         Create(Config, file);
         terminal.Output.WriteLine($"wrote {Config} and its key");
     }

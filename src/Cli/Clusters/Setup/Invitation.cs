@@ -23,6 +23,9 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     /// <summary>Adds the invited node to the cluster once it runs; null if the cluster has it already.</summary>
     public Func<Task>? Admit { get; init; }
 
+    /// <inheritdoc cref="JoinOffer.Id"/>
+    public ulong ClusterId { get; init; }
+
     /// <param name="flags">Of the printed commands.</param>
     public async Task ServeAsync(IPEndPoint own, string[] nodes, string flags, TimeSpan timeout)
     {
@@ -102,7 +105,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     {
         var node = _unspent.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
         if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Key) is not { } invited) return null;
-        var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null);
+        var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null, ClusterId);
         await channel.SendAsync(offer.ToFrame());
         await channel.ReceiveAsync();
         return _unspent.TryRemove(node) ? node.Key : null;

@@ -44,7 +44,11 @@ internal static class InviteCommand
 
             var file = ConfigurationApplier.Read(text, here.Config);
             byte[][] files = [text, .. here.KeysOf(file).Select(File.ReadAllBytes)];
-            await new Invitation(file.Cluster, files, terminal) { Admit = admit }.ServeAsync(
+            var invitation = new Invitation(file.Cluster, files, terminal)
+            {
+                Admit = admit, ClusterId = here.Evidence.Read(),
+            };
+            await invitation.ServeAsync(
                 await here.EndPointOfAsync(file.Cluster, self),
                 [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
                 here.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));

@@ -80,12 +80,13 @@ internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisp
 
 /// <summary>What a machine checks before it spends its token.</summary>
 /// <param name="IsNew">The cluster adds the node once it runs.</param>
-internal sealed record JoinOffer(string Cluster, string Node, string Address, bool IsNew)
+/// <param name="Id">That of the cluster; zero before it is founded, and from an earlier release.</param>
+internal sealed record JoinOffer(string Cluster, string Node, string Address, bool IsNew, ulong Id = 0)
 {
     public static JoinOffer Parse(byte[] frame) =>
-        Encoding.UTF8.GetString(frame).Split(' ') is [var cluster, var node, var address, var isNew, ..]
-            ? new(cluster, node, address, isNew == bool.TrueString)
+        Encoding.UTF8.GetString(frame).Split(' ') is [var cluster, var node, var address, var isNew, .. var rest]
+            ? new(cluster, node, address, isNew == bool.TrueString, FoundingEvidence.Parse(rest.FirstOrDefault("")))
             : throw new IOException("the inviter has sent no offer");
 
-    public byte[] ToFrame() => Encoding.UTF8.GetBytes($"{Cluster} {Node} {Address} {IsNew}");
+    public byte[] ToFrame() => Encoding.UTF8.GetBytes($"{Cluster} {Node} {Address} {IsNew} {Id:x16}");
 }

@@ -49,7 +49,7 @@ internal static class JoinCommand
         var (text, keys) = (await channel.ReceiveAsync(), new List<(string, byte[])>());
         foreach (var path in here.KeysOf(ConfigurationApplier.Read(text, "the received configuration")))
             keys.Add((path, await channel.ReceiveAsync()));
-        here.Write(text, keys);
+        here.Write(text, keys, offer.Id);
         await here.StartAsync(offer.Node);
         // The cluster would fence a node that it has added and does not see.
         if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");

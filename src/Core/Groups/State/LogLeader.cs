@@ -29,9 +29,10 @@ internal sealed class LogLeader
     private Instant _now;
 
     /// <param name="machine">Knows the last request of each node before the entries that are not yet applied.</param>
+    /// <param name="offer">See <see cref="LogEntry.Cluster"/>.</param>
     public LogLeader(
         NodeId self, View view, ReplicatedLog log, CommitRule rule, StateMachine machine, Instant now,
-        Effects effects)
+        ClusterIdentity? offer, Effects effects)
     {
         _now = now;
         (_self, _view, _log, _rule, Agreed) = (self, view, log, rule, machine.At.Position);
@@ -46,7 +47,8 @@ internal sealed class LogLeader
         // What earlier leaders left is agreed on together with this entry, and never before: another one could still
         // put something else in its place.
         _opening = log.Last.Position + 1;
-        Add(null, StateCommand.Nothing, effects);
+        log.Append(new LogEntry(new(view.Id.Packed, _opening), null, StateCommand.Nothing, view.Level, offer), effects);
+        Give(_self, effects);
     }
 
     /// <summary>Up to that position the log is agreed on.</summary>

@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// the view, and leads or follows.
 /// </summary>
 internal sealed class LogMember(
-    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine)
+    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity)
 {
     /// <summary>The protocol level since which nodes know of the log.</summary>
     private const int Level = 2;
@@ -60,8 +60,8 @@ internal sealed class LogMember(
         {
             // Of two nodes the other one was lost after this one came back, and before it had caught up.
             if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1)
-                yield return "may lack changes that only the other node has: attributes, tickets and promotions wait "
-                    + "until that is back";
+                yield return "may lack changes that only the other node has, and starts nothing: start that node, or go "
+                    + "on without it by 'ocf cluster recover'";
             if (View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null))
                 yield return "may lack changes that only the absent nodes have, because a member with a new data "
@@ -100,6 +100,7 @@ internal sealed class LogMember(
         machine.Restore(log.Snapshot);
         _agreed = machine.At.Position;
         _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
+        if (IsBehind) effects.Raise(new StateBehind(true));
         if (started.Recovering() is not null) AcceptLoss(effects);
         Invariant.That(machine.At == log.Snapshot.At, machine.At, log.Snapshot.At);
     }
@@ -112,8 +113,8 @@ internal sealed class LogMember(
     {
         Invariant.That(view.Contains(self), view, self);
         if (view.Level < Level) return;
-        var hasForgotten = view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
-        if (_hasCaughtUp || !(hasForgotten || (_rule.IsTwoNode && view.Members.Count > 1))) return;
+        if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
+        if (!(view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))) return;
         var term = _rule.IsTwoNode || view.Level < BehindRecord.TermLevel ? 0 : view.Id.Packed;
         Store(new BehindRecord(true, term), effects);
     }
@@ -318,7 +319,8 @@ internal sealed class LogMember(
 
     private void Lead(View view, Effects effects)
     {
-        Leading = new LogLeader(self, view, log, _rule, machine, Now, effects);
+        var offer = identity.Offer(Now, view, log.Last.Position == 0);
+        Leading = new LogLeader(self, view, log, _rule, machine, Now, offer, effects);
         CatchUp(effects);
         foreach (var node in view.Nodes - self)
             if (_reports[node.Index] is { } report)
@@ -330,12 +332,15 @@ internal sealed class LogMember(
         Invariant.That(Leader is not null, View);
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
-        if (View is { } view && (!view.Required.IsEmpty || view.Electorates is not null) && view.Id != _reportedIn)
+        if (View is { } view && view.Id != _reportedIn
+            && (!view.Required.IsEmpty || view.Electorates is not null || view.Newcomers.Contains(self)))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
 
     private void Store(BehindRecord behind, Effects effects)
     {
-        if (behind != _behind) effects.Write(_behind = behind);
+        if (behind == _behind) return;
+        effects.Write(_behind = behind);
+        effects.Raise(new StateBehind(IsBehind));
     }
 }

@@ -20,6 +20,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly ReplicatedLog _log = new();
+    private readonly IdentityKeeper _identity = new();
     private readonly StateMachine _machine;
     private readonly LogMember _member;
     private readonly RequestsUnderWay _requests;
@@ -43,7 +44,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         (_self, _node) = (self, new ComponentContext(self, configuration));
         _machine = new StateMachine(procedures);
         _editor = new StateEditor(_machine, _node);
-        _member = new LogMember(self, configuration, _log, _machine);
+        _member = new LogMember(self, configuration, _log, _machine, _identity);
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new ProgramSessions(self, _requests);
         _tenure = new Tenure(_node);
@@ -66,7 +67,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire, LocalStateKept.Wire,
             OpenClientSession.Wire, ClientSessionOpened.Wire,
         ],
-        Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire, LocalRecord.Wire],
+        Records =
+        [
+            LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire, LocalRecord.Wire,
+            IdentityRecord.Wire,
+        ],
         Hears =
         [
             typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
@@ -77,7 +82,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Raises =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged),
-            typeof(DecisionsLogged), typeof(StateCurrent), typeof(LogCaughtUp),
+            typeof(DecisionsLogged), typeof(StateCurrent), typeof(LogCaughtUp), typeof(ClusterIdentified),
+            typeof(StateBehind),
         ],
         Tells = [typeof(StateApplied)],
         Commands =
@@ -95,6 +101,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         new("revision", (long)_machine.At.Position),
         new("entries", _machine.Count),
         .. new StateUsage(_machine, _level).Status,
+        new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.TextOf(cluster.Id) : ""),
     ];
 
     public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings);
@@ -181,6 +188,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         {
             case Started started:
                 (_requests.Life, _level) = (started.Incarnation, started.Level);
+                _identity.Restore(_member.Now, started);
                 _member.Restore(started, effects);
                 StateNews.TellAll(_machine, isCurrent: false, effects);
                 break;
@@ -282,6 +290,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position, _machine.At.Position, _log.Last.Position);
+        _identity.Keep(_machine.Cluster, effects);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
             _sessions.LookForLost(current, effects);

@@ -39,6 +39,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The protocol level whose rules hold for the entry that is being applied.</summary>
     public int Level { get; private set; }
 
+    /// <summary>The first identity in the log; null before it.</summary>
+    public ClusterIdentity? Cluster { get; private set; }
+
     public int Count => _entries.Count;
 
     public int Sessions => _sessions.Count;
@@ -117,6 +120,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term, entry.At, At);
         var (command, recalled) = (entry.Command, Recall(entry.Command));
         (At, Level) = (entry.At, entry.Level);
+        Cluster ??= entry.Cluster;
         _changes.Clear();
         Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0, entry.Caller, entry.At);
         if (entry.Caller is { } caller) NoteCaller(caller);
@@ -161,7 +165,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
         // The size decides when the next snapshot is due. Many results must not be written for a few small commands.
         var size = Bytes + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
-        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, size, callers), pieces);
+        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, size, callers, Cluster), pieces);
     }
 
     /// <summary>Takes the place of whatever it held.</summary>
@@ -177,7 +181,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Array.Clear(_callers);
         Room.Clear();
         _sessions.Restore(snapshot.Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>());
-        (_digest, At, _held) = (0, snapshot.At, 0);
+        (_digest, At, _held, Cluster) = (0, snapshot.At, 0, snapshot.Head.Cluster);
         foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
         foreach (var piece in snapshot.Pieces)
         {

@@ -20,9 +20,20 @@ public sealed partial record SnapshotHead(
     [Fixed64] ulong Digest,
     [Max(SnapshotHead.MaxPieces)] int Pieces,
     [Max(int.MaxValue)] int Bytes,
-    [Max(NodeSet.Capacity)] IReadOnlyList<ProgramCall> Callers)
+    [Max(NodeSet.Capacity)] IReadOnlyList<ProgramCall> Callers,
+    [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null)
 {
     public const int MaxPieces = 8192;
+
+    /// <summary>With the fields of protocol level 3.</summary>
+    public SnapshotHead(LogPoint At, ulong Digest, int Pieces, int Bytes, IReadOnlyList<ProgramCall> Callers)
+        : this(At, Digest, Pieces, Bytes, Callers, null)
+    {
+    }
+
+    public void Deconstruct(
+        out LogPoint At, out ulong Digest, out int Pieces, out int Bytes, out IReadOnlyList<ProgramCall> Callers) =>
+        (At, Digest, Pieces, Bytes, Callers, _) = this;
 }
 
 /// <summary>Some of the state, in the order of the keys.</summary>

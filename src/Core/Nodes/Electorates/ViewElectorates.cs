@@ -41,4 +41,14 @@ public sealed partial record ViewElectorates(
         var target = wanted.All(each => each == wanted[0]) ? wanted[0].Succeeding(history.Newest, members) : null;
         return new ViewElectorates(history, target, votes.MemberNodes, known, keepers, inherits);
     }
+
+    /// <summary>
+    /// The first view of a cluster or a generation is bound by its zones at once, if it wins by them. Else a plain
+    /// majority in one zone would have quorum until the members have established them.
+    /// </summary>
+    internal ViewElectorates WithZonesFromTheStart(ulong view, NodeSet members, ClusterConfiguration votes) =>
+        this is { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }
+        && target.Decide(members, votes).Outcome == QuorumOutcome.Won
+            ? this with { History = History.With(new ElectorateAttempt(view, 0, target)) }
+            : this;
 }

@@ -22,7 +22,8 @@ public sealed class HeartbeatLiveness(
     private readonly SizeProbes _probes = new(self);
     private readonly Farewell _farewell = new(timing);
     private readonly Fitness _fitness = new(configuration, timing);
-    private readonly GenerationFilter _generations = new();
+    private readonly HistoryFilter _histories = new();
+    private readonly IncarnationFilter _incarnations = new();
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private NodeSet _others = members - self;
     private ulong _incarnation;
@@ -42,7 +43,8 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
-    public IEnumerable<string> Warnings => Reports.Warnings.Concat(_generations.WarningsAbout(_others, nameOf));
+    public IEnumerable<string> Warnings => Reports.Warnings.Concat(_histories.WarningsAbout(_others, nameOf))
+        .Concat(_incarnations.WarningsAbout(_others, nameOf));
 
     public IEnumerable<StatusValue> Status => Reports.Status();
 
@@ -91,6 +93,9 @@ public sealed class HeartbeatLiveness(
                 _beacon = beacon;
                 Beat(input.Now, effects);
                 break;
+            case IncarnationTooLow or IncarnationsKnown or HistoryDiffers or ClusterIdentified or ServiceChanged:
+                OnIdentity(input, effects);
+                break;
             case GetLiveness request:
                 effects.Answer(request.Call, Reports.All(input.Now));
                 break;
@@ -114,6 +119,31 @@ public sealed class HeartbeatLiveness(
     {
         Reports.Describe(state);
         state.Add("departed", _farewell.HasBegun);
+    }
+
+    private void OnIdentity(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case IncarnationTooLow low when low.Incarnation == _incarnation && low.Last > _incarnation:
+                if (_farewell.HasBegun || !_fitness.Speaks.Contains(ClusterIdentity.Level)) break;
+                effects.Raise(new IncarnationRefused(
+                    $"had a higher incarnation before, as {nameOf(input.From)} remembers: its disk is new or has gone "
+                    + "back, and its clock may be behind", low.Last));
+                break;
+            case IncarnationsKnown known:
+                _incarnations.Learn(known.Last);
+                break;
+            case HistoryDiffers differs:
+                _histories.Take(input.From, differs);
+                break;
+            case ClusterIdentified identified:
+                _histories.Take(identified);
+                break;
+            case ServiceChanged changed:
+                _histories.Take(changed);
+                break;
+        }
     }
 
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
@@ -142,8 +172,11 @@ public sealed class HeartbeatLiveness(
         }
 
         ref var peer = ref _peers[from];
-        if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
-        if (!_generations.Admits(from, heartbeat.Generation, _heard[self.Index], effects)) return;
+
+        // What this cluster remembers of a node's incarnations says nothing about those in another history.
+        var isKin = _histories.Admits(now, from, heartbeat, _heard[self.Index], effects);
+        _histories.Review(now, _others, _peers.Pace.Token, effects);
+        if (!isKin || !_incarnations.Admits(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
         // Lives begin with one. And only a peer with another configuration can hear nodes that this one lacks.
         var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
@@ -208,6 +241,7 @@ public sealed class HeartbeatLiveness(
         var said = _heard[self.Index];
         _peers.Processor.OnAlarm(late);
         _peers.JudgeLinks(now);
+        _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
@@ -248,7 +282,8 @@ public sealed class HeartbeatLiveness(
     {
         _incarnation = started.Incarnation;
         _fitness.Speaks = started.Speaks;
-        _generations.Own = started.Generation;
+        _histories.Restore(started);
+        _incarnations.Learn(started.History?.LastSeen ?? []);
         _beacon = _beacon with { Level = started.Level };
         Beat(now, effects);
         ArmBeat(now, effects);
@@ -288,12 +323,14 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
         var (said, isSlow, narrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.Settled & Doubts);
-        if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
+        var history = _beacon.Level >= ClusterIdentity.Level ? _histories.Report : null;
+        if (!ReferenceEquals(said.History, history) || said.Round != round
+            || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
             || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow,
-                _probes.HasStalled, _generations.Own);
+                _probes.HasStalled, _histories.Generation, history);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

@@ -19,6 +19,7 @@ namespace Ocf.Nodes;
 /// <param name="Narrow">Those of the doubted nodes of which the sender has long got no large packets.</param>
 /// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
 /// <param name="Generation">Absent until the cluster is recovered or restored.</param>
+/// <param name="History">Absent below protocol level 4.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -35,8 +36,28 @@ public sealed partial record Heartbeat(
     [Since(2)] Echo? Echo = null,
     [Since(2)] NodeSet Narrow = default,
     [Since(2)] bool HasStalled = false,
-    [Since(ClusterGeneration.Level)] ClusterGeneration? Generation = null) : Message
+    [Since(ClusterGeneration.Level)] ClusterGeneration? Generation = null,
+    [Since(ClusterIdentity.Level)] HistoryReport? History = null) : Message
 {
+    /// <summary>With the fields of protocol level 3.</summary>
+    public Heartbeat(
+        ulong Incarnation, ulong Configuration, NodeSet Hears, ulong Beacon, int Oldest, int Newest, int Level,
+        ulong Round, NodeSet Doubts, NodeSet Refuses, bool HasSlowProcessor, Echo? Echo, NodeSet Narrow,
+        bool HasStalled, ClusterGeneration? Generation)
+        : this(
+            Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
+            Echo, Narrow, HasStalled, Generation, null)
+    {
+    }
+
+    public void Deconstruct(
+        out ulong Incarnation, out ulong Configuration, out NodeSet Hears, out ulong Beacon, out int Oldest,
+        out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
+        out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled,
+        out ClusterGeneration? Generation) =>
+        (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
+            Echo, Narrow, HasStalled, Generation, _) = this;
+
     /// <summary>With the fields of protocol level 2.</summary>
     public Heartbeat(
         ulong Incarnation, ulong Configuration, NodeSet Hears, ulong Beacon, int Oldest, int Newest, int Level,
@@ -53,7 +74,7 @@ public sealed partial record Heartbeat(
         out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
         out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled) =>
         (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, _) = this;
+            Echo, Narrow, HasStalled, _, _) = this;
 
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
@@ -182,6 +203,3 @@ public sealed record PeerReconfigured(NodeId Node) : Event;
 
 /// <summary>A node has left in good order: that life of it runs nothing any more.</summary>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
-
-/// <summary>A peer's heartbeat shows that the cluster was recovered or restored.</summary>
-internal sealed record NewerGenerationSeen(ClusterGeneration Generation) : Event;

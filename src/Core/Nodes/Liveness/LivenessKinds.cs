@@ -15,20 +15,22 @@ public static class LivenessKinds
         Messages =
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
-            DetachGoodbye.Wire, SizeProbe.Wire,
+            DetachGoodbye.Wire, SizeProbe.Wire, IncarnationTooLow.Wire, HistoryDiffers.Wire,
         ],
         Hears =
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
-            typeof(Reconfigured), typeof(DeliveryStalled), typeof(PeersFenced),
+            typeof(Reconfigured), typeof(DeliveryStalled), typeof(PeersFenced), typeof(IncarnationsKnown),
+            typeof(ClusterIdentified), typeof(ServiceChanged),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =
         [
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
-            typeof(DiskAsked), typeof(PeerJudged), typeof(NewerGenerationSeen),
+            typeof(DiskAsked), typeof(PeerJudged), typeof(NewerGenerationSeen), typeof(RivalsChanged),
+            typeof(RivalsGone),
         ],
-        Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged)],
+        Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged), typeof(IncarnationRefused)],
         HearsLate = true,
     };
 

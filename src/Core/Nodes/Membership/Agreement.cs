@@ -194,7 +194,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             effects.After(state.Deadline(proposal.Propose.Members), LookDue.Instance);
         }
 
-        return proposal.Missing.IsEmpty && !TryComplete(proposal, effects);
+        return proposal.Missing.IsEmpty && !TryComplete(now, proposal, effects);
     }
 
     /// <summary>
@@ -247,7 +247,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (view.IncarnationOf(state.Self) != state.Incarnation) return false;
         if (!state.Configured.Contains(view.Nodes) || !state.Admitted.Contains(view.Remotes)) return false;
         state.Adopt(view);
-        promise.Learn(view);
+        promise.Learn(view, state.Self, effects);
+        ReportIncarnations(view.LastSeen, effects);
         Invariant.That(Proposal is null, Proposal?.Epoch);
         _rejections = 0;
         if (state.Votes.Install() is { } votes)
@@ -265,15 +266,27 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// Only the answers show which nodes were never part of the cluster, so a view that could speak a newer level is
     /// proposed again (a-new-cluster-that-lacks-a-node-gets-a-primary).
     /// </summary>
-    private bool TryComplete(Proposal proposal, Effects effects)
+    private bool TryComplete(Instant now, Proposal proposal, Effects effects)
     {
         Invariant.That(
             proposal.Epoch == promise.Epoch && promise.Founder == state.Self,
             proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
-        var electorates = proposal.ToElectorates(state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
-        var view = proposal.ToView(state.Self, yielding, electorates);
+        var view = proposal.ToView(
+            state.Self, yielding, state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
+
+        // Liveness keeps out an incarnation below a remembered one, but a member may have learnt of that just now.
+        if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
+        {
+            promise.Learn(view.LastSeen);
+            ReportIncarnations(view.LastSeen, effects);
+            GiveUp(effects);
+            _proposeFrom = now + state.Timing.Heartbeat;
+            effects.After(state.Timing.Heartbeat, LookDue.Instance);
+            return false;
+        }
+
         if (view.Level < state.Speaks.Newest && state.CommonLevel(view.Nodes, StrangersTo(view)) is var level
             && level > view.Level)
         {
@@ -290,6 +303,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         // durable, and after a crash it could give the same id to another view.
         effects.Send(view.Nodes, new Install(view));
         return true;
+    }
+
+    private void ReportIncarnations(IReadOnlyList<ulong> lastSeen, Effects effects)
+    {
+        if (lastSeen.Index().Any(each => each.Item > state.LifeOf(new NodeId((byte)each.Index))))
+            effects.Raise(new IncarnationsKnown(lastSeen));
     }
 
     /// <summary>All that a founding majority lacks; later, the nodes that a majority has never seen.</summary>
@@ -324,6 +343,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(born <= promise.Epoch, born, promise.Epoch);
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
-            promise.Before.Packed, state.Pair.Required, state.Electorates.Report);
+            promise.Before.Packed, state.Pair.Required, state.Electorates.Report, promise.Memory,
+            promise.OnlyJoins && promise.Level >= ClusterIdentity.Level);
     }
 }

@@ -35,7 +35,7 @@ internal sealed record ElectorateEstablished(ViewId View, Electorate Electorate)
 
 /// <summary>
 /// The log of this node has all that was committed before that view. Raised only for a view with electorates or
-/// required nodes.
+/// required nodes, and on a newcomer.
 /// </summary>
 internal sealed record LogCaughtUp(ViewId View) : Event;
 

@@ -26,6 +26,12 @@ internal static class EpochGaps
     /// <summary>One revision of the configuration is skipped for so many epochs.</summary>
     public const ulong EpochsPerChange = 10;
 
+    private const long Day = 24 * 60 * 60;
+
+    /// <summary>More views than a cluster forms in so many seconds: one a second, after a day one a minute.</summary>
+    public static ulong Within(long seconds) =>
+        seconds <= 0 ? 0 : (ulong)(Math.Min(seconds, Day) + Math.Max(0, seconds - Day) / 60);
+
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
 
     /// <summary>The generation, if this node is a survivor that has yet to promise a view in it.</summary>

@@ -36,7 +36,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
-            typeof(ElectorateEstablished), typeof(WitnessReached), typeof(LevelAdopted),
+            typeof(ElectorateEstablished), typeof(WitnessReached), typeof(LevelAdopted), typeof(IncarnationsKnown),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -169,16 +169,23 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         switch (input.Event)
         {
-            case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
+            // Founders have nothing to catch up with. Below level 4 a new node stores no evidence of its cluster, so
+            // without a vote it could help to found another one.
+            case PastIsKnown known when known.View == View?.Id && _promise.IsNew
+                && (View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes):
                 _state.Electorates.OnPastKnown(effects);
                 _promise.CatchUp(effects);
                 return false;
             case LogCaughtUp done when done.View == View?.Id:
                 if (done.View == _promise.View) _state.Pair.Complete(effects);
-                if (View.Electorates is null) return false;
-                // A later quorum may share no node with an earlier one, and learns its incarnations through this one.
-                _promise.Write(effects);
-                _state.Electorates.OnCaughtUp(effects);
+                if (View.Electorates is not null)
+                {
+                    // A later quorum may share no node with an earlier one, and learns its incarnations through this.
+                    _promise.Write(effects);
+                    _state.Electorates.OnCaughtUp(effects);
+                }
+
+                if (_promise.IsNew) _promise.CatchUp(effects);
                 return false;
             default:
                 _state.Electorates.Step(input, effects);
@@ -242,7 +249,16 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Invariant.That(View is null, View);
         _state.Incarnation = started.Incarnation;
         _state.Speaks = started.Speaks;
-        _promise.Restore(started);
+        _promise.Restore(started, _state.Configuration.Properties.IsFounded);
+
+        // Only at that level can it tell its peers not to found a cluster, and the evidence shows that theirs has it.
+        if (_promise is { OnlyJoins: true, Level: < ClusterIdentity.Level }
+            && started.Speaks.Contains(ClusterIdentity.Level))
+        {
+            _promise.RaiseLevel(ClusterIdentity.Level, effects);
+            effects.Raise(new LevelAdopted(ClusterIdentity.Level));
+        }
+
         _state.Pair.Restore(started, _state.Configuration);
         _state.Electorates.Restore(started);
         effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);

@@ -41,6 +41,8 @@ public sealed partial record Propose(
 /// <param name="Before">The last view that the node promised to another proposer, as one number.</param>
 /// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>
 /// <param name="Electorates">Absent if it has never had a rule beyond the majority or <c>two-node</c>.</param>
+/// <param name="Memory">Absent below protocol level 4.</param>
+/// <param name="OnlyJoins">It has no vote yet, and has evidence that the cluster exists.</param>
 [Wire(3, 1)]
 public sealed partial record Accept(
     ulong Epoch,
@@ -52,8 +54,23 @@ public sealed partial record Accept(
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong Before = 0,
     [Since(PairTransition.Level)] NodeSet Required = default,
-    [Since(Electorate.Level)] ElectorateReport? Electorates = null) : Message
+    [Since(Electorate.Level)] ElectorateReport? Electorates = null,
+    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
+    [Since(ClusterIdentity.Level)] bool OnlyJoins = false) : Message
 {
+    /// <summary>With the fields of protocol level 3.</summary>
+    public Accept(
+        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
+        ulong Before, NodeSet Required, ElectorateReport? Electorates)
+        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, null)
+    {
+    }
+
+    public void Deconstruct(
+        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
+        out bool IsNew, out int Level, out ulong Before, out NodeSet Required, out ElectorateReport? Electorates) =>
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, _, _) = this;
+
     /// <summary>With the fields of protocol level 2.</summary>
     public Accept(
         ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
@@ -65,7 +82,7 @@ public sealed partial record Accept(
     public void Deconstruct(
         out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
         out bool IsNew, out int Level, out ulong Before) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _) = this;
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _) = this;
 }
 
 /// <summary>"I have promised a newer epoch": the proposer tries again above it.</summary>
@@ -92,12 +109,25 @@ public sealed partial record Install(View View) : Message;
 /// which it agreed to be in a view.
 /// </summary>
 /// <param name="IsNew">It may have forgotten older promises still.</param>
+/// <param name="HasMetCluster">It was in a view with a node that has a vote, so it never founds a cluster.</param>
 [Wire(3, 32)]
 public sealed partial record PromiseRecord(
     ulong Epoch,
     NodeId Founder,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
-    bool IsNew = false) : Record, IViewHistory;
+    bool IsNew = false,
+    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
+    [Since(ClusterIdentity.Level)] bool HasMetCluster = false) : Record, IViewHistory
+{
+    /// <summary>With the fields of protocol level 3.</summary>
+    public PromiseRecord(ulong Epoch, NodeId Founder, IReadOnlyList<ulong> LastSeen, bool IsNew)
+        : this(Epoch, Founder, LastSeen, IsNew, null)
+    {
+    }
+
+    public void Deconstruct(out ulong Epoch, out NodeId Founder, out IReadOnlyList<ulong> LastSeen, out bool IsNew) =>
+        (Epoch, Founder, LastSeen, IsNew, _, _) = this;
+}
 
 /// <summary>
 /// The newest protocol level that this node promised to speak; it never sinks. Programs that speak level 1 only do not
@@ -113,7 +143,7 @@ public sealed record ViewInstalled(View View) : Event;
 public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
 /// <summary>
-/// Told by quorum: enough members of that view remember what earlier views agreed on, and have told the newcomers.
+/// Told by quorum: that view has quorum, so its members together know what earlier views agreed on.
 /// </summary>
 public sealed record PastIsKnown(ViewId View) : Event;
 

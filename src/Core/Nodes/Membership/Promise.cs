@@ -10,12 +10,21 @@ internal sealed class Promise(NodeSet configured)
 {
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
     private ulong[] _told = [];
+    private ulong _incarnation;
+    private bool _hasEvidence;
+    private bool _hasMetCluster;
 
     /// <summary>
-    /// This node may have forgotten what it promised: its store was empty when it first started, and no view of which
-    /// it was a member since could tell it all that matters. It takes part, and its vote does not count.
+    /// This node may have forgotten what it promised and stored: its store was empty or has gone back, and it has not
+    /// caught up since. It takes part, and its vote does not count.
     /// </summary>
     public bool IsNew { get; private set; } = true;
+
+    /// <summary>This node is new and has evidence that the cluster exists, so it must not found another one.</summary>
+    public bool OnlyJoins => IsNew && (_hasEvidence || _hasMetCluster);
+
+    /// <summary>Null below protocol level 4.</summary>
+    public PromiseMemory? Memory { get; private set; }
 
     public ulong Epoch { get; private set; }
 
@@ -45,17 +54,23 @@ internal sealed class Promise(NodeSet configured)
 
     public ulong NextEpoch => Math.Max(Epoch, Highest) + 1;
 
-    public void Restore(Started started)
+    /// <param name="isFounded">The cluster file says so.</param>
+    public void Restore(Started started, bool isFounded)
     {
         Invariant.That(Epoch == 0, Epoch);
         Level = HighestLevel = started.Level;
+        _incarnation = started.Incarnation;
+
+        // A generation has its own rule: its first quorum needs all founders.
+        _hasEvidence = started.Generation is null
+            && (isFounded || started.Evidence != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
         {
             if (record is not PromiseRecord promise) continue;
             Epoch = promise.Epoch;
             Founder = promise.Founder;
             Before = View;
-            IsNew = promise.IsNew;
+            (IsNew, Memory, _hasMetCluster) = (promise.IsNew, promise.Memory, promise.HasMetCluster);
             LifeList.Merge(_lastSeen, promise.LastSeen);
         }
 
@@ -96,6 +111,8 @@ internal sealed class Promise(NodeSet configured)
         FounderLife = propose.LifeOf(founder);
         LifeList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
+        if (Level >= ClusterIdentity.Level) Memory ??= PromiseMemory.Initial;
+        if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
         Invariant.That(Before.Epoch < Epoch, Before.Epoch, Epoch);
         // Else the next proposal could be below what this node promised.
         Invariant.That(Level <= HighestLevel, Level, HighestLevel);
@@ -106,7 +123,7 @@ internal sealed class Promise(NodeSet configured)
     public void CatchUp(Effects effects)
     {
         Invariant.That(IsNew && Epoch > 0, IsNew, Epoch);
-        IsNew = false;
+        (IsNew, Memory) = (false, Memory?.CaughtUp(new PromiseMark(_incarnation, Epoch)));
         Write(effects);
     }
 
@@ -118,13 +135,24 @@ internal sealed class Promise(NodeSet configured)
         effects.Raise(DiskAnswered.Instance);
     }
 
-    /// <summary>The members of an installed view know of newer lives.</summary>
-    public void Learn(View view)
+    /// <summary>
+    /// Takes what an installed view shows. Only what it shows about this node is written at once: the rest goes with
+    /// the next write, so that no failover waits for it.
+    /// </summary>
+    public void Learn(View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
-        LifeList.Merge(_lastSeen, view.LastSeen);
+        Learn(view.LastSeen);
+        if (view.Level < ClusterIdentity.Level) return;
+        Memory = Memory?.With(view);
+        var before = (IsNew, _hasMetCluster);
+        IsNew |= view.WentBack.Contains(self);
+        _hasMetCluster |= IsNew && view.Newcomers != view.Nodes;
+        if ((IsNew, _hasMetCluster) != before) Write(effects);
     }
 
+    public void Learn(IReadOnlyList<ulong> lastSeen) => LifeList.Merge(_lastSeen, lastSeen);
+
     public void Write(Effects effects) =>
-        effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, IsNew));
+        effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, IsNew, Memory, _hasMetCluster));
 }

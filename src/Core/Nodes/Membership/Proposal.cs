@@ -33,12 +33,14 @@ internal sealed class Proposal(Propose propose)
     /// earlier release the founder may have no view; then those of the newest keep their age.
     /// </summary>
     /// <param name="yielding">Members that cannot lead well now, and so count as the youngest.</param>
-    public View ToView(NodeId founder, NodeSet yielding, ViewElectorates? electorates)
+    /// <param name="votes">The configuration with the promised votes.</param>
+    /// <param name="won">The founder's view, if that has won its electorates.</param>
+    public View ToView(NodeId founder, NodeSet yielding, ClusterConfiguration votes, View? won)
     {
         Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder), Missing, propose.Members, founder);
         var kept = _accepts[founder.Index]?.View ?? 0;
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
-        var (isNext, required) = (true, NodeSet.Empty);
+        var (isNext, required, wentBack) = (true, NodeSet.Empty, FindWentBack());
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last life of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
@@ -51,26 +53,54 @@ internal sealed class Proposal(Propose propose)
             isNext &= accept.Before <= kept;
             required |= accept.Required;
             var stays = accept.View == kept && accept.Born > 0 && !yielding.Contains(node);
-            ordered.Add(new Member(node, accept.Incarnation, stays ? accept.Born : Epoch, accept.IsNew));
+            var isNew = accept.IsNew || wentBack.Contains(node);
+            ordered.Add(new Member(node, accept.Incarnation, stays ? accept.Born : Epoch, isNew));
         }
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         Invariant.That(ordered.Count == propose.Members.Count, ordered.Count, propose.Members.Count);
         var id = new ViewId(Epoch, founder);
+        var areAllNew = ordered.TrueForAll(member => member.IsNew);
+        var electorates = ToElectorates(votes, won, wentBack);
+        if (propose.Level >= ClusterIdentity.Level && (areAllNew || !required.IsEmpty))
+            electorates = electorates?.WithZonesFromTheStart(id.Packed, propose.Members, votes);
+
+        // Where no node is missing, no data are left to join.
+        var onlyJoins = areAllNew && !propose.Members.Contains(votes.MemberNodes)
+            && (!wentBack.IsEmpty || _accepts.Any(accept => accept?.OnlyJoins == true));
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
         if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
         return new View(
             id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required,
-            electorates);
+            electorates, wentBack, onlyJoins);
     }
 
-    /// <param name="won">The founder's view, if that has won its electorates.</param>
-    public ViewElectorates? ToElectorates(ClusterConfiguration votes, View? won)
+    private NodeSet FindWentBack()
+    {
+        var wentBack = NodeSet.Empty;
+        foreach (var node in propose.Members)
+        {
+            if (_accepts[node.Index] is not { IsNew: false, Memory: { } own }) continue;
+            foreach (var peer in propose.Members - node)
+                if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
+                    && marks[node.Index].Incarnation > 0 && own.Lacks(marks[node.Index]))
+                    wentBack += node;
+        }
+
+        return wentBack;
+    }
+
+    private ViewElectorates? ToElectorates(ClusterConfiguration votes, View? won, NodeSet wentBack)
     {
         if (_accepts.All(accept => accept?.Electorates is null)) return null;
         var inherits = won is not null && propose.Members.Contains(won.Nodes) && won.Members.All(member =>
             _accepts[member.Node.Index] is { } accept && accept.View == won.Id.Packed && accept.Before <= accept.View);
-        return ViewElectorates.Of(propose.Members, votes, node => _accepts[node.Index]?.Electorates, inherits);
+        return ViewElectorates.Of(propose.Members, votes, ReportOf, inherits);
+
+        // A store that has gone back no longer has what it had when it caught up.
+        ElectorateReport? ReportOf(NodeId node) => _accepts[node.Index] is { Electorates: { } report } accept
+            ? report with { Known = wentBack.Contains(node) || accept.OnlyJoins ? 0 : report.Known }
+            : null;
     }
 
     /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>

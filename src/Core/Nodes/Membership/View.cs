@@ -36,7 +36,7 @@ public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<
 
 /// <summary>One life of a node as a member: which node, which start of it, and the epoch in which it joined.</summary>
 /// <param name="IsNew">
-/// Its store was empty, and it has yet to hear from enough others what it may have promised before: it has no vote.
+/// Its store was empty or has gone back, and it has yet to catch up with the others: it has no vote.
 /// </param>
 [Wire]
 public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulong Born, bool IsNew = false);
@@ -64,6 +64,8 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
 /// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
 /// <param name="Electorates">Absent if no member has ever had a rule beyond the majority or <c>two-node</c>.</param>
+/// <param name="WentBack">The newcomers whose stores lack a promise that another member remembers.</param>
+/// <param name="OnlyJoins">All members are new, and an absent node may have the data: it has no quorum.</param>
 [Wire]
 public sealed partial record View(
     ViewId Id,
@@ -74,10 +76,26 @@ public sealed partial record View(
     [Since(2)] NodeSet Remotes = default,
     [Since(Propose.VotesLevel)] ulong Votes = 0,
     [Since(PairTransition.Level)] NodeSet Required = default,
-    [Since(Electorate.Level)] ViewElectorates? Electorates = null) : IWireChecked
+    [Since(Electorate.Level)] ViewElectorates? Electorates = null,
+    [Since(ClusterIdentity.Level)] NodeSet WentBack = default,
+    [Since(ClusterIdentity.Level)] bool OnlyJoins = false) : IWireChecked
 {
     // An array, because membership walks the members with each change of a heartbeat.
     private readonly Member[] _members = Members as Member[] ?? [.. Members];
+
+    /// <summary>With the fields of protocol level 3.</summary>
+    public View(
+        ViewId Id, IReadOnlyList<Member> Members, IReadOnlyList<ulong> LastSeen, int Level, ulong After,
+        NodeSet Remotes, ulong Votes, NodeSet Required, ViewElectorates? Electorates)
+        : this(Id, Members, LastSeen, Level, After, Remotes, Votes, Required, Electorates, default)
+    {
+    }
+
+    public void Deconstruct(
+        out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
+        out ulong After, out NodeSet Remotes, out ulong Votes, out NodeSet Required,
+        out ViewElectorates? Electorates) =>
+        (Id, Members, LastSeen, Level, After, Remotes, Votes, Required, Electorates, _, _) = this;
 
     /// <summary>With the fields of protocol level 2.</summary>
     public View(
@@ -90,7 +108,7 @@ public sealed partial record View(
     public void Deconstruct(
         out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
         out ulong After, out NodeSet Remotes, out ulong Votes) =>
-        (Id, Members, LastSeen, Level, After, Remotes, Votes, _, _) = this;
+        (Id, Members, LastSeen, Level, After, Remotes, Votes, _, _, _, _) = this;
 
     public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
 
@@ -120,7 +138,7 @@ public sealed partial record View(
         if (Nodes.Contains(Remotes)) return this;
         var all = new List<Member>(Members);
         foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
-        return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required, Electorates);
+        return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required, Electorates, WentBack, OnlyJoins);
     }
 
     /// <summary>The life of that node which is a member, or zero.</summary>

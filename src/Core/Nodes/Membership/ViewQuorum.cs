@@ -38,7 +38,8 @@ internal sealed class ViewQuorum
         get
         {
             if (Members.Contains(_given.Configured)) return Ruling.Of(true, DecidingRule.Majority);
-            var ruling = Decide(Remembering.IsEmpty && InForce is [{ IsPlain: true }] ? Members : Remembering);
+            var isFirst = InForce is [{ IsPlain: true }] || _given.History.Attempts[^1].View == _view.Id.Packed;
+            var ruling = Decide(Remembering.IsEmpty && InForce[0].IsPlain && isFirst ? Members : Remembering);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
             if (_given.Inherits) return Ruling.Of(true, DecidingRule.Witness);
 

@@ -38,7 +38,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     private NodeSet _knownOff;
     private ViewId _allSeenIn;
     private QuorumDecided? _decided;
-    private ClusterGeneration? _generation;
+    private Started? _started;
+    private RivalsChanged _rivals = RivalsChanged.None;
+    private ServiceState? _service;
+    private bool _mayHaveLostWrites;
     private ComponentContext? _node;
 
     public NodeQuorum(NodeSet configured, IQuorumRule rule, bool waitForAll)
@@ -56,8 +59,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// <summary>True while this node has yet to see every other one.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <summary>The cluster was recovered without this node, which never has quorum with its present store.</summary>
-    internal bool HasStoodDown => _generation?.Role == GenerationRole.StoodDown;
+    /// <inheritdoc cref="Started.HasStoodDown"/>
+    internal bool HasStoodDown => _started?.HasStoodDown == true;
 
     /// <summary>The electorates as they are now; null where the majority or <c>two-node</c> alone applies.</summary>
     internal ViewQuorum? Quorum { get; private set; }
@@ -65,10 +68,20 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// <summary>How the electorates judged the view when it was installed.</summary>
     internal Ruling? Ruling { get; private set; }
 
-    public IEnumerable<string> Warnings => (GenerationWarnings.Of(_generation, _decided, _node) ?? WaitWarnings).Concat(
-        _decided is null || _node is null || HasStoodDown
-            ? []
-            : ElectorateWarnings.Of(_decided, Quorum, _node.Configuration));
+    /// <summary>Another history, or the lack of one, keeps this node from quorum. Its warning has the remedy.</summary>
+    internal bool LacksHistory => HasStoodDown || (!IsQuorate && (_rivals.BarsQuorum || OnlyJoins));
+
+    public IEnumerable<string> Warnings => _node is null || _started is null
+        ? WaitWarnings
+        : new HistoryWarnings(_started, _node.Configuration, _decided, _rivals, OnlyJoins, _mayHaveLostWrites)
+            .Or(WaitWarnings)
+            .Concat(_decided is null || LacksHistory
+                ? []
+                : ElectorateWarnings.Of(_decided, Quorum, _node.Configuration));
+
+    /// <summary>All members are new, and may not found a cluster.</summary>
+    private bool OnlyJoins => View is { } view && (view.OnlyJoins || (view.Newcomers == view.Nodes
+        && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
 
     private IEnumerable<string> WaitWarnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
@@ -78,8 +91,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
             && (Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost)
             ?
             [
-                "has no quorum, because a member with a new data directory has no vote until it has been in a view "
-                + "with quorum; start the absent nodes",
+                "has no quorum, because a member with a new data directory has no vote until it has caught up in a "
+                + "view with quorum; start the absent nodes",
             ]
             : [];
 
@@ -106,7 +119,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         switch (input.Event)
         {
             case Started started:
-                _generation = started.Generation;
+                _started = started with { Records = [] };
+                break;
+            case RivalsChanged rivals:
+                _rivals = rivals;
+                Decide(effects);
                 break;
             case ViewInstalled installed:
                 Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
@@ -174,9 +191,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Hears =
         [
             typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged),
-            typeof(VoteGranted), typeof(VoteMissed), typeof(ElectorateEstablished),
+            typeof(VoteGranted), typeof(VoteMissed), typeof(ElectorateEstablished), typeof(RivalsChanged),
         ],
-        Raises = [typeof(QuorumDecided), typeof(PastIsKnown), typeof(VoteWanted)],
+        Raises = [typeof(QuorumDecided), typeof(PastIsKnown), typeof(VoteWanted), typeof(ServiceChanged)],
         Refuses = refuses,
     };
 
@@ -196,6 +213,12 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         (Ruling, _unsentClaim) = (Quorum?.Ruling, Quorum?.Claim);
         _missingVotes.Clear();
         _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
+
+        // A node that has had quorum until now has every write. Else the lost disks alone may have had the last ones.
+        _mayHaveLostWrites = !IsQuorate && view.Level >= ClusterIdentity.Level && view.Newcomers != view.Nodes
+            && _rule is not TwoNodeRule && (Quorum is null
+                ? _rule.IsQuorate(view.Newcomers)
+                : Quorum.Decide(view.Newcomers).Outcome == QuorumOutcome.Won);
     }
 
     private void Decide(Effects effects)
@@ -203,7 +226,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes), _configured, View.Nodes);
         var mayWin = (Ruling is { } ruling ? !ruling.IsLost && !Voters(View).IsEmpty : _rule.IsQuorate(Voters(View)))
-            && View.Nodes.Contains(View.Required) && !HasStoodDown;
+            && View.Nodes.Contains(View.Required) && !HasStoodDown && !OnlyJoins;
+
+        // Quorums of unrelated histories need not overlap. The side that has one keeps it, and starts nothing.
+        var isContending = mayWin && _rivals.BarsQuorum && _decided?.IsLost != false;
+        mayWin &= !isContending;
         var hasVotes = mayWin && _missingVotes.Count == 0;
         if (hasVotes && StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Members without the votes may take a node for off that has worked since.
@@ -211,12 +238,19 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         var witness = _node?.Configuration.Quorum.Witness;
         var isPending = _wait.Continues(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
         Raise(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
+        var service = IsQuorate || isPending ? ServiceState.Serving
+            : isContending && !MustWait(View) ? ServiceState.Contending
+            : ServiceState.Idle;
+        if (service != _service) effects.Raise(new ServiceChanged((_service = service).Value));
 
         // A vote that this view could not use would only bar the other side.
-        if (_unsentClaim is null || !mayWin || (IsWaiting && !(View.Nodes | _knownOff).Contains(_configured))) return;
+        if (_unsentClaim is null || !mayWin || MustWait(View)) return;
         effects.Raise(_unsentClaim);
         _unsentClaim = null;
     }
+
+    private bool MustWait(View view) => IsWaiting && !(view.Nodes | _knownOff).Contains(_configured)
+        && !StartsAlone(_node?.Configuration.Quorum, view.Level);
 
     private void Raise(QuorumDecided decided, Effects effects)
     {
@@ -231,14 +265,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
     /// <summary>
     /// A member whose disk was replaced does not know in which views it was: with its vote, nodes that remember too
-    /// little would take a node for off that has worked since. Where all members are new, the cluster starts for the
-    /// first time; and where no node is missing, nothing is.
+    /// little would take a node for off that has worked since. Where all members are new and have no evidence
+    /// of the cluster, it starts for the first time; and where no node is missing, nothing is.
     /// </summary>
     private NodeSet Voters(View view)
     {
         Invariant.That(view.Nodes.Contains(view.Newcomers), view.Nodes, view.Newcomers);
         var remembering = view.Nodes - view.Newcomers;
-        return (remembering.IsEmpty && _generation is null) || view.Nodes == _configured ? view.Nodes : remembering;
+        return (remembering.IsEmpty && _started?.Generation is null) || view.Nodes == _configured ? view.Nodes : remembering;
     }
 
     private void Announce(Effects effects)

@@ -214,7 +214,7 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         Invariant.That(_resources.View is null);
         _resources.Restore(started);
-        _alone.HasStoodDown = started.Generation?.Role == GenerationRole.StoodDown;
+        _alone.HasStoodDown = started.HasStoodDown;
         _calls.ProbeUnknown(effects);
         effects.After(_alone.Patience, new AloneTooLong());
     }

@@ -42,6 +42,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
+            typeof(StateBehind), typeof(RivalsChanged),
         ],
         Raises =
         [
@@ -236,7 +237,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
-            case AttributesCurrent or StateOverdue:
+            case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged:
                 _coordinator.OnStateNews(input.Event, effects);
                 break;
             default:

@@ -214,7 +214,8 @@ internal sealed class ScheduledPlan
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
     }
 
-    private bool LacksState(ResourceGroup group) => _situation.IsStale && _model.Stale.HoldsBack(group, _situation);
+    private bool LacksState(ResourceGroup group) =>
+        _situation.IsStale && _model.StaleIn(_situation).HoldsBack(group, _situation);
 
     private NodeSet Demanding(int resource, OnFail demand) =>
         _situation.Table.Demanding(resource, demand) & _situation.Members;

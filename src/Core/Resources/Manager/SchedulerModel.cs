@@ -20,6 +20,7 @@ internal sealed class SchedulerModel
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
+    private readonly StalePolicy _disputed;
     private readonly SortedDictionary<string, NodeId> _nodes = new(StringComparer.Ordinal);
     private readonly ResourceGroup[] _groupOf;
     private readonly ClusterConfiguration _configuration;
@@ -51,12 +52,16 @@ internal sealed class SchedulerModel
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = InputOf(configuration);
         Stale = new StalePolicy(configuration);
+        _disputed = new StalePolicy(configuration, startsNothing: true);
         Restarts = new RestartOrder(configuration);
     }
 
     public SchedulerInput Input { get; }
 
     public StalePolicy Stale { get; }
+
+    public StalePolicy StaleIn(in Situation situation) =>
+        situation.Currency == StateCurrency.Disputed ? _disputed : Stale;
 
     public RestartOrder Restarts { get; }
 

@@ -92,7 +92,7 @@ internal static class SchedulerStatus
                 ? model.Input.TicketConstraints
                 : Freeze(model.Input.TicketConstraints, situation.AreTicketsKnown ? situation.PendingTickets : null),
         };
-        return situation.IsStale ? model.Stale.Restrict(input, model, situation) : input;
+        return situation.IsStale ? model.StaleIn(situation).Restrict(input, model, situation) : input;
     }
 
     /// <param name="tickets">Null for all.</param>

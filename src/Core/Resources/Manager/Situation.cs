@@ -117,7 +117,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <inheritdoc cref="StateWait.CatchingUp"/>
     internal NodeSet CatchingUp { get; init; }
 
-    internal bool IsStale => Currency == StateCurrency.Stale;
+    internal bool IsStale => Currency is StateCurrency.Stale or StateCurrency.Disputed;
 
     internal bool KnowsState => AreTicketsKnown && Currency == StateCurrency.Current;
 

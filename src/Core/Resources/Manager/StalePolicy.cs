@@ -17,10 +17,11 @@ internal sealed class StalePolicy
     // By group: the state may forbid it to start.
     private readonly bool[] _isConfined;
 
-    public StalePolicy(ClusterConfiguration configuration)
+    /// <param name="startsNothing">See <see cref="StateCurrency.Disputed"/>.</param>
+    public StalePolicy(ClusterConfiguration configuration, bool startsNothing = false)
     {
         (_configuration, _isConfined) = (configuration, new bool[configuration.Groups.Count]);
-        Array.Fill(_isConfined, configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
+        Array.Fill(_isConfined, startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
         foreach (var location in configuration.Locations.Where(each => Reads(each) && MayForbidStart(each)))
         foreach (var id in location.Resources)
             Confine(id);

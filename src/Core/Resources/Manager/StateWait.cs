@@ -14,6 +14,12 @@ internal enum StateCurrency
 
     /// <summary>The copy has not caught up in time: see <see cref="StalePolicy"/>.</summary>
     Stale,
+
+    /// <summary>
+    /// As <see cref="Stale"/>, and nothing starts at all: the copy is known to be behind, or nodes with an unrelated
+    /// history have quorum too.
+    /// </summary>
+    Disputed,
 }
 
 /// <summary>The replicated state has had its time to catch up in that view.</summary>
@@ -31,6 +37,8 @@ internal sealed class StateWait(ManagerView view)
     private ViewId _armedIn;
     private ViewId _overdueIn;
     private bool _actsAlone;
+    private bool _isBehind;
+    private bool _hasRivals;
 
     /// <summary>The members that were not waited for any longer. <see cref="StalePolicy"/> applies on them.</summary>
     public NodeSet CatchingUp => _overdueIn == view.Id && _current?.View == view.Id ? _current.CatchingUp : default;
@@ -47,18 +55,22 @@ internal sealed class StateWait(ManagerView view)
     public void Take(Event happened)
     {
         if (happened is AttributesCurrent attributes) _current = attributes.State;
+        else if (happened is StateBehind behind) _isBehind = behind.IsBehind;
+        else if (happened is RivalsChanged rivals) _hasRivals = !rivals.Serving.IsEmpty;
         else if (happened is StateOverdue overdue && overdue.View == view.Id) _overdueIn = overdue.View;
     }
 
     /// <param name="wasCurrent">The copy has been current in some view of this incarnation.</param>
     public StateCurrency Judge(bool wasCurrent)
     {
+        if (_hasRivals) return StateCurrency.Disputed;
         if (view.Current is not { Level: > 1 }) return StateCurrency.Current; // Level 1 has no replicated state.
         // A member only shows the plan. And an administrator who lets a partition act with neither a majority nor
         // fencing has chosen the last copy over an outage: its log never gets a leader.
         if (!view.IsHead || _actsAlone) return wasCurrent ? StateCurrency.Current : StateCurrency.Stale;
         var isOverdue = _overdueIn == view.Id;
-        if (_current?.View != view.Id) return isOverdue ? StateCurrency.Stale : StateCurrency.Awaited;
+        if (_current?.View != view.Id)
+            return !isOverdue ? StateCurrency.Awaited : _isBehind ? StateCurrency.Disputed : StateCurrency.Stale;
         return _current.HaveJoinersCaughtUp || isOverdue || !SchedulerModel.Of(view.Configuration).Stale.ReadsAttributes
             ? StateCurrency.Current
             : StateCurrency.Awaited;

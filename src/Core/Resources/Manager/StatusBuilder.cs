@@ -127,7 +127,7 @@ public sealed class StatusBuilder
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
         // A second recovery would split the cluster. The warning of such a node has its remedy.
-        return quorum is { IsQuorate: true } or NodeQuorum { HasStoodDown: true }
+        return quorum is { IsQuorate: true } or NodeQuorum { LacksHistory: true }
             ? []
             : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
     }

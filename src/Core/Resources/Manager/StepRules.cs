@@ -37,7 +37,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         Invariant.That(situation.Members.Contains(node));
         // A node that is to be fenced no longer does what it is told.
         if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
-        if (situation.IsStale && !model.Stale.Allows(action, model.GroupOf(resource))) return false;
+        if (situation.IsStale && !model.StaleIn(situation).Allows(action, model.GroupOf(resource))) return false;
         if (!ScopeRules.Allow(step, model.GroupOf(resource), situation)) return false;
         var definition = situation.Configuration.Resources[resource];
         return (action, situation.Table[node, resource].State) switch

@@ -16,7 +16,7 @@ public static class OperatorsTestbed
         "A client was left without an answer, or got two. Look at what became of its command.",
         static truth => new Answered(truth))
     {
-        Exemptions = [ServiceExemptions.LonePartition, ServiceExemptions.StateLost, ServiceExemptions.ReturnedSurvivor],
+        Exemptions = [ServiceExemptions.LonePartition, ServiceExemptions.StateLost, ServiceExemptions.CommandGivenUp],
     };
 
     public static TestbedSlice Slice { get; } = new("operators")

@@ -16,9 +16,13 @@ internal sealed class QuorumSuccession(ITruth truth)
     private readonly List<View> _views = [];
     private readonly View?[] _last = new View?[truth.Cluster.Nodes.Count];
 
+    // The cluster had quorum below level 4, or its founders lose by the zones.
+    private bool _hasPlainBeginning;
+
     public static Exemption FoundedBesideWinner { get; } = new(
         "founded-beside-winner",
-        "A quorum rule has let a minority go on, and a majority on empty disks founds an empty cluster beside it.");
+        "A quorum rule has let a minority go on, and a majority on empty disks, without any evidence of the cluster, "
+        + "founds an empty one beside it.");
 
     public static Exemption Recovered { get; } = new(
         "recovered-without-winners",
@@ -26,7 +30,8 @@ internal sealed class QuorumSuccession(ITruth truth)
 
     public static Exemption ZonesNotStored { get; } = new(
         "zones-not-stored",
-        "At its first start, and after a recovery, a cluster counts a plain majority until it has stored its zones.");
+        "Nodes without any evidence of a cluster found it by a plain majority that loses by its zones, which then "
+        + "counts until it has stored them. Below protocol level 4 so does each first start and recovery.");
 
     private QuorumHistory History => truth.Exemptions.Quorums;
 
@@ -38,6 +43,8 @@ internal sealed class QuorumSuccession(ITruth truth)
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
             if (ReferenceEquals(_last[node.Index], view)) continue;
             _last[node.Index] = view;
+            _hasPlainBeginning |= view.Level < ClusterIdentity.Level
+                || (view.Newcomers == view.Nodes && !MostVotes.Have(view.Nodes, truth.Cluster));
             if (Add(view) is not { } place || !History.HasRules || truth is not IServiceTruth exact) continue;
             if (!exact.Configurations.Any(file => IsEntitled(place, file, exact.Witness))
                 && !(MayCountPlainly(view, exact) && truth.Exemptions.Grant(ZonesNotStored)))
@@ -95,7 +102,8 @@ internal sealed class QuorumSuccession(ITruth truth)
     }
 
     private bool MayCountPlainly(View view, IServiceTruth exact) =>
-        History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
+        (view.Level < ClusterIdentity.Level || _hasPlainBeginning)
+        && History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
         && exact.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0);
 
     private bool IsEntitled(int place, ClusterConfiguration file, IWitnessTruth witness)

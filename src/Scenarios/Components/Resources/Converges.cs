@@ -200,7 +200,10 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// <summary>Nodes that are all new found the cluster, and with all nodes present every vote counts.</summary>
     private bool NeedsFirstJoin(NodeSet core)
     {
-        var joined = truth.Exemptions.Quorums.HadQuorum & core;
+        var joined = core.Those(node =>
+            truth.ViewOf(node) is { Level: >= ClusterIdentity.Level } view && truth is IServiceTruth exact
+                ? exact.HasEvidence(node) || !view.Newcomers.Contains(node)
+                : truth.Exemptions.Quorums.HadQuorum.Contains(node));
         return !joined.IsEmpty && joined != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
             && MayWaitForMemory(core, joined);
     }

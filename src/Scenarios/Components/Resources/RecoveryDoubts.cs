@@ -56,7 +56,7 @@ internal sealed class RecoveryDoubts(
             yield return DetachedNode;
         if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
             yield return UnfencedCopy;
-        if (LacksState() && tied.Exists(NeedsState)) yield return StateNotCurrent;
+        if (LacksState() && (truth.StartsNothing(Member) || tied.Exists(NeedsState))) yield return StateNotCurrent;
         if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;
         if (!FailedOn(resources, OnFail.Block).IsEmpty) yield return AwaitsCleanup;
         if (tied.Exists(_recovery.MayPassForRunning)) yield return UnnoticedDeath;

@@ -27,8 +27,8 @@ internal static class RecoveryExemptions
 
     public static Exemption NeverJoined { get; } = new(
         "never-joined",
-        "The core is a majority only with nodes that were never in a view with quorum. The others cannot tell such a "
-        + "node from one that has voted without them and lost its disk.");
+        "The core is a majority only with nodes that have never caught up, and have no evidence of the cluster. The "
+        + "others cannot tell such a node from one that has voted without them and was reinstalled.");
 
     public static Exemption NeverRegistered { get; } = new(
         "never-registered",
@@ -51,7 +51,8 @@ internal static class RecoveryExemptions
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
         "The last node of a pair, or a majority that needs a new data directory, reports that it lacks the replicated "
-        + "state. Covers promotions, and resources that need that state or are tied to one that does.");
+        + "state. In the pair it covers all starts; else promotions, and resources that need that state or are tied "
+        + "to one that does.");
 
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",

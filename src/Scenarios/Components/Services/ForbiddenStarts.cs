@@ -51,8 +51,6 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
         if ((isHalf && !properties.FencingEnabled)
             || (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
             return ServiceExemptions.LonePartition;
-        if (isHalf && !prohibition.IsTicket && prohibition.MissedBy.Contains(order.From))
-            return ServiceExemptions.ReturnedSurvivor;
         if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)
             return ServiceExemptions.CommandGivenUp;
         if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < CatchUp.MarkerLevel })

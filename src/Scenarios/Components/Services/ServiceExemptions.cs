@@ -24,11 +24,6 @@ internal static class ServiceExemptions
         "One node of a pair has committed a ban, a disable or the revocation of a manual ticket alone. An operator "
         + "confirms that it is off to its peer, which never received that commit.");
 
-    public static Exemption ReturnedSurvivor { get; } = new(
-        "survivor-just-returned",
-        "The survivor of a pair lacks a command that was committed while it was away, if its peer is lost "
-        + "before it has caught up.");
-
     public static Exemption LonePartition { get; } = new(
         "partition-acts-alone",
         "With `no-quorum-policy: ignore`, and in a pair without fencing, a partition lacks what others committed.");

@@ -27,7 +27,7 @@ internal static class ServicesTestbed
         + "planned from an outdated copy.",
         static truth => truth is IServiceTruth exact ? new ForbiddenStarts(exact) : null)
     {
-        Exemptions = [ReturnedSurvivor, CommandGivenUp, LonePartition, UnmarkedBoot, StateLost],
+        Exemptions = [CommandGivenUp, LonePartition, UnmarkedBoot, StateLost],
         WhyUnknown = "no report shows what was committed when an action began",
     };
 

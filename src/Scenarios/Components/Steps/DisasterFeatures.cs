@@ -9,7 +9,8 @@ internal static class DisasterFeatures
     private static readonly string[] Others =
     [
         "a blackout of a pair", "a lost majority", "a restore", "failover without fencing", "a node stays degraded",
-        "a core returns", "a node that never starts", "a removed node",
+        "a core returns", "a node that never starts", "a removed node", "a reinstalled node", "a rolled-back disk",
+        "a rebuilt majority", "two recoveries",
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
@@ -21,6 +22,10 @@ internal static class DisasterFeatures
             draft.AddStep("at: 160s, backup: all");
             draft.AddStep("at: 162s, restore: all");
         }),
+        Disaster("a reinstalled node", 20, draft => draft.Members.Length > 1, AddReinstallation),
+        Disaster("a rolled-back disk", 20, draft => draft.Members.Length > 1, AddRollback),
+        Disaster("a rebuilt majority", 30, draft => draft.Members.Length > 2, AddRebuilding),
+        Disaster("two recoveries", 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
     ];
 
     private static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
@@ -37,13 +42,62 @@ internal static class DisasterFeatures
         draft.AddStep("at: 181s..200s, power-on: all");
     }
 
+    /// <summary>Its peers may restart meanwhile, and then know its last incarnation only from their disks.</summary>
+    private static void AddReinstallation(Draft draft)
+    {
+        var node = draft.OneOf(draft.Members);
+        draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-2000d", "1d")}\"}}");
+        draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
+        if (draft.OneOf("run", "restart") == "restart")
+            draft.AddStep($"at: 160s..170s, kill: {{node: {ListOf(draft.Members.Except([node]))}, down-for: 1s}}");
+    }
+
+    /// <summary>The crash brings views that the snapshot lacks.</summary>
+    private static void AddRollback(Draft draft)
+    {
+        var node = draft.OneOf(draft.Members);
+        draft.AddStep($"at: 2s..140s, disk: {{node: {node}, how: snapshot}}");
+        draft.AddStep($"at: 141s, crash: {{node: {draft.OneOf(draft.Members)}, down-for: 1s}}");
+        draft.AddStep($"at: 180s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
+        draft.AddStep($"at: 180s..190s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
+    }
+
+    /// <summary>The new machines start before their uplink works.</summary>
+    private static void AddRebuilding(Draft draft)
+    {
+        var survivor = draft.OneOf(draft.Members);
+        var lost = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1).ToArray();
+        draft.AddStep($"at: 160s, power-off: {ListOf(lost)}");
+        draft.AddStep($"at: 160s, for: 50s, partition: [{ListOf(lost)}, {ListOf(draft.Nodes.Except(lost))}]");
+        draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: replaced}}");
+    }
+
+    /// <summary>The second survivor knows nothing of the first, which returns. A restore ends the dispute.</summary>
+    private static void AddTwoRecoveries(Draft draft)
+    {
+        var first = draft.OneOf(draft.Members);
+        var second = draft.OneOf([.. draft.Members.Except([first])]);
+        draft.AddStep("at: 155s, backup: all");
+        foreach (var (at, survivor) in new[] { (160, first), (195, second) })
+        {
+            draft.AddStep($"at: {at}s, power-off: all");
+            draft.AddStep($"at: {at + 1}s, power-on: {survivor}");
+            draft.AddStep($"at: {at + 20}s, recover: {survivor}");
+        }
+
+        draft.AddStep("at: 225s..235s, power-on: all");
+        draft.AddStep("at: 260s, restore: all");
+    }
+
+    private static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
+
     private static void AddRecovery(Draft draft)
     {
         var survivor = draft.OneOf(draft.Members);
         var others = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1);
-        var lost = $"[{string.Join(", ", others)}]";
+        var lost = ListOf(others);
         draft.AddStep("at: 160s, power-off: all");
-        draft.AddStep($"at: 161s, power-on: [{string.Join(", ", draft.Nodes.Except(others))}]");
+        draft.AddStep($"at: 161s, power-on: {ListOf(draft.Nodes.Except(others))}");
         draft.AddStep($"at: 190s, for: 30s, recover: {survivor}");
         draft.AddStep($"at: 191s..220s, power-on: {lost}");
         draft.AddStep("at: 245s, for: 15s, chaos: {mean-gap: 4s, mix: [crash, kill, partition, pause]}");

@@ -1,0 +1,133 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Which history this node follows. It joins or stands down when a peer shows a descendant of its own. It yields to an
+/// unrelated history that is served, unless its own is served too. Each change is durable, and needs a new incarnation.
+/// </summary>
+internal sealed class Allegiance(ChangeContext context)
+{
+    private Started _started = new(0, []);
+    private RivalsChanged _rivals = RivalsChanged.None;
+    private bool _hasHistory;
+    private bool _isServing;
+    private long _timer;
+    private string? _ending;
+
+    /// <summary>The change is written, and this incarnation only waits for its end.</summary>
+    public bool IsRestarting => _ending is not null;
+
+    private ClusterGeneration? Generation => _started.Generation;
+
+    private bool MustYield => !_rivals.Serving.IsEmpty && !_rivals.IsOwnServed && !_isServing && !_started.HasStoodDown;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case GenerationStored when input.From == context.Self && _ending is { } why:
+                effects.Raise(new GenerationEnded(why));
+                return;
+            case not null when IsRestarting:
+                return;
+            case Started started:
+                (_started, _hasHistory) = (started with { Records = [] }, started.History is { IsNew: false });
+                if (started.Cluster is { } stored) KeepEvidence(stored, effects);
+                return;
+            case ClusterIdentified identified:
+                KeepEvidence(identified.Cluster, effects);
+                return;
+            case EvidenceKept { Error: not "" } failed:
+                effects.Raise(new RevisionProgress(
+                    "cannot note beside the cluster file that this cluster exists, so with an empty data directory "
+                    + $"this node could found another one; set 'initial-cluster-state: existing': {failed.Error}"));
+                return;
+            case QuorumDecided decided:
+                _hasHistory |= decided.Quorate && !context.IsRemote;
+                _isServing = !decided.IsLost;
+                break;
+            case RivalsChanged rivals:
+                _rivals = rivals;
+                break;
+            case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(ClusterGeneration.Level):
+                if (RoleIn(next) is { } role) Enter(next, role, effects);
+                return;
+            case RivalsGone:
+                effects.Delete(new RecordRange(YieldRecord.Wire.Tag, 0, 0));
+                End("no longer stands down, because no unrelated history is served", effects);
+                return;
+            case ChangeTimer timer when timer.Id == _timer:
+                Yield(effects);
+                return;
+            default:
+                return;
+        }
+
+        // A node that boots may hear the rival before its own peers. Meanwhile it gains no quorum.
+        if (!MustYield) _timer = 0;
+        else if (_timer == 0)
+            effects.After(context.Configuration.Timing.Token, new ChangeTimer(_timer = context.NextId()));
+    }
+
+    private void KeepEvidence(ClusterIdentity cluster, Effects effects)
+    {
+        if (cluster.Id == _started.Evidence) return;
+        effects.Ask(new KeepEvidence(context.NextId(), cluster.Id));
+        if (cluster.IsOriginal && _started.Evidence != 0)
+            effects.Raise(new RevisionProgress(
+                $"this node was in cluster {ClusterIdentity.TextOf(_started.Evidence)}, and is now in cluster "
+                + $"{ClusterIdentity.TextOf(cluster.Id)}, which was founded on empty data directories; 'ocf cluster "
+                + "restore' brings back a backup of the former", IsError: true));
+    }
+
+    /// <summary>A restore on one node by mistake must not stop a cluster that runs, so it changes no role.</summary>
+    private GenerationRole? RoleIn(ClusterGeneration next) =>
+        Generation?.Role == GenerationRole.StoodDown || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
+            ? null
+            : !_hasHistory ? GenerationRole.Joiner
+            : next.Founders.Contains(context.Self)
+                && (next.Parent == (Generation?.Number ?? 0) || next.IsTwinOf(Generation))
+                ? GenerationRole.Founder
+                : GenerationRole.StoodDown;
+
+    private void Enter(ClusterGeneration next, GenerationRole role, Effects effects)
+    {
+        if (!_started.Speaks.Contains(ClusterIdentity.Level)) next = next with { Ancestors = [], Date = 0 };
+        effects.Write(new GenerationRecord(next with { Role = role }));
+        End(
+            role == GenerationRole.StoodDown
+                ? "stands down, because the cluster was recovered without it"
+                : "joins a cluster that was recovered or restored",
+            effects);
+    }
+
+    /// <summary>An empty store has nothing to keep. One below level 4 stays as its release can read it.</summary>
+    private void Yield(Effects effects)
+    {
+        if (!_hasHistory && context.Cluster is null && Generation?.Role == GenerationRole.Joiner)
+        {
+            if (_rivals.Generation is { } served)
+            {
+                Enter(served, GenerationRole.Joiner, effects);
+                return;
+            }
+
+            effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, 0, 0));
+            End("joins the cluster that runs, instead of one that was restored", effects);
+        }
+        else if (Math.Max(_started.Level, context.Level) >= ClusterIdentity.Level && !context.IsRemote)
+        {
+            effects.Write(new YieldRecord(Generation?.Number ?? 0, _rivals.Serving));
+            End("stands down, because other nodes run the cluster with an unrelated history", effects);
+        }
+    }
+
+    private void End(string why, Effects effects)
+    {
+        _ending = why;
+        effects.Send(context.Self, new GenerationStored());
+    }
+}

@@ -1,0 +1,37 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Gives the cluster its <see cref="ClusterIdentity"/> through the log. A store takes one only once it is committed:
+/// else a first start that a partition interrupts could leave nodes with two identities, which never work together.
+/// </summary>
+internal sealed class IdentityKeeper
+{
+    private ulong _entropy;
+    private (long Date, Instant At) _start;
+
+    /// <summary>Null until it is stored.</summary>
+    public ClusterIdentity? Cluster { get; private set; }
+
+    public void Restore(Instant now, Started started) =>
+        (Cluster, _entropy, _start) = (started.Cluster, started.Entropy, (started.Date, now));
+
+    /// <summary>What this node offers with its first entry as the leader of that view.</summary>
+    /// <param name="isLogEmpty">A restored log is not, although all members are new.</param>
+    public ClusterIdentity? Offer(Instant now, View view, bool isLogEmpty) =>
+        Cluster is not null || view.Level < ClusterIdentity.Level
+            ? null
+            : new ClusterIdentity(
+                Math.Max(_entropy, 1), _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond,
+                isLogEmpty && view.Newcomers == view.Nodes, view.Id.Epoch);
+
+    public void Keep(ClusterIdentity? committed, Effects effects)
+    {
+        if (committed is null || committed.Id == Cluster?.Id) return;
+        effects.Write(new IdentityRecord(Cluster = committed));
+        effects.Raise(new ClusterIdentified(committed));
+    }
+}

@@ -1,0 +1,138 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Keeps out the peers with another history, and those that have stood down. It reports the peers whose history is
+/// unrelated, because their quorums need not overlap those of this node.
+/// </summary>
+internal sealed class HistoryFilter
+{
+    private Peer?[] _peers = [];
+    private RivalsChanged _rivals = RivalsChanged.None;
+    private NodeSet _yieldsTo;
+    private NodeSet _unrelated;
+    private bool _hasStoodDown;
+
+    // The store has had quorum below level 4, which no member of an original cluster has.
+    private bool _predatesIdentities;
+
+    public ClusterGeneration? Generation { get; private set; }
+
+    public HistoryReport Report { get; private set; } = new(null, ServiceState.Idle);
+
+    public void Restore(Started started)
+    {
+        (Generation, _yieldsTo, _hasStoodDown) = (started.Generation, started.YieldsTo, started.HasStoodDown);
+        _predatesIdentities = started is { Level: < ClusterIdentity.Level, History.IsNew: false };
+        var state = !_yieldsTo.IsEmpty ? ServiceState.Yielded
+            : started.History is null || _hasStoodDown ? ServiceState.Idle
+            : ServiceState.Contending;
+        Report = new HistoryReport(started.Cluster, state);
+    }
+
+    public void Take(ClusterIdentified identified) => Report = Report with { Cluster = identified.Cluster };
+
+    public void Take(ServiceChanged changed)
+    {
+        if (!_hasStoodDown) Report = Report with { State = changed.State };
+    }
+
+    /// <summary>That peer has refused a heartbeat. Its own ones cannot show why.</summary>
+    public void Take(NodeId from, HistoryDiffers differs)
+    {
+        if (_peers.ElementAtOrDefault(from.Index) is { } peer) peer.ForeignIn = differs.Incarnation;
+    }
+
+    /// <param name="own">The last heartbeat of this node.</param>
+    public bool Admits(Instant now, NodeId from, Heartbeat theirs, Heartbeat own, Effects effects)
+    {
+        if (from.Index >= _peers.Length) NodeSet.Of(from).MakeRoomIn(ref _peers);
+        var peer = _peers[from.Index] ??= new Peer();
+        var isRefused = _predatesIdentities && theirs.History?.Cluster is { IsOriginal: true };
+        if (isRefused) effects.Send(from, new HistoryDiffers(own.Incarnation));
+        peer.Kinship = isRefused || peer.ForeignIn == theirs.Incarnation
+            ? Kinship.Foreign
+            : new Lineage(Report.Cluster, Generation, own.Level).To(Lineage.Of(theirs));
+        (peer.HeardAt, peer.Generation) = (now, theirs.Generation);
+        peer.State = theirs.History?.State ?? ServiceState.Idle;
+        _unrelated = peer.Kinship is Kinship.Sibling or Kinship.Foreign ? _unrelated + from : _unrelated - from;
+
+        if (peer is { Kinship: Kinship.Descendant, State: not ServiceState.Yielded, Generation: { } newer })
+            effects.Raise(new NewerGenerationSeen(newer));
+
+        // At once, before the peer has listened long enough to form a view and to fence.
+        if (peer.Kinship == Kinship.Ancestor || (_unrelated.Contains(from)
+            && peer.State == ServiceState.Contending && own.History?.State == ServiceState.Serving))
+            effects.Send(from, own);
+        return peer is { Kinship: Kinship.Same, HasStoodDown: false } && !_hasStoodDown;
+    }
+
+    /// <summary>Reports what has changed among the nodes that were heard within the timeout.</summary>
+    public void Review(Instant now, NodeSet others, TimeSpan timeout, Effects effects)
+    {
+        if (_unrelated.IsEmpty && _yieldsTo.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None)) return;
+        var (serving, contending, gaveUp, isOwnServed) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty, false);
+        foreach (var node in others)
+        {
+            if (_peers.ElementAtOrDefault(node.Index) is not { } peer || now - peer.HeardAt > timeout) continue;
+            isOwnServed |= peer is { Kinship: Kinship.Same, State: ServiceState.Serving };
+            if (!_unrelated.Contains(node) || peer.HasStoodDown) gaveUp += node;
+            else if (peer.State == ServiceState.Serving) serving += node;
+            else if (peer.State == ServiceState.Contending) contending += node;
+        }
+
+        if (!_yieldsTo.IsEmpty && (isOwnServed || (serving.IsEmpty && gaveUp.Contains(_yieldsTo & others))))
+        {
+            _yieldsTo = NodeSet.Empty;
+            effects.Raise(new RivalsGone());
+        }
+
+        var rivals = (serving | contending).IsEmpty
+            ? RivalsChanged.None
+            : new(serving, contending, isOwnServed, serving.IsEmpty ? null : _peers[serving.Lowest.Index]?.Generation);
+        if (rivals != _rivals) effects.Raise(_rivals = rivals);
+    }
+
+    public IEnumerable<string> WarningsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
+        from node in _hasStoodDown ? NodeSet.Empty : others
+        let why = _peers.ElementAtOrDefault(node.Index) is { } peer ? WhyKeptOut(peer) : ""
+        where why != ""
+        select $"keeps {nameOf(node)} out, {why}";
+
+    private string WhyKeptOut(Peer peer)
+    {
+        const string Wipe = "stop that node, move its data directory away and start it again";
+        const string Choose = "stop the side that is wrong, and start it with empty data directories";
+        return peer switch
+        {
+            { Kinship: Kinship.Same, HasStoodDown: false } => "",
+            { Kinship: Kinship.Descendant or Kinship.Sibling, Generation.Lost.IsEmpty: true } =>
+                "which was restored from a backup: restore all nodes, or start that node with an empty data directory "
+                + "and the cluster file of this one",
+            { Kinship: Kinship.Foreign } =>
+                $"whose data are of another cluster with the same name and key: {(peer.HasStoodDown ? Wipe : Choose)}",
+            { Kinship: Kinship.Sibling } when Generation is not { Lost.IsEmpty: true } =>
+                $"whose data are of another recovery of this cluster: {(peer.HasStoodDown ? Wipe : Choose)}",
+            { Kinship: Kinship.Descendant } => "which was recovered without this node",
+            { Kinship: Kinship.Same, State: ServiceState.Yielded } => "which has stood down; see its status",
+            _ => $"whose data are from before a recovery or restore: {Wipe}",
+        };
+    }
+
+    private sealed class Peer
+    {
+        public Kinship Kinship { get; set; }
+
+        public ServiceState State { get; set; }
+
+        public ClusterGeneration? Generation { get; set; }
+
+        public Instant HeardAt { get; set; }
+
+        /// <summary>The incarnation that has sent <see cref="HistoryDiffers"/>.</summary>
+        public ulong? ForeignIn { get; set; }
+
+        public bool HasStoodDown => State == ServiceState.Yielded || Generation?.Role == GenerationRole.StoodDown;
+    }
+}

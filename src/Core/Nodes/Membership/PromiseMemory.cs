@@ -1,0 +1,48 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>That incarnation of a node has durably promised a view with that epoch.</summary>
+[Wire, Since(ClusterIdentity.Level)]
+public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch);
+
+/// <summary>
+/// Shows that a store has gone back, as to a snapshot of its disk: a peer remembers a promise that the store lacks. Its
+/// node has then forgotten writes too, and must not vote until it has caught up.
+/// </summary>
+/// <param name="Own">
+/// The last promise to peers of each recent incarnation of the node, oldest first. Earlier ones cannot be checked.
+/// </param>
+/// <param name="Peers">By node index: the last view that was installed here with that node as a voter.</param>
+[Wire, Since(ClusterIdentity.Level)]
+public sealed partial record PromiseMemory(
+    [Max(PromiseMemory.MaxOwn)] IReadOnlyList<PromiseMark> Own,
+    [Max(NodeSet.Capacity)] IReadOnlyList<PromiseMark> Peers)
+{
+    internal const int MaxOwn = 8;
+
+    /// <summary>Its first mark is below every incarnation, so nothing is too early to be checked.</summary>
+    internal static PromiseMemory Initial { get; } = new([default], []);
+
+    internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
+        && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
+
+    internal PromiseMemory With(PromiseMark promised) => this with
+    {
+        Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwn - 1), promised],
+    };
+
+    /// <summary>The node has got again whatever its earlier incarnations had.</summary>
+    internal PromiseMemory CaughtUp(PromiseMark promised) => this with { Own = [promised] };
+
+    /// <summary>The mark of a member without a vote stays, since that member may miss this view.</summary>
+    internal PromiseMemory With(View installed)
+    {
+        PromiseMark[] peers = [.. Peers];
+        installed.Nodes.MakeRoomIn(ref peers);
+        foreach (var member in installed.Members)
+            if (!member.IsNew)
+                peers[member.Node.Index] = new PromiseMark(member.Incarnation, installed.Id.Epoch);
+        return this with { Peers = peers };
+    }
+}
