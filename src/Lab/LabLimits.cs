@@ -31,6 +31,9 @@ public static class LabLimits
                 refused.Add(
                     $"{scenario.FileName}: 'watch' of '{resource.Id}' {NotForReal}: the resources of a lab have no "
                     + "process that could end or send heartbeats");
+        foreach (var (agent, _) in scenario.Agents.All.Where(each => each.Value.IsPrimaryUntilStopped))
+            refused.Add(
+                $"{scenario.FileName}: 'primary-until-stopped' of '{agent}' {NotForReal}: the agents of a lab demote");
         foreach (var group in scenario.Cluster.Groups)
             if (group.Instance?.Owner is { Network.Count: > 0 } bundle)
                 refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");

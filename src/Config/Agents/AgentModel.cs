@@ -19,6 +19,9 @@ public sealed record AgentModel(SpanDistribution Start, SpanDistribution Stop, S
 
     public Probability Fails { get; init; }
 
+    /// <summary>A demotion only records the role: the instance serves as a primary until it is stopped.</summary>
+    internal bool IsPrimaryUntilStopped { get; init; }
+
     internal IReadOnlyList<AgentAttribute> Attributes { get; init; } = [];
 
     /// <summary>How long that action takes.</summary>

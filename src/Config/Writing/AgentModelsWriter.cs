@@ -18,6 +18,7 @@ public static class AgentModelsWriter
         .AddSpan("monitor", model.Monitor)
         .AddSpan("promote", model.Promote)
         .AddSpan("demote", model.Demote)
+        .AddFlag("primary-until-stopped", model.IsPrimaryUntilStopped)
         .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails)
         .Add("attributes", AgentAttribute.Write(model.Attributes))
         .Mapping;

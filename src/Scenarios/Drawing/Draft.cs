@@ -93,6 +93,8 @@ internal sealed class Draft
 
     public void AddStep(string item) => File = Append(File, "steps", item);
 
+    public void AddAgent(string item) => File = Append(File, "agents", item);
+
     public void AddWorkload(string item) => File = Append(File, "workload", item);
 
     public void AddClaim(string kind, string item) =>

@@ -64,6 +64,12 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>The nodes on which it has ever failed.</summary>
     internal NodeSet FailedOn { get; private set; }
 
+    /// <summary>Of the promoted role: where the agent has only recorded a demotion, so that the role goes on.</summary>
+    internal NodeSet DemotedOnRecord { get; private set; }
+
+    /// <summary>Those of them beside which another instance was promoted, with no stop ordered for them.</summary>
+    internal NodeSet SwitchedOver { get; set; }
+
     public NodeId? Owner { get; private set; }
 
     public NodeId? PreviousOwner { get; private set; }
@@ -159,7 +165,16 @@ public sealed class ResourceTruth(int nodes)
         Lost(node, now);
     }
 
-    public void Released(NodeId node) => _mayRunOn -= node;
+    public void Released(NodeId node)
+    {
+        _mayRunOn -= node;
+        ForgetDemotion(node);
+    }
+
+    internal void RecordDemotion(NodeId node) => DemotedOnRecord += node;
+
+    internal void ForgetDemotion(NodeId node) =>
+        (DemotedOnRecord, SwitchedOver) = (DemotedOnRecord - node, SwitchedOver - node);
 
     /// <summary>It runs there no longer, whatever ended it.</summary>
     public void Lost(NodeId node, long now)

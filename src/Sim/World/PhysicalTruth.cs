@@ -31,6 +31,7 @@ internal sealed class PhysicalTruth
             each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
         _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.Of(world, each))];
         Prohibitions = new Prohibitions(world);
+        Demotions = new RecordedDemotions(world);
         Copies = new RunningCopies(this);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
@@ -52,6 +53,8 @@ internal sealed class PhysicalTruth
     public OrdersGiven Orders { get; }
 
     public Prohibitions Prohibitions { get; }
+
+    public RecordedDemotions Demotions { get; }
 
     public List<BegunAction> NewlyBegun { get; } = [];
 
@@ -177,6 +180,7 @@ internal sealed class PhysicalTruth
         Touch(call.Resource);
         NewlyBegun.Add(Prohibitions.Describe(node, call));
         if (call.Action == AgentAction.Demote) return;
+        if (call.Action == AgentAction.Promote) Demotions.OnPromotionBegins(NewlyBegun[^1]);
         if (stops) _resources[call.Resource].StopBegins(node);
         else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
     }
@@ -220,6 +224,7 @@ internal sealed class PhysicalTruth
 
     public void Promoted(int resource, NodeId node)
     {
+        _promotions[resource].ForgetDemotion(node);
         if (!IsActive(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
         Touch(resource);
         _promotions[resource].Started(node, _world.Simulation.Now);

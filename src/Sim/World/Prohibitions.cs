@@ -64,6 +64,7 @@ internal sealed class Prohibitions(World world)
 
     public void OnSent(NodeId from, NodeId to, RunAction order)
     {
+        world.Truth.Demotions.OnSent(to, order);
         if (!Activates(order.Action)) return;
         var beliefs = world.Truth.Beliefs;
         var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;

@@ -182,10 +182,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var active = _world.Truth.Copies.Has(run.Call.Definition, _node.Id);
         if (run.Call.Action == AgentAction.Monitor)
         {
-            var isPromoted = active && _world.Truth.Promotion(run.Call.Resource).ActiveOn.Contains(_node.Id);
+            var isPromoted = active && ReportsPromoted(run.Call.Resource);
+            var servesOn = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
             if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
                 _world.Truth.SeenStopped(run.Call.Resource, _node.Id);
-            else if (active && !isPromoted) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
+            else if (active && !isPromoted && !servesOn) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
             var code = isPromoted ? RunningPromoted : active ? Success : NotRunning;
             Reply(run, AgentOutcome.Exited, code, active ? "" : "not running");
             return;
@@ -231,6 +232,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             case AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Notify:
                 run.Journey?.End();
                 break;
+            case AgentAction.Demote when ModelOf(run.Call.Resource).IsPrimaryUntilStopped
+                && _world.Truth.Promotion(run.Call.Resource).PresentOn.Contains(_node.Id):
+                _world.Truth.Demotions.Demote(run.Call.Resource, _node.Id);
+                break;
             case AgentAction.Demote:
                 _world.Truth.Demoted(run.Call.Resource, _node.Id);
                 break;
@@ -244,8 +249,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private int? ScoreOf(int resource)
     {
         if (!_world.Truth.IsActive(resource, _node.Id)) return null;
-        return _world.Truth.Promotion(resource).ActiveOn.Contains(_node.Id) ? ScorePromoted : ScoreUnpromoted;
+        return ReportsPromoted(resource) ? ScorePromoted : ScoreUnpromoted;
     }
+
+    private bool ReportsPromoted(int resource) => _world.Truth.Promotion(resource) is var role
+        && (role.ActiveOn - role.DemotedOnRecord).Contains(_node.Id);
 
     /// <summary>
     /// An agent that was not killed says how fit the resource is for the promoted role (<c>crm_master</c>), and ends
@@ -288,8 +296,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);
             var value = !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
-                _world.Truth.Promotion(resource).ActiveOn.Contains(_node.Id),
-                cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
+                ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
             if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
             _sent[name] = value;
             var call = _node.Programs.Connect(new ScoreTold(static () => { }));

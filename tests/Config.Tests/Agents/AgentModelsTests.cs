@@ -13,6 +13,7 @@ public sealed class AgentModelsTests
             stop: 1s..3s
             monitor: "normal(100ms, 10ms)"
             promote: 5s
+            primary-until-stopped: true
             fails: 1%
 
         """;

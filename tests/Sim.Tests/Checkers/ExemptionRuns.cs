@@ -157,6 +157,7 @@ internal static class ExemptionRuns
         ["unevaluated-rule"] = Text(
             $"{Trio}, constraints: [{{location: app if date-spec weeks=1-53, score: -INFINITY}}]",
             "{at: 5s, heal: all}"),
+        ["switchover-without-stop"] = "a-switchover-waits-for-no-stop",
         ["ban-in-doubt"] = Text(Pair, "{at: 3s, standby: n2}, {at: 5s, ban: {resource: app, node: n1, lifetime: 1h}}"),
         ["lossy-link"] = "a-loss-of-a-quarter-may-be-seen-too-late",
         ["degraded-member"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",

@@ -14,6 +14,7 @@ internal sealed class ScheduledPlan
     private readonly LastSchedule _schedule;
     private readonly StepRules _rules;
     private readonly StepsAhead _steps;
+    private readonly PromotionOrder _promotions;
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
@@ -30,6 +31,7 @@ internal sealed class ScheduledPlan
         (_situation, _plan, _model) = (situation, plan, SchedulerModel.Of(situation.Configuration));
         _schedule = new LastSchedule(_model);
         (_rules, _steps) = (new StepRules(_model, situation, plan), _schedule.Steps);
+        _promotions = new PromotionOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
         (_isOvertaken, _isUnclear) = (new bool[_model.Related.Length], new bool[_model.Related.Length]);
@@ -160,6 +162,7 @@ internal sealed class ScheduledPlan
         _rules.BeginBatch();
         _plan.Actions.RemoveAll(_mustWait);
         _model.Restarts.Delay(_plan.Actions, _model, _situation);
+        _promotions.Delay(_situation, awaitsProbes: !_awaited.IsEmpty);
     }
 
     private bool MayOrder(in PlannedAction step)

@@ -212,13 +212,20 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return nodes - idle;
     }
 
-    /// <summary>Only what is stopped, starts or was seen in the unpromoted role is certainly not promoted.</summary>
+    /// <summary>
+    /// Only what is stopped, starts or was seen in the unpromoted role is certainly not promoted. A member of a group
+    /// that cannot be stopped keeps those before it from their stops, so its node counts for them too.
+    /// </summary>
     private NodeSet MayBePromoted(int resource)
     {
         var table = situation.Table;
         Invariant.That(situation.Configuration.Resources[resource].IsPromotable);
+        var unpromoted = table.In(resource, ResourceState.Started);
+        foreach (var member in model.GroupOf(resource).Members)
+            if (member.Index > resource)
+                unpromoted -= table.In(member.Index, ResourceState.StopFailed);
         return (situation.Members - table.In(resource, ResourceState.Stopped)
-            - table.In(resource, ResourceState.Starting) - table.In(resource, ResourceState.Started))
+            - table.In(resource, ResourceState.Starting) - unpromoted)
             | Pending(resource);
     }
 }

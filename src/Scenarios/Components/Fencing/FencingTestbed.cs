@@ -10,7 +10,10 @@ public static class FencingTestbed
         "nothing is recovered from a node that may still run it",
         "A resource was started while a node that may still run it had power. It may have gone well this time. Look "
         + "for what made the starting node believe that the other one was off.",
-        static truth => new FenceFirst(truth));
+        static truth => new FenceFirst(truth))
+    {
+        Exemptions = [Switchovers.WithoutStop],
+    };
 
     public static Promise Thrifty { get; } = new(
         "L2",

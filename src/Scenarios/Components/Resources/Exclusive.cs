@@ -22,7 +22,8 @@ internal sealed class Exclusive(ITruth truth) : IChecker
             IsExercised |= !active.IsEmpty;
             if (active.Count > resource.MaxActive) return Say(resource.Id, "active", active);
             var promoted = truth.PromotedOn(resource.Index);
-            if (promoted.Count > resource.MaxPromoted) return Say(resource.Id, "promoted", promoted);
+            if (promoted.Count > resource.MaxPromoted && !Switchovers.Exempt(truth, resource, promoted))
+                return Say(resource.Id, "promoted", promoted);
             if (resource.Instance is { Owner: var clone, Number: var number }
                 && Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number]) is { } offence)
                 return offence;

@@ -54,6 +54,7 @@ internal static class ResourceFeatures
             Excludes = ["an upgrade", "an upgrade by clean restarts"],
         },
         new("promotion bans", 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
+        new("a primary that serves until its stop", 10, AddLingeringPrimary),
     ];
 
     private static string[] PromotableClones(Draft draft) =>
@@ -84,6 +85,17 @@ internal static class ResourceFeatures
         draft.Add("resources", "id: vip, agent: 'ocf:heartbeat:IPaddr2'");
         draft.Add("constraints", "colocation: vip with promoted db");
         draft.Add("constraints", "order: promote db then start vip");
+    }
+
+    /// <summary>Its stop is slow, so that faults meet the time between the demotion and the next promotion.</summary>
+    private static void AddLingeringPrimary(Draft draft)
+    {
+        const string Agent = "agent: 'ocf:heartbeat:db2'";
+        draft.AddAgent($"{Agent}, stop: 100ms..3s, demote: 50ms, primary-until-stopped: true");
+        draft.Add(
+            "resources",
+            $"id: hadr, {Agent}, monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
+        draft.AddStep("at: 5s..25s, for: 2s..10s, ban: {resource: hadr, node: primary(hadr)}");
     }
 
     private static void AddAttributes(Draft draft)

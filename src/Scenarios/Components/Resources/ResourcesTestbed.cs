@@ -13,7 +13,10 @@ public static class ResourcesTestbed
         "a resource is never active on two nodes",
         "Two nodes wrote to what only one may have. Look for a recovery that did not wait for fencing, or a node that "
         + "went on after it had lost quorum.",
-        static truth => new Exclusive(truth));
+        static truth => new Exclusive(truth))
+    {
+        Exemptions = [Switchovers.WithoutStop],
+    };
 
     public static Promise Converges { get; } = new(
         "L1",

@@ -48,9 +48,20 @@ public sealed class RoleTransitionTests
         Assert.Equal(promotions, table.Actions().Count(action => action.StartsWith("promote")));
     }
 
-    private static ClusterConfiguration Database(int promotedMax) => TestResources.Cluster(
+    [Theory]
+    [InlineData("RR", "stop r1 n0"), InlineData("Rt", ""), InlineData("R.", "stop r0 n0"), InlineData("t.", "")]
+    [InlineData("..", "promote r0 n1")]
+    public void A_promotion_waits_for_the_stops_of_all_members(string former, string actions)
+    {
+        var table = new PlannerTable(Database(promotedMax: 1, members: 2), former, "RR", "-");
+        table.Situation = table.Situation with { Standby = Set(0) };
+        Assert.Equal(actions, string.Join(", ", table.Actions()));
+    }
+
+    private static ClusterConfiguration Database(int promotedMax, int members = 1) => TestResources.Cluster(
         3, ClusterProperties.Default,
-        each => each with { CloneOptions = new(3, promotedMax, false, false) { Notifies = true } }, each => each, 1);
+        each => each with { CloneOptions = new(3, promotedMax, false, false) { Notifies = true } }, each => each,
+        members);
 
     private void SetScore(int node, string score) => _cluster.Nodes[node].Raise(
         new SetAttribute(new(AttributeName.Permanent, $"n{node}", "master-r0"), score, default));

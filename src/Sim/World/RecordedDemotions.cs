@@ -1,0 +1,41 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The demotions of agents with <c>primary-until-stopped</c>. The instance serves on as a primary, while its agent
+/// reports the other role.
+/// </summary>
+internal sealed class RecordedDemotions(World world)
+{
+    // The first order to stop an instance since its demotion.
+    private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _stops = [];
+
+    public void Demote(int resource, NodeId node)
+    {
+        world.Truth.Promotion(resource).RecordDemotion(node);
+        var id = world.Configuration.Resources[resource].Id;
+        _stops.Remove((node, id));
+        world.Tell(node, new Told("agent", $"records the demotion of {id}, which serves on as a primary"));
+    }
+
+    public void OnSent(NodeId to, RunAction order)
+    {
+        if (order.Action == AgentAction.Stop) _stops.TryAdd((to, order.Resource), (order.View, world.Simulation.Now));
+    }
+
+    /// <summary>Finds the former primaries that the coordinator of this promotion meant to keep as replicas.</summary>
+    public void OnPromotionBegins(BegunAction promotion)
+    {
+        var role = world.Truth.Promotion(promotion.Resource);
+        var id = world.Configuration.Resources[promotion.Resource].Id;
+        foreach (var node in role.DemotedOnRecord - promotion.Node)
+            if (!_stops.TryGetValue((node, id), out var stop)
+                || stop.View != promotion.Order.View || stop.At > promotion.Order.At)
+                role.SwitchedOver += node;
+    }
+}
