@@ -14,7 +14,7 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n5: 100}}
 
 steps:
-  - {at: 3s, link: {from: n1, drop-larger: 175B}, for: 50s}
+  - {at: 3s, link: {from: n1, drop-larger: 230B}, for: 50s}
   - {at: 30s..31s, id: dead, power-off: n5}
 
 expect:

@@ -17,7 +17,7 @@ cluster:
 steps:
   - at: 20s..21s
     id: mute
-    link: {from: n1, to: n3, drop-larger: 133B, for: 4s..4500ms}
+    link: {from: n1, to: n3, drop-larger: 159B, for: 4s..4500ms}
   - after: 200ms
     id: leave
     restart: {node: n5, down-for: 60s}

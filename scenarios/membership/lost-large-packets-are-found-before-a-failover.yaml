@@ -14,7 +14,7 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n5: 100}}
 
 steps:
-  - {at: 3s, link: {to: n3, drop-larger: 150B}, for: 50s}
+  - {at: 3s, link: {to: n3, drop-larger: 176B}, for: 50s}
   - {at: 30s..31s, id: dead, power-off: n5}
 
 expect:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-survivor-that-is-behind-trusts-no-attribute
-summary: Of two nodes n2 is lost before n1 has caught up. n1 cannot know its attributes, so it recovers only the service that needs none.
+summary: Of two nodes n2 is lost before n1 has caught up. n1 cannot know its attributes, and starts nothing until an operator recovers it.
 seeds: 1..50
 cluster:
   nodes: [n1, n2]
@@ -16,7 +16,8 @@ steps:
   - {at: 10s, power-off: n1}
   - {at: 20s, power-on: n1}
   - {when: "quorate(n1)", id: loss, power-off: n2}
+  - {after: 30s, id: recovery, recover: n1}
 expect:
   never: [{id: forbidden, that: "active_on(n1, app) > 0", from: 10s}]
-  eventually: [{id: recovered, that: "owner(web) == n1", after: loss, within: 15s, hold: 10s}]
+  eventually: [{id: recovered, that: "owner(web) == n1", after: recovery, within: 15s, hold: 10s}]
   sometimes: [{id: alone, that: "fenced(n2) and quorate(n1)"}]

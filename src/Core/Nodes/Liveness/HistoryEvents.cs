@@ -4,9 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Which cluster the sender of a heartbeat belongs to, and whether it runs it.</summary>
-/// <param name="Cluster">Absent until its store has learnt that.</param>
+/// <param name="Cluster">See <see cref="ClusterIdentity.Id"/>. Zero until its store has learnt that.</param>
+/// <param name="IsOriginal">See <see cref="ClusterIdentity.IsOriginal"/>.</param>
 [Wire, Since(ClusterIdentity.Level)]
-public sealed partial record HistoryReport(ClusterIdentity? Cluster, ServiceState State);
+public sealed partial record HistoryReport([Fixed64] ulong Cluster, bool IsOriginal, ServiceState State);
 
 /// <summary>What a node does with its history. Nodes with unrelated histories decide by it which side runs.</summary>
 public enum ServiceState

@@ -19,7 +19,7 @@ internal sealed class HistoryFilter
 
     public ClusterGeneration? Generation { get; private set; }
 
-    public HistoryReport Report { get; private set; } = new(null, ServiceState.Idle);
+    public HistoryReport Report { get; private set; } = new(0, false, ServiceState.Idle);
 
     public void Restore(Started started)
     {
@@ -28,10 +28,11 @@ internal sealed class HistoryFilter
         var state = !_yieldsTo.IsEmpty ? ServiceState.Yielded
             : started.History is null || _hasStoodDown ? ServiceState.Idle
             : ServiceState.Contending;
-        Report = new HistoryReport(started.Cluster, state);
+        Report = new HistoryReport(started.Cluster?.Id ?? 0, started.Cluster?.IsOriginal == true, state);
     }
 
-    public void Take(ClusterIdentified identified) => Report = Report with { Cluster = identified.Cluster };
+    public void Take(ClusterIdentified identified) =>
+        Report = Report with { Cluster = identified.Cluster.Id, IsOriginal = identified.Cluster.IsOriginal };
 
     public void Take(ServiceChanged changed)
     {
@@ -49,7 +50,7 @@ internal sealed class HistoryFilter
     {
         if (from.Index >= _peers.Length) NodeSet.Of(from).MakeRoomIn(ref _peers);
         var peer = _peers[from.Index] ??= new Peer();
-        var isRefused = _predatesIdentities && theirs.History?.Cluster is { IsOriginal: true };
+        var isRefused = _predatesIdentities && theirs.History is { IsOriginal: true };
         if (isRefused) effects.Send(from, new HistoryDiffers(own.Incarnation));
         peer.Kinship = isRefused || peer.ForeignIn == theirs.Incarnation
             ? Kinship.Foreign

@@ -20,19 +20,20 @@ internal enum Kinship
 /// Where a history comes from. Histories are ordered by ancestry: of two recoveries that know nothing of each other,
 /// the later one may have the lower number.
 /// </summary>
+/// <param name="Cluster">Its id; zero while the node knows none.</param>
 /// <param name="Level">The protocol level in force at the node.</param>
-internal readonly record struct Lineage(ClusterIdentity? Cluster, ClusterGeneration? Generation, int Level)
+internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Generation, int Level)
 {
     private ulong Number => Generation?.Number ?? 0;
 
     /// <summary>Nodes below level 4 send no ancestors, and an empty store has none.</summary>
-    private bool HasAncestry => Level >= ClusterIdentity.Level && (Cluster is not null || Generation is not null);
+    private bool HasAncestry => Level >= ClusterIdentity.Level && (Cluster != 0 || Generation is not null);
 
-    public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster, beat.Generation, beat.Level);
+    public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster ?? 0, beat.Generation, beat.Level);
 
     public Kinship To(Lineage other)
     {
-        if (Cluster is not null && other.Cluster is not null && Cluster.Id != other.Cluster.Id) return Kinship.Foreign;
+        if (Cluster != 0 && other.Cluster != 0 && Cluster != other.Cluster) return Kinship.Foreign;
         if (Number == other.Number) return Kinship.Same;
         if (!HasAncestry || !other.HasAncestry || Generation?.IsTwinOf(other.Generation) == true)
             return other.Number > Number ? Kinship.Descendant : Kinship.Ancestor;

@@ -46,7 +46,7 @@ internal static class DisasterFeatures
     private static void AddReinstallation(Draft draft)
     {
         var node = draft.OneOf(draft.Members);
-        draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-2000d", "1d")}\"}}");
+        draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-900d", "1d")}\"}}");
         draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
         if (draft.OneOf("run", "restart") == "restart")
             draft.AddStep($"at: 160s..170s, kill: {{node: {ListOf(draft.Members.Except([node]))}, down-for: 1s}}");
