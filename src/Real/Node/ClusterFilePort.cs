@@ -146,7 +146,7 @@ internal sealed class ClusterFilePort(
         switch (call)
         {
             case KeepEvidence evidence:
-                new FoundingEvidence(options.ConfigPath).Write(evidence.Cluster);
+                new RevisionFile(options.ConfigPath).WriteClusterId(evidence.Cluster);
                 return new EvidenceKept(call.Id);
             case PrepareRevision { File: Parsed file } prepare:
                 var key = options.LoadKey(file.Settings, file.Cluster);

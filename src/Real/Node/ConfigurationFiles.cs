@@ -15,18 +15,18 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 {
     private readonly string _agreed = Path.Combine(dataDirectory, "agreed-configuration");
     private readonly string _outdated = Path.Combine(dataDirectory, "outdated-configuration");
+    private readonly RevisionFile _copy = new(clusterFile);
 
-    private string Target =>
-        Path.GetFullPath(File.ResolveLinkTarget(clusterFile, returnFinalTarget: true)?.FullName ?? clusterFile);
-
-    private string Copy => Target + ".revision";
+    /// <summary>The file itself, if that path is a link.</summary>
+    public static string TargetOf(string path) => Path.GetFullPath(
+        File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path);
 
     /// <summary>What this node knows of changes, given the content of its cluster file.</summary>
     public AgreedText Read(ReadOnlySpan<byte> content)
     {
         var kept = File.Exists(_agreed) ? ReadAgreed() : AgreedText.None;
         if (IsOf(kept, content)) return kept;
-        return ReadCopy() is { } copy && copy.Number >= kept.Number && IsOf(copy, content)
+        return TryParse(_copy.Revision) is { } copy && copy.Number >= kept.Number && IsOf(copy, content)
             ? copy
             : kept with { Text = "" };
     }
@@ -65,13 +65,13 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string? Write(ulong number, string text, byte[] content)
     {
         var why = default(string);
-        var target = Target;
-        var revision = System.Text.Encoding.UTF8.GetBytes($"{number.ToString(CultureInfo.InvariantCulture)} {text}");
+        var target = TargetOf(clusterFile);
+        var revision = $"{number.ToString(CultureInfo.InvariantCulture)} {text}";
         // If only the sync of the directory fails, the file shows the new content and a crash brings this one back.
         var former = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {
-            DurableFile.Replace(Copy, revision);
+            _copy.WriteRevision(revision);
             DurableFile.Replace(target, content);
             DurableFile.Delete(_outdated);
         }
@@ -81,21 +81,21 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             why = fault.Message;
         }
 
-        DurableFile.Replace(_agreed, revision);
+        DurableFile.Replace(_agreed, System.Text.Encoding.UTF8.GetBytes(revision));
         return why;
     }
 
     private static bool IsOf(AgreedText revision, ReadOnlySpan<byte> content) =>
         ConfigurationChange.Parse(revision.Text) is { } change && content.SequenceEqual(change.File);
 
-    private static AgreedText? TryRead(string path) =>
-        File.ReadAllText(path).Split(' ', 2) is [var digits, var text]
+    private static AgreedText? TryRead(string path) => TryParse(File.ReadAllText(path));
+
+    private static AgreedText? TryParse(string revision) =>
+        revision.Split(' ', 2) is [var digits, var text]
         && ulong.TryParse(digits, CultureInfo.InvariantCulture, out var number)
         && ConfigurationChange.Parse(text) is not null
             ? new AgreedText(number, text)
             : null;
-
-    private AgreedText? ReadCopy() => File.Exists(clusterFile) && File.Exists(Copy) ? TryRead(Copy) : null;
 
     private AgreedText ReadAgreed() => TryRead(_agreed) ?? throw new StoreFault(
         $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");

@@ -22,4 +22,32 @@ public sealed class ConfigurationFilesTests
 
         Assert.Equal(saved, path is null ? null : File.ReadAllText(path));
     }
+
+    [Fact]
+    public void The_id_of_the_cluster_and_the_revision_outlive_each_other_and_the_data_directory()
+    {
+        using var folder = new TemporaryFolder();
+        var (path, data) = (folder.At("cluster.yaml"), Directory.CreateDirectory(folder.At("data")).FullName);
+        File.WriteAllText(path, "first");
+        var change = new ConfigurationChange(DateTimeOffset.UnixEpoch, "root", [.. "second"u8]);
+        Assert.Equal(0UL, new RevisionFile(path).ClusterId);
+
+        new RevisionFile(path).WriteClusterId(7);
+        new ConfigurationFiles(path, data).Write(5, change.ToString(), change.File);
+        Assert.Equal(7UL, new RevisionFile(path).ClusterId);
+        new RevisionFile(path).WriteClusterId(8);
+
+        Assert.Equal(8UL, new RevisionFile(path).ClusterId);
+        Assert.Equal(5UL, new ConfigurationFiles(path, folder.At("lost")).Read(change.File).Number);
+    }
+
+    [Fact]
+    public void A_damaged_id_is_still_evidence_of_a_cluster()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder.At("cluster.yaml"), "first");
+        File.WriteAllText(folder.At("cluster.yaml.revision"), "cluster ???");
+
+        Assert.NotEqual(0UL, new RevisionFile(folder.At("cluster.yaml")).ClusterId);
+    }
 }

@@ -31,14 +31,21 @@ internal static class ExemptionRuns
         ["pair-disk-replaced"] = Text(Pair,
             "{at: 1s, power-off: n1}, {at: 5s, power-on: n1}, {at: 6s, disk: {node: n2, how: replaced}}"),
         ["founded-anew"] = Text(Trio,
-            "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: replaced}}, "
+            "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: reinstalled}}, "
             + "{at: 7s, power-on: n3}"),
+        ["majority-disks-lost"] = Text(Trio,
+            "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
+            + "{at: 16s, disk: {node: [n2, n3], how: replaced}}, {at: 20s, power-on: n1}, {at: 40s, standby: n2}"),
+        ["unnoticed-rollback"] = Text(Trio,
+            "{at: 3s, power-off: n3}, {at: 10s, disk: {node: n2, how: snapshot}}, {at: 12s, config: {disable: app}}, "
+            + "{at: 15s, power-off: n1}, {at: 15s, disk: {node: n2, how: rolled-back}}, {at: 16s, power-on: n3}, "
+            + "{at: 40s, standby: n2}"),
         ["winners-disks-replaced"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
             "{at: 3s, power-off: n2}, {at: 10s, config: {disable: app}}, {at: 15s, disk: {node: n1, how: replaced}}, "
             + "{at: 20s, power-on: n2}, {at: 40s, standby: n2}"),
         ["founded-beside-winner"] = Text(Shrinking,
             "{at: 0s, power-off: n3}, {at: 30s, partition: [n1, [n2, n3]]}, {at: 40s, power-on: all}, "
-            + "{at: 50s, disk: {node: n2, how: replaced}}, " + Later),
+            + "{at: 50s, disk: {node: n2, how: reinstalled}}, " + Later),
         ["recovered-without-winners"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
             "{at: 5s, power-off: n2}, {at: 15s, power-off: n1}, {at: 16s, power-on: n2}, {at: 50s, recover: n2}, "
             + Later),
@@ -93,9 +100,6 @@ internal static class ExemptionRuns
         ["command-given-up"] = Text(Pair + ", constraints: [{ticket: app needs site}]",
             "{at: 3s, for: 27s, grant: {ticket: site}}, {at: 10s, power-off: n2}, {at: 40s, power-off: n1}, "
             + "{at: 41s, power-on: n2}, {at: 60s, fence-confirm: {node: n1, without-quorum: true}}"),
-        ["survivor-just-returned"] = Text(Pair,
-            "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, {at: 10s, config: {disable: app}}, "
-            + "{when: done(away) and members == all, power-off: n1}"),
         ["partition-acts-alone"] = Text(Reckless,
             "{at: 5s, power-off: n3}, {at: 20s, config: {disable: app}}, {at: 25s, power-off: [n1, n2]}, "
             + "{at: 26s, power-on: n3}, {at: 45s, every: 5s, times: 4, kill: {node: n3, down-for: 1s}}, " + Later),
@@ -134,7 +138,9 @@ internal static class ExemptionRuns
         ["fencing-unavailable"] = Text(Trio,
             "{at: 5s, fail-device: {device: pdu, how: error}}, {at: 6s, power-off: owner(app)}"),
         ["unfenced-copy"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
-        ["state-not-current"] = "a-survivor-that-is-behind-trusts-no-attribute",
+        ["state-not-current"] = Text(Pair,
+            "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, "
+            + "{when: done(away) and members == all, power-off: n1}"),
         ["awaits-cleanup"] = Text(Trio, Dies, app: "monitor: 1s, on-fail: {monitor: stop}"),
         ["failed-stop"] = "what-depends-on-a-resource-that-cannot-stop-stays-stopped",
         ["unnoticed-death"] = Text(Trio, Dies, app: "monitor: 0s"),

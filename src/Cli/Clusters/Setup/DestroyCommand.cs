@@ -27,8 +27,7 @@ internal static class DestroyCommand
             var data = here.DataOf(cluster, node.Name);
             CheckOwner(data, node.Name);
             // The cluster file goes last, so that an interrupted command can be repeated.
-            string[] paths =
-                [data, .. here.KeysOf(file), here.Config + ".revision", here.Evidence.Location, here.Config];
+            string[] paths = [data, .. here.KeysOf(file), here.Config + ".revision", here.Config];
             terminal.Output.WriteLine($"This stops node {node.Name} of cluster {cluster}, and deletes:");
             foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
             if (parsed.GetValue(dryRun)) return;

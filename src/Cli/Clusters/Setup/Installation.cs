@@ -17,7 +17,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
 
     public string Config => Given("--config") ?? UsualConfig;
 
-    public FoundingEvidence Evidence => new(Config);
+    public RevisionFile Revision => new(Config);
 
     /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
     public bool IsService => Config == UsualConfig && (Given("--data") ?? Given("--socket")) is null
@@ -138,7 +138,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         }
 
         DurableFile.Delete(Config + ".revision");
-        Evidence.Write(cluster);
+        if (cluster != 0) Revision.WriteClusterId(cluster);
         Create(Config, file);
         terminal.Output.WriteLine($"wrote {Config} and its key");
     }

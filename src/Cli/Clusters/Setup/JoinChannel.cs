@@ -85,7 +85,7 @@ internal sealed record JoinOffer(string Cluster, string Node, string Address, bo
 {
     public static JoinOffer Parse(byte[] frame) =>
         Encoding.UTF8.GetString(frame).Split(' ') is [var cluster, var node, var address, var isNew, .. var rest]
-            ? new(cluster, node, address, isNew == bool.TrueString, FoundingEvidence.Parse(rest.FirstOrDefault("")))
+            ? new(cluster, node, address, isNew == bool.TrueString, RevisionFile.ParseId(rest.FirstOrDefault("")))
             : throw new IOException("the inviter has sent no offer");
 
     public byte[] ToFrame() => Encoding.UTF8.GetBytes($"{Cluster} {Node} {Address} {IsNew} {Id:x16}");

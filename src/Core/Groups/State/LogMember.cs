@@ -332,8 +332,9 @@ internal sealed class LogMember(
         Invariant.That(Leader is not null, View);
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
-        if (View is { } view && view.Id != _reportedIn
-            && (!view.Required.IsEmpty || view.Electorates is not null || view.Newcomers.Contains(self)))
+        if (View is not { } view || view.Id == _reportedIn) return;
+        if (!view.Required.IsEmpty || view.Electorates is not null
+            || (view.Level >= ClusterIdentity.Level && view.Newcomers.Contains(self)))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
 

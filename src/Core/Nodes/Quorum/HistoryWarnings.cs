@@ -58,8 +58,8 @@ internal readonly record struct HistoryWarnings(
                 + "data, or use 'ocf cluster restore'. To found an empty cluster, "
                 + (Cluster.Properties.IsFounded
                     ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"
-                    : "start all nodes; or stop these, and delete their data directories and the file *.id beside "
-                        + "the cluster file");
+                    : "start all nodes; or stop these, and delete their data directories and the file *.revision "
+                        + "beside each cluster file");
         if (!view.WentBack.IsEmpty)
             return $"has no quorum, because the data directory of {Names(view.WentBack)} has gone back in time, as to "
                 + $"a snapshot, and has no vote until it has caught up; start the absent nodes, or {Recover}";
