@@ -151,7 +151,7 @@ internal sealed class ElectorateModel
                 Electorates: node.Report));
         }
 
-        return proposal.ToView(members.Lowest, NodeSet.Empty, proposal.ToElectorates(_files[0], won: null));
+        return proposal.ToView(members.Lowest, NodeSet.Empty, _files[0], won: null);
     }
 
     private bool Wins(View view, ref GrantLedger ledger)
