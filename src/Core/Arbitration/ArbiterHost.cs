@@ -68,6 +68,12 @@ internal sealed class ArbiterHost
             return;
         }
 
+        if (!request.IsPlausible)
+        {
+            _ports.Answer(call, null, "the request is invalid");
+            return;
+        }
+
         Message? answer = null;
         foreach (var service in _services) answer ??= service.Answer(_ports.Now, caller, request, _effects);
         Persist();

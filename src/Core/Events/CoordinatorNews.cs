@@ -121,10 +121,10 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     private static bool IsEventOf(string topic, StateEntry entry) =>
         entry.Key.Contains(StateTopic.Separator) && Topics.TopicOf(entry.Key).SequenceEqual(Topics.KeyOf(topic));
 
-    private static ViewId ViewOf(string line) => line.Split('=', '.', ' ') is ["view", var epoch, var founder, ..]
-        ? new ViewId(
-            ulong.Parse(epoch, CultureInfo.InvariantCulture),
-            new NodeId(byte.Parse(founder, CultureInfo.InvariantCulture)))
+    private static ViewId ViewOf(string line) => line.Split('=', '.', ' ') is ["view", var first, var second, ..]
+        && ulong.TryParse(first, CultureInfo.InvariantCulture, out var epoch)
+        && byte.TryParse(second, CultureInfo.InvariantCulture, out var founder)
+        ? new ViewId(epoch, new NodeId(founder))
         : ViewId.None;
 
     private void Remember(View view)

@@ -20,6 +20,13 @@ internal sealed class TopicProcedure : StateProcedure
 
     internal override void OnChanged(StateEditor state, StateAuthor? author) => StateChronicle.Note(state, author);
 
+    internal override bool Accepts(StateAction call) => Topics.TopicOf(call.Key).Length == call.Key.Length
+        && call.Key.Length <= Topics.Prefix.Length + Topics.MaxName
+        && (call.Kind == StateActionKind.Publish
+            ? call.Data.Holds<EventHeader>(header =>
+                header is { Priority: >= 0 and <= Topics.LowestPriority } and not { IsLasting: true, Publisher: "" })
+            : call.Data.Holds<TopicCall>(_ => true));
+
     internal override StateResult Call(StateEditor state, StateAction call)
     {
         var log = new TopicLog(state, call.Key);

@@ -16,6 +16,9 @@ internal static class Incarnations
     private const long Year2020 = 1_577_836_800_000;
     private const ulong MaxStep = 1024;
 
+    /// <summary>A node that is remembered with a higher number could never be a member again.</summary>
+    public static bool IsPlausible(ulong incarnation) => incarnation < 2 * Max;
+
     /// <param name="milliseconds">Since 1970.</param>
     public static ulong ByClock(long milliseconds) =>
         (ulong)Math.Clamp((milliseconds - Year2020) / (Unit.Ticks / TimeSpan.TicksPerMillisecond), 1, Max / 2);

@@ -141,7 +141,12 @@ public sealed class NodeHost
 
     public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));
 
-    public void OnReply(int component, Reply reply) => Run(component, Self, reply);
+    public void OnReply(int component, Reply reply)
+    {
+        if (reply is ArbiterReply { Answer.IsPlausible: false })
+            reply = new ArbiterReply(reply.Id, null, "its answer is invalid");
+        Run(component, Self, reply);
+    }
 
     /// <summary>What a local client asks for: told to the owner of the request, or to all that hear its type.</summary>
     public void OnCommand(Event command)
@@ -252,7 +257,8 @@ public sealed class NodeHost
         _observer?.OnStep(Self, component, input);
         if (happened is Started) _hasStarted[component] = true;
         if (cause > _dependsOn[component]) _dependsOn[component] = cause;
-        _stack.Components[component].Step(input, _effects);
+        if (from != Self && happened is Message { IsPlausible: false } wrong) _effects.Reject(from, wrong);
+        else _stack.Components[component].Step(input, _effects);
         for (var i = 0; i < _effects.Count && !IsHalted; i++) CarryOut(component, _effects[i]);
         _effects.Clear();
     }
@@ -372,6 +378,8 @@ public sealed class NodeHost
 
     private void Raise(int component, Event raised)
     {
+        // What is wrong in a message of this node to itself is our bug.
+        Invariant.That(raised is not PeerMisbehaved { IsSenderAtFault: true } report || report.Node != Self);
         _observer?.OnRaised(Self, component, raised);
         var cause = _dependsOn[component];
         if (raised is Arrived arrived) Deliver(arrived.From, arrived.Message, cause);

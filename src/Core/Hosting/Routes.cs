@@ -50,6 +50,7 @@ public sealed class Routes
         foreach (var route in _routes[component])
             if (ReferenceEquals(route.Type, type))
                 return route.Hearers;
+        if (raised is PeerMisbehaved) return FindHearers(type);
         throw new InvariantViolation($"{Kinds[component]} raises {type.Name}, which it does not declare");
     }
 

@@ -22,6 +22,12 @@ public abstract record Message : Event
     /// </summary>
     internal virtual int PeerLevel => 0;
 
+    /// <summary>
+    /// False if no correct node sends it, in any state. The host then reports the sender, and no component gets the
+    /// message. One that is unreadable instead (<see cref="IWireChecked"/>) stalls its stream without a warning.
+    /// </summary>
+    internal virtual bool IsPlausible => true;
+
     public abstract void Encode(WireWriter writer);
 }
 

@@ -22,7 +22,11 @@ public sealed partial record NameReturned(
     bool IsLast,
     LockValue Value,
     [Max(LockLimits.Parts)] IReadOnlyList<ReturnedLock> Locks,
-    ulong Serial = 0) : PostedMessage;
+    ulong Serial = 0) : PostedMessage
+{
+    internal override bool IsPlausible => base.IsPlausible && Locks.All(each => each.Token <= Last
+        && (each.Mode is null) == (each.Token == 0) && (each.Wanted is null ? each.Mode is not null : each.Asked > 0));
+}
 
 /// <summary>A lock that a program has, or waits for.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>

@@ -61,6 +61,10 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
         other != this && Mode is { } held && mode is { } wanted && !held.Allows(wanted)
         && LockRange.Compete(range, other.Range);
 
+    /// <summary>A lock has one request at a time, and a conversion to a weaker mode does not wait.</summary>
+    public bool MayAsk(LockOrder order) => Wanted is null && !(Mode is { } held && order.Mode.IsWithin(held)
+        && ((LockFlags)order.Flags).HasAny(LockFlags.QueueConversion));
+
     public void Grant(LockMode mode, ulong token)
     {
         Invariant.That(token > Token);

@@ -33,6 +33,9 @@ internal sealed class LockIntake(View view, TimeSpan pause)
         if (!Missing.IsEmpty) Ask(due.Attempt, effects);
     }
 
+    public bool Awaits(NodeId from, LocksBrought brought) =>
+        !_complete.Contains(from) && brought.From == _next[from.Index];
+
     /// <summary>A part has come. The next one is asked for at once.</summary>
     /// <returns>False if it was here already.</returns>
     public bool TryTake(NodeId from, LocksBrought brought, Effects effects)

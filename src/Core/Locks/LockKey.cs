@@ -41,4 +41,12 @@ internal static class LockKey
         var (end, parts) = (key.IndexOf(AfterSpace), key.Split(BeforeChild));
         return end < 0 ? ("", parts) : (key[..end], parts[1..]);
     }
+
+    /// <summary>Whether a key of another node can be taken apart.</summary>
+    public static bool IsKey(string key)
+    {
+        var begin = key.IndexOf(AfterSpace) + 1;
+        return key != "" && (begin == 0 || begin == key.Length || key.IndexOf(BeforeChild) >= begin)
+            && SpaceTerms.AreMasters(MastersOf(key));
+    }
 }

@@ -70,6 +70,9 @@ internal sealed class LockLists
         effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, awaited));
     }
 
+    public bool Expects(NodeId from, LockListTold told) =>
+        told.Number <= _last && (!_open.TryGetValue(told.Number, out var question) || question.Awaits(from));
+
     private static bool IsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
 
     private sealed class Question(ulong number, ListLocks asked)
@@ -95,6 +98,8 @@ internal sealed class LockLists
         }
 
         public LockListWanted In(ViewId view) => new(view, number, asked.After, asked.Filter ?? new());
+
+        public bool Awaits(NodeId node) => _missing.Contains(node);
 
         /// <returns>True if all members have answered.</returns>
         public bool Add(NodeId from, IReadOnlyList<LockSeen> locks)

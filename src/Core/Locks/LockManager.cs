@@ -226,6 +226,9 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (message.View.CompareTo(_term?.View.Id ?? ViewId.None) > 0 && !_early.Contains((from, message)))
             _early.Add((from, message)); // Its sender has installed that view first.
         if (_term is null || message.View != _term.View.Id) return;
+        // What follows a gap does not count, and need not fit.
+        if (message is PostedMessage next && !_post.IsNext(from, next)) return;
+        if (!Admits(from, message, _term, effects)) return;
         if (message is PostedMessage posted && !_post.TryAccept(from, posted)) return;
         switch (message)
         {
@@ -237,7 +240,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _wishes.OnMasterOpen(from, now, effects);
                 break;
             case LocksDecided decided:
-                foreach (var news in decided.News) OnNews(news, _term, now, effects);
+                OnDecided(from, decided, _term, now, effects);
                 break;
             case NameRecalled recalled when _delegated.IsCurrent(recalled.Name, recalled.Delegation):
                 Invariant.That(from == LockPlace.MasterOf(recalled.Name, _term.View));
@@ -267,6 +270,48 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             default:
                 _term.OnMessage(now, from, message, _locks, effects);
                 break;
+        }
+    }
+
+    /// <summary>Checks each message of the present view before its handler runs.</summary>
+    private bool Admits(NodeId from, LockMessage message, LockTerm term, Effects effects)
+    {
+        var view = term.View;
+        var isSound = view.Contains(from) && message switch
+        {
+            LocksOrdered ordered => ordered.Orders.All(order => LockPlace.MasterOf(order.Name, view) == _self),
+            LocksBrought brought => brought.Locks.All(each => LockPlace.MasterOf(each.Name, view) == _self)
+                && brought.Values.All(each => LockPlace.MasterOf(each.Name, view) == _self),
+            LocksDecided decided => decided.News.All(
+                news => news.Delegated == "" || LockPlace.MasterOf(news.Delegated, view) == from),
+            NameRecalled recalled => LockKey.IsKey(recalled.Name) && LockPlace.MasterOf(recalled.Name, view) == from,
+            MasterOpen => _search.HasAsked(from),
+            LockReceipt receipt => _post.HasRequested(from, receipt),
+            LockListTold told => _lists.Expects(from, told),
+            PurgeDone done => _purges.Expects(from, done),
+            DeadlockSuspected => _self == view.Coordinator,
+            DeadlockFound => from == view.Coordinator,
+            _ => true,
+        };
+        if (!isSound) effects.Reject(from, message);
+        else if (!term.Fits(from, message) || (message is DeadlockFound found && !_wishes.HasHad(found.Turn)))
+            effects.Dispute(from, message);
+        else return true;
+        return false;
+    }
+
+    /// <summary>Each piece of news changes what the next one may be.</summary>
+    private void OnDecided(NodeId from, LocksDecided decided, LockTerm term, Instant now, Effects effects)
+    {
+        foreach (var news in decided.News)
+        {
+            if (!_wishes.Fits(from, news) || (news.Outcome == LockOutcome.Granted && !term.Fits(news)))
+            {
+                _post.Dispute(from, decided, effects);
+                return;
+            }
+
+            OnNews(news, term, now, effects);
         }
     }
 

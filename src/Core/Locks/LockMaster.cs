@@ -40,6 +40,16 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private Witnesses Witnesses => field ??= new Witnesses(view.Id, _notices);
 
+    /// <summary>Whether it is a token of this view, and leaves room for later ones.</summary>
+    public bool IsToken(ulong token) => token >> (NumberBits - 1) == 2 * view.Id.Epoch;
+
+    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsCurrent(to, returned);
+
+    /// <summary>The locks were granted in earlier views, and are not here yet.</summary>
+    public bool CanRestore(NodeId from, LocksBrought brought) => brought.Locks.All(known =>
+        known.Token >> NumberBits < view.Id.Epoch
+        && _names.GetValueOrDefault(known.Name)?.Queue.Find(IdOf(from, known.Number)) is null);
+
     /// <summary>Takes over what a member knows.</summary>
     public void Restore(NodeId from, LocksBrought brought, Effects effects)
     {
@@ -90,6 +100,12 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         if (name is null || Witnesses.TryHold(name, from, order, effects)) return;
         var id = IdOf(from, order.Number);
         var claim = name.Queue.Find(id);
+        if (isAsk && claim is not null && !claim.MayAsk(order))
+        {
+            post.Dispute(from, new LocksOrdered(view.Id, [order], LastToken), effects);
+            return;
+        }
+
         if (isAsk) Ask(name, claim ?? new LockClaim(id, order.Range), order, effects);
         else if (claim is not null) End(name, claim, order.Kind, effects);
         if (decides && _names.ContainsKey(order.Name)) GoOn(name, effects);
@@ -139,7 +155,17 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(IsOpen && _delegations.IsCurrent(from, returned));
         Invariant.That(returned.Locks.All(known => known.Token <= returned.Last));
         var name = NameOf(returned.Name);
-        foreach (var known in returned.Locks) Restore(name, from, known);
+        foreach (var known in returned.Locks)
+        {
+            if (!name.Queue.CanRestore(LockClaim.Of(IdOf(from, known.Number), known)))
+            {
+                post.Dispute(from, returned, effects);
+                return;
+            }
+
+            Restore(name, from, known);
+        }
+
         if (!returned.IsLast) return;
         name.Learn(returned.Value);
         Follow(returned.Last);

@@ -17,6 +17,8 @@ public abstract record PostedMessage : LockMessage
 {
     /// <summary>Counts these messages from one node to another one in a view.</summary>
     public abstract ulong Serial { get; init; }
+
+    internal override bool IsPlausible => Serial > 0;
 }
 
 /// <summary>A program on the sender wants something of a lock whose master the receiver is in that view.</summary>
@@ -51,7 +53,11 @@ public sealed partial record LocksBrought(
     bool IsLast,
     [Max(LockLimits.Parts)] IReadOnlyList<BroughtLock> Locks,
     [Max(LockLimits.Parts)] IReadOnlyList<BroughtValue> Values,
-    ulong LastSpoilt) : LockMessage;
+    ulong LastSpoilt) : LockMessage
+{
+    internal override bool IsPlausible => (IsLast || Next > From) && Values.All(each => LockKey.IsKey(each.Name))
+        && Locks.All(each => each.IsPlausible) && Locks.DistinctBy(each => each.Number).Count() == Locks.Count;
+}
 
 /// <summary>A lock that a program has.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>
@@ -67,7 +73,11 @@ public readonly partial record struct BroughtLock(
     LockValue Value,
     LockRange? Range,
     bool IsWitness,
-    [Max(LockLimits.Flags)] uint Flags);
+    [Max(LockLimits.Flags)] uint Flags)
+{
+    internal bool IsPlausible => LockKey.IsKey(Name) && Token > 0
+        && (!IsWitness || (Range is null && Mode <= LockMode.ConcurrentRead));
+}
 
 /// <summary>The value of a lock as its former master knows it.</summary>
 /// <param name="Writer">The lock that could change it; the default if none could.</param>
@@ -81,7 +91,10 @@ public readonly partial record struct BroughtValue(
 /// </param>
 [Wire(13, 4), Since(2)]
 public sealed partial record LocksOrdered(
-    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last, ulong Serial = 0) : PostedMessage;
+    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last, ulong Serial = 0) : PostedMessage
+{
+    internal override bool IsPlausible => base.IsPlausible && Orders.All(order => order.IsPlausible);
+}
 
 public enum LockOrderKind
 {
@@ -115,12 +128,20 @@ public readonly partial record struct LockOrder(
     [Max(LockLimits.Flags)] uint Flags = 0,
     LockRange? Range = null,
     ulong Signal = 0,
-    LockValue? Newest = null);
+    LockValue? Newest = null)
+{
+    internal bool IsPlausible => LockKey.IsKey(Name) && (Kind != LockOrderKind.Ask || !LockKey.IsSpace(Name)
+        || (Mode == LockMode.Null && (Value is not { } terms || new SpaceTerms(terms).IsPlausible)));
+}
 
 /// <summary>A master tells a member what has become of its locks.</summary>
 [Wire(13, 5), Since(2)]
 public sealed partial record LocksDecided(
-    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage;
+    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage
+{
+    internal override bool IsPlausible => base.IsPlausible && News.All(
+        each => each.Delegated == "" || (each.Outcome == LockOutcome.Granted && LockKey.IsKey(each.Delegated)));
+}
 
 /// <param name="Mode">The mode that the lock has, or that others wait for.</param>
 /// <param name="Delegated">

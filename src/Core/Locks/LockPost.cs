@@ -98,6 +98,18 @@ internal sealed class LockPost(NodeId self)
         return true;
     }
 
+    public bool IsNext(NodeId from, PostedMessage message) => message.Serial == BoxOf(from).Accepted + 1;
+
+    /// <summary>The rest of an accepted message is dropped. That leaves a gap, after which nothing counts.</summary>
+    public void Dispute(NodeId from, PostedMessage message, Effects effects)
+    {
+        BoxOf(from).Accepted = 0;
+        effects.Dispute(from, message);
+    }
+
+    public bool HasRequested(NodeId from, LockReceipt receipt) =>
+        receipt.Count > BoxOf(from).Received && receipt.Count <= BoxOf(from).Requested;
+
     public void OnReceipt(NodeId from, LockReceipt receipt, Effects effects)
     {
         var box = BoxOf(from);

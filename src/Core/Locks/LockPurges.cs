@@ -58,6 +58,9 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingRelea
         releases.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
     }
 
+    public bool Expects(NodeId from, PurgeDone done) =>
+        _open.Exists(purge => purge.Number == done.Number && purge.Missing.Contains(from));
+
     public void OnDone(NodeId from, PurgeDone done, Effects effects)
     {
         var purge = _open.Find(each => each.Number == done.Number);

@@ -119,6 +119,9 @@ internal sealed class LockQueue
         Invariant.That(!_granted.Contains(claim) && !_waiting.Contains(claim));
     }
 
+    public bool CanRestore(LockClaim claim) => Find(claim.Id) is null && (claim.IsBystander || !claim.IsWitness)
+        && (claim.Mode is not { } mode || IsAllowed(claim, mode));
+
     /// <summary>A claim of an earlier master. What it has, all others allow.</summary>
     public void Restore(LockClaim claim)
     {

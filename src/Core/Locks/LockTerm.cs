@@ -71,6 +71,18 @@ internal sealed class LockTerm(
 
     public void OnDue(MasterAlarm due, Effects effects) => Master.OnDue(due, effects);
 
+    /// <summary>Whether a message can follow what this master holds.</summary>
+    public bool Fits(NodeId from, LockMessage message) => message switch
+    {
+        LocksBrought brought => Intake.IsBegun && (!Intake.Awaits(from, brought) || Master.CanRestore(from, brought)),
+        LocksOrdered ordered => Master.IsToken(ordered.Last)
+            && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
+        NameReturned returned => Master.HasDelegated(from, returned) && Master.IsToken(returned.Last),
+        _ => true,
+    };
+
+    public bool Fits(LockNews grant) => Master.IsToken(grant.Token) && !delegated.Contains(grant.Delegated);
+
     /// <summary>Another member says something to this one as a master, or asks what it knows.</summary>
     /// <param name="locks">Those of programs on this node.</param>
     public void OnMessage(Instant now, NodeId from, LockMessage message, OwnLocks locks, Effects effects)

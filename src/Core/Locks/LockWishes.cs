@@ -152,6 +152,31 @@ internal sealed class LockWishes(
                 Drop(own, isClean: false, effects);
     }
 
+    public bool HasHad(ulong turn) => turn <= _turn;
+
+    /// <summary>Whether news of another node answers what this node has asked of it.</summary>
+    public bool Fits(NodeId master, LockNews news)
+    {
+        if (locks.Find(news.Number) is not { } own) return true;
+        if (own.Master != master || delegated.Contains(own.Key)) return false;
+        return (news.Outcome, own.Wish) switch
+        {
+            (LockOutcome.Wanted, _) => own.Mode is not null,
+            (LockOutcome.Appointed, _) => own.Mode <= LockMode.ConcurrentRead,
+            (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
+            (_, null or { IsGiven: false }) => false,
+            (LockOutcome.Granted, var wish) => news.Token > own.Token
+                && (news.Delegated == "" || news.Delegated == own.Key)
+                && (news.Mode == wish.Mode || news.Mode == wish.Flags.AlternativeTo(wish.Mode))
+                && (!news.IsWitness || (own.Taken.Range is null && news.Mode <= LockMode.ConcurrentRead))
+                && (!own.IsSpace || new SpaceTerms(news.Value.Content).IsPlausible),
+            (LockOutcome.Demoted, var wish) => wish.Flags.HasAny(LockFlags.DemoteOnDeadlock),
+            (LockOutcome.Cancelled, var wish) => wish.Withdrawn is not null,
+            (LockOutcome.Busy, var wish) => wish is { IsTry: true, IsBinding: false },
+            (_, var wish) => !wish.IsBinding,
+        };
+    }
+
     public void OnNews(LockNews news, Effects effects)
     {
         if (locks.Find(news.Number) is not { } own) return;

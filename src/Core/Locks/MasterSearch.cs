@@ -16,6 +16,8 @@ internal sealed class MasterSearch
     private NodeSet _open;
     private NodeSet _wanted;
 
+    public bool HasAsked(NodeId master) => _wanted.Contains(master);
+
     public bool IsOpen(NodeId master) => _open.Contains(master);
 
     public void Begin(ViewId view, TimeSpan pause)

@@ -37,4 +37,7 @@ public sealed partial record PurgeWanted(
 
 /// <summary>A member has released so many orphans.</summary>
 [Wire(13, 28), Since(2)]
-public sealed partial record PurgeDone(ViewId View, ulong Number, [Max(LockLimits.OnNode)] int Count) : LockMessage;
+public sealed partial record PurgeDone(ViewId View, ulong Number, [Max(LockLimits.OnNode)] int Count) : LockMessage
+{
+    internal override bool IsPlausible => Count <= LockLimits.OnNode;
+}

@@ -24,6 +24,13 @@ internal readonly record struct SpaceTerms(Payload Content)
     /// <summary>A letter for each share of the names (<see cref="NodeOf"/>).</summary>
     public string Masters => Encoding.ASCII.GetString(Content.Bytes.Span[3..]);
 
+    /// <summary>Whether terms of another node can be read.</summary>
+    public bool IsPlausible =>
+        Content.Bytes.Length >= 3 && ValueLength is >= 0 and <= LockLimits.Value && AreMasters(Masters);
+
+    public static bool AreMasters(ReadOnlySpan<char> masters) =>
+        !masters.ContainsAnyExceptInRange(Zero, (char)(Zero + NodeSet.Capacity - 1));
+
     public static NodeId NodeOf(char master) => new((byte)(master - Zero));
 
     /// <returns>Null if a master is no node of the cluster.</returns>

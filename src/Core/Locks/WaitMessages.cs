@@ -27,6 +27,8 @@ public sealed partial record WaitsTold(
     [Max(WaitsTold.MaxWaits)] IReadOnlyList<LockWait> Waits) : LockMessage
 {
     public const int MaxWaits = 256;
+
+    internal override bool IsPlausible => Waits.All(wait => wait.Waiting != wait.For);
 }
 
 /// <param name="Turn">Changes with everything that its program asks for it. Zero while it does not wait.</param>

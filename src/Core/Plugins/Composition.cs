@@ -40,7 +40,8 @@ public static class Composition
         GroupMessaging.Kind,
         GroupQuorum.Kind,
         ReplicatedState.With(
-            GroupVoting.Procedure, GroupBarriers.Procedure, GroupQueues.Procedure, EventService.Procedure),
+            GroupVoting.Procedure, GroupBarriers.Procedure, GroupQueues.Procedure, EventService.Procedure,
+            new DecisionLog.Format()),
         GroupVoting.Kind,
         GroupBarriers.Kind,
         GroupQueues.Kind,

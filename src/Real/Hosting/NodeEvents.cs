@@ -25,6 +25,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>How long members may differ while they take up another configuration, in milliseconds.</summary>
     private const long Changeover = 10_000;
 
+    /// <summary>A faulty peer gets one line in so many milliseconds, however much it sends.</summary>
+    private const long BetweenComplaints = 60_000;
+
+    private readonly long[] _quietUntil = new long[NodeSet.Capacity];
     private StrangerText _strangers = new(configuration);
     private long _differUntil;
     private bool? _quorate;
@@ -99,6 +103,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 break;
             case ConfigurationAgreed:
                 ExpectDifferences();
+                break;
+            case PeerMisbehaved wrong when Environment.TickCount64 >= _quietUntil[wrong.Node.Index]:
+                _quietUntil[wrong.Node.Index] = Environment.TickCount64 + BetweenComplaints;
+                log.Error("peer", $"this node {Complaints.Describe(wrong, configuration)}");
                 break;
             case LifeOver over:
                 log.Error(

@@ -23,6 +23,9 @@ public sealed record RunOptions
     /// </summary>
     public bool DisksLie { get; init; }
 
+    /// <summary>Planted: a node sends wrong messages, so that it is no bug if one is dropped.</summary>
+    internal bool HasFaultyPeer { get; init; }
+
     /// <summary>Planted: this node dies in the middle of this step.</summary>
     public CrashPoint? CrashAt { get; init; }
 

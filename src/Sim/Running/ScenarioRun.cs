@@ -208,6 +208,7 @@ internal sealed class ScenarioRun
             Clocks = scenario.Clocks,
             Agents = scenario.Agents,
             DisksLie = options.DisksLie,
+            HasFaultyPeer = options.HasFaultyPeer,
             CrashAt = options.CrashAt,
             Reordering = options.Reordering,
             Testbed = scenario.Testbed,

@@ -196,6 +196,11 @@ internal sealed class World : IHostObserver
 
     void IHostObserver.OnRaised(NodeId node, int component, Event raised)
     {
+        // These checks stand in the place of assertions: among correct nodes a failed one is a bug of ours.
+        if (raised is PeerMisbehaved wrong && !Options.HasFaultyPeer)
+            throw new InvariantViolation(
+                $"{_roles[component]} drops a {wrong.Message.GetType().Name} of a correct peer\n"
+                + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;

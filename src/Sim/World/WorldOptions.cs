@@ -43,6 +43,9 @@ internal sealed record WorldOptions
     /// </summary>
     public bool DisksLie { get; init; }
 
+    /// <summary>Planted: a node sends wrong messages, so that it is no bug if one is dropped.</summary>
+    public bool HasFaultyPeer { get; init; }
+
     /// <summary>Planted: this node's daemon dies in the middle of this step, so that no effect of it is seen.</summary>
     public CrashPoint? CrashAt { get; init; }
 

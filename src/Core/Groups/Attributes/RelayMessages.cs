@@ -25,6 +25,9 @@ public sealed partial record AttributesRelayed(
     public const int MaxEntries = 1000;
 
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible =>
+        (IsWhole || Number > 1) && !(IsWhole && Entries.Any(each => each.Value is null));
 }
 
 /// <summary>A <see cref="ClusterEntry"/> on its way to a remote node.</summary>

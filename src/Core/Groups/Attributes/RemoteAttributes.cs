@@ -22,6 +22,9 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private ulong _done;
     private bool _isCurrent;
 
+    // The last part, while more of the same list is to come.
+    private AttributesRelayed? _unfinished;
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -71,6 +74,13 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     {
         Invariant.That(_view is not null);
         Invariant.That(_received > 0 || told.IsWhole); // A coordinator begins with all that it knows.
+        if (_received > 0 && _unfinished is { } last && last.IsWhole != told.IsWhole)
+        {
+            effects.Dispute(_view.Coordinator, told);
+            return;
+        }
+
+        _unfinished = told.IsLast ? null : told;
         _received++;
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;

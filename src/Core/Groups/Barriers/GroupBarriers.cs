@@ -13,7 +13,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     internal const string Prefix = "barriers/";
 
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key));
+        new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key), Accepts);
 
     public static ComponentKind Kind { get; } = new("barriers", "replicated", 25)
     {
@@ -70,4 +70,13 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
             "stragglers cannot be fenced, because this cluster runs without fencing",
         _ => null,
     };
+
+    /// <summary>The same rules, for what another node sends in the name of a client.</summary>
+    private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
+        ? call.Data.Holds<BarrierRules>(rules => rules.Nodes.IsEmpty == (rules.Parties != BarrierParties.Nodes)
+            && (rules.Parties == BarrierParties.Count
+                ? rules.Count is >= 1 and <= SessionLimits.Programs
+                : rules.Count == 0))
+        : call.Data.Holds<BarrierArrival>(arrival =>
+            !(arrival.Timeout < TimeSpan.Zero || arrival.Timeout > SessionLimits.Timeout));
 }

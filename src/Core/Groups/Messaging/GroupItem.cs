@@ -115,6 +115,17 @@ public sealed partial record GroupItem(
     internal bool IsIntroduction =>
         Kind is GroupItemKind.Present or GroupItemKind.Unfinished or GroupItemKind.Announced;
 
+    /// <inheritdoc cref="Message.IsPlausible"/>
+    internal bool IsPlausible => From.Life > 0 && Kind switch
+    {
+        GroupItemKind.Said => About == 0,
+        GroupItemKind.Replied => About > 0 && !IsPart && !IsRest,
+        GroupItemKind.StateWanted => To != From,
+        GroupItemKind.StateGiven => About > 0,
+        GroupItemKind.StateLost => To == default,
+        _ => true,
+    };
+
     /// <summary>How many bytes it takes in a message at most.</summary>
     public int CountBytes() =>
         Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0)

@@ -58,6 +58,8 @@ public sealed partial record ItemsOrdered(
         bytes += more;
         return true;
     }
+
+    internal override bool IsPlausible => Stable < First && ItemsAgain.ArePlausible(Items);
 }
 
 /// <summary>There is a new view. A member tells its coordinator how much it has of the order of its last one.</summary>
@@ -120,6 +122,11 @@ public sealed partial record ItemsAgain(
     ViewId View, ulong First, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => ArePlausible(Items);
+
+    internal static bool ArePlausible(IReadOnlyList<GroupItem> items) =>
+        items.Count > 0 && items.All(item => item.IsPlausible);
 }
 
 /// <summary>A member has all that was planned.</summary>

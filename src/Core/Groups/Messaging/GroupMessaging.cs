@@ -123,6 +123,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             case ViewInstalled { View: { Level: >= Level } view }:
                 OnViewInstalled(view, effects);
                 break;
+            case Message message when !Admits(input.From, message, effects):
+                break;
             default:
                 if (_change is not null) OnChange(_change, input, effects);
                 if (_turns is not null) OnOrder(_turns, input, effects);
@@ -146,6 +148,16 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _turns = null;
         _change = new OrderChange(_self, _node.Configuration, view, _stream);
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
+    }
+
+    /// <summary>Checks each message of the present view before its handler runs.</summary>
+    private bool Admits(NodeId from, Message message, Effects effects)
+    {
+        if ((_change?.View ?? _turns?.View) is not { } view || OrderScreen.ViewOf(message) != view.Id) return true;
+        if (!OrderScreen.MaySend(from, message, _self, view)) effects.Reject(from, message);
+        else if (!(_change?.Fits(from, message) ?? _turns?.Fits(from, message) ?? true)) effects.Dispute(from, message);
+        else return true;
+        return false;
     }
 
     /// <summary>Between two views.</summary>
@@ -208,7 +220,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         switch (input.Event)
         {
             case ItemsOrdered batch when batch.View == view:
-                turns.OnOrdered(batch);
+                turns.OnOrdered(batch, effects);
                 break;
             case OrderConfirmed confirmed when confirmed.View == view:
                 turns.OnConfirmed(input.From, confirmed);

@@ -102,7 +102,15 @@ internal sealed class GroupPrograms
     /// <summary>An item is in the common order.</summary>
     public void Deliver(GroupItem item, ulong place, Effects effects)
     {
-        Invariant.That(place > 0 && _begun is not null && _begun.Nodes.Contains(item.From.Node));
+        Invariant.That(place > 0 && _begun is not null);
+        if (!_begun.Contains(item.From.Node) || !_introductions.Expects(item))
+        {
+            // Every member that has the same order passes over it.
+            _own.Settle(item, GroupOutcome.Unknown, isTransitional: false, effects);
+            effects.Dispute(item.From.Node, new ItemsAgain(_begun.Id, place, [item]));
+            return;
+        }
+
         var refusal = item.IsMessage ? Speakers.WhyNotHeard(item) : null;
         _own.Settle(item, refusal, isTransitional: _ends is not null, effects);
         _introductions.Take(item);

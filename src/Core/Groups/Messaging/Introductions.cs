@@ -29,10 +29,13 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         Announce();
     }
 
+    public bool Expects(GroupItem item) =>
+        item.IsIntroduction ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;
+
     /// <summary>An item is in the common order.</summary>
     public void Take(GroupItem item)
     {
-        Invariant.That(item.IsIntroduction ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty);
+        Invariant.That(Expects(item));
         if (item.Kind == GroupItemKind.Announced) GoOn(_unannounced - item.From.Node);
     }
 

@@ -54,6 +54,8 @@ internal sealed class ItemStream(OrderId id)
         return item;
     }
 
+    public bool Keeps(ulong place) => place > _before && place <= Received;
+
     /// <summary>Items from a place on, as many as fit a message.</summary>
     public IReadOnlyList<GroupItem> From(ulong place)
     {

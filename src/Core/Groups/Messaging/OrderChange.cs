@@ -25,6 +25,20 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     /// <summary>This node has all that was planned.</summary>
     public bool HasEnded => _plan?.Received == last.Received;
 
+    /// <summary>Whether a message of this view can follow what this member has.</summary>
+    public bool Fits(NodeId from, Message message) => message switch
+    {
+        EndsPlanned planned => _plan is not null || Fits(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
+        ItemsWanted wanted => wanted.Last == last.Id && last.Keeps(wanted.From),
+        // This node has the whole order up to its own last item.
+        ItemsAgain again => _plan is { } plan && from == plan.Source && again.First == last.Received + 1
+            && (ulong)again.Items.Count <= plan.Received - last.Received
+            && again.Items.All(item => item.From.Node != self),
+        OrderEnded => _ends[from.Index] is not null,
+        OrderBegins or ItemsOrdered => HasEnded,
+        _ => true,
+    };
+
     /// <summary>Programs on this node are in groups, or want to be.</summary>
     public void Begin(Effects effects)
     {
@@ -104,6 +118,9 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         _ended += from;
         return _ended == view.Nodes;
     }
+
+    private bool Fits(PlannedEnd end) => end.Members.Contains(end.Source) && view.Nodes.Contains(end.Members)
+        && end.Last == last.Id && (end.Source == self ? end.Received == last.Received : end.Received >= last.Received);
 
     private void Say(int attempt, Effects effects)
     {

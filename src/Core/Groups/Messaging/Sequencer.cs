@@ -33,6 +33,10 @@ internal sealed class Sequencer(View view)
     /// <summary>A member waits for a turn, and not too much is under way.</summary>
     public bool HasTurn => _waiting.Count > 0 && _unstable.Count < MaxUnstable && _given - _ended < MaxOpen;
 
+    public bool HasOpenTurn => _ended < _given;
+
+    public bool IsWaiting(NodeId member) => _waiting.Contains(member);
+
     public void Take(NodeId from, OrderConfirmed confirmed)
     {
         Invariant.That(view.Contains(from) && !(confirmed.WantsTurn && _waiting.Contains(from)));

@@ -30,6 +30,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     private ulong _mine;
     private bool _hasAsked;
     private int _unconfirmed;
+    private int _batchesInTurn;
 
     public View View => view;
 
@@ -39,6 +40,15 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     private bool WantsTurn => own.HasNew && !_hasAsked;
 
     private bool MustConfirm => WantsTurn || _unconfirmed >= MaxUnconfirmed;
+
+    /// <summary>Whether a message of this view can follow what this member has.</summary>
+    public bool Fits(NodeId from, Message message) => message switch
+    {
+        OrderConfirmed { WantsTurn: true } => _sequencer?.IsWaiting(from) == false,
+        TurnGiven given => _hasAsked && _mine < _present && given.Turn >= _present && given.Stable <= stream.Received,
+        OrderStable stable => stable.Stable <= stream.Received,
+        _ => true,
+    };
 
     public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
     {
@@ -54,9 +64,15 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     }
 
     /// <summary>A gap that a loss of contact has left stays open, and a new view is on its way then.</summary>
-    public void OnOrdered(ItemsOrdered batch)
+    public void OnOrdered(ItemsOrdered batch, Effects effects)
     {
-        Invariant.That(batch.First > stream.Received && _mine != _present);
+        if (batch.First <= stream.Received || _mine == _present || _early.ContainsKey(batch.First)
+            || (batch.First > stream.Received + 1 && _early.Count == Sequencer.MaxAhead))
+        {
+            Dispute(batch, effects);
+            return;
+        }
+
         if (batch.First > stream.Received + 1)
         {
             _early.Add(batch.First, batch);
@@ -64,8 +80,8 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
             return;
         }
 
-        Take(batch);
-        while (_early.Remove(stream.Received + 1, out var next)) Take(next);
+        TakeInTurn(batch, effects);
+        while (_early.Remove(stream.Received + 1, out var next)) TakeInTurn(next, effects);
     }
 
     public void Send(Effects effects)
@@ -104,7 +120,10 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// <summary>The node takes its batches in the step that sends them: the view may end before the next.</summary>
     private void Speak(Effects effects)
     {
-        Invariant.That(_hasAsked && _early.Count == 0); // No later turn can have begun.
+        Invariant.That(_hasAsked);
+        // No later turn can have begun.
+        foreach (var early in _early.Values) Dispute(early, effects);
+        _early.Clear();
         _hasAsked = false;
         for (var count = 1; _mine == _present; count++)
         {
@@ -117,12 +136,23 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         }
     }
 
+    private void TakeInTurn(ItemsOrdered batch, Effects effects)
+    {
+        var isInTurn = _mine != _present && _sequencer?.HasOpenTurn != false;
+        if (isInTurn && (batch.EndsTurn || _batchesInTurn + 1 < MaxBatches)) Take(batch);
+        else Dispute(batch, effects);
+    }
+
+    private static void Dispute(ItemsOrdered batch, Effects effects) =>
+        effects.Dispute(batch.Items[0].From.Node, batch);
+
     private void Take(ItemsOrdered batch)
     {
         Invariant.That(batch.Items.Count > 0);
         stream.Append(batch.First, batch.Items);
         stream.OnStable(batch.Stable);
         if (batch.EndsTurn) _present++;
+        _batchesInTurn = batch.EndsTurn ? 0 : _batchesInTurn + 1;
         if (_sequencer is not null) _sequencer.Follow(batch);
         else _unconfirmed += batch.HasSafeItem() ? MaxUnconfirmed : 1;
     }

@@ -5,11 +5,17 @@ namespace Ocf.Groups;
 /// <summary>Gives the calls for a queue to its <see cref="WorkQueue"/>. Only workers have sessions.</summary>
 internal sealed class QueueProcedure : StateProcedure
 {
-    private readonly SessionProcedure<QueueHead, WorkerEntry> _workers =
-        new(WorkQueue.Prefix, (state, key) => new WorkQueue(state, key));
+    private readonly SessionProcedure<QueueHead, WorkerEntry> _workers = new(
+        WorkQueue.Prefix, (state, key) => new WorkQueue(state, key),
+        call => call.Step == SessionStep.Open || call.Data.Holds<WorkerAct>(_ => true));
 
     internal override bool Owns(string key) =>
         _workers.Owns(key) || key.StartsWith(WorkQueue.MessagePrefix, StringComparison.Ordinal);
+
+    internal override bool Accepts(StateAction call) => call.Kind == StateActionKind.Publish
+        ? _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(
+            put => put is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0 })
+        : _workers.Accepts(call);
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {

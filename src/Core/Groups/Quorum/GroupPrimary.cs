@@ -14,6 +14,9 @@ public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
         var both = 2 * BitOperations.PopCount(nodes.Bits & Nodes.Bits);
         return both > Nodes.Count || (both == Nodes.Count && nodes.Contains(Nodes.Lowest));
     }
+
+    /// <inheritdoc cref="Message.IsPlausible"/>
+    internal bool IsPlausible => !Nodes.IsEmpty && Number < ulong.MaxValue - uint.MaxValue;
 }
 
 /// <summary>This node tries to form a primary. Told to checkers.</summary>

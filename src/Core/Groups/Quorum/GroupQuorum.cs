@@ -68,6 +68,10 @@ public sealed class GroupQuorum : IComponent
                 _isClusterQuorate = decided.Quorate;
                 foreach (var (group, (isOwn, _)) in _quorate.ToArray()) Decide(group, isOwn, effects);
                 break;
+            case PrimaryKnown known when known.From != input.From:
+            case PrimaryTried tried when !tried.Nodes.Nodes.Contains(input.From):
+                effects.Reject(input.From, (Message)input.Event);
+                break;
             case PrimaryKnown known:
                 OnFormed(known.Group, VoteOf(known.Group)?.Hear(input.From, known, effects), effects);
                 break;

@@ -25,6 +25,9 @@ public sealed partial record PrimaryKnown(
     ulong Disk = 0) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Last.IsPlausible && Disk < 1UL << 40
+        && Tried.All(each => each is { Number: > 0, IsPlausible: true });
 }
 
 /// <summary>A node has written down that it tries to form a primary.</summary>
@@ -42,6 +45,8 @@ public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group,
 public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string Group, GroupPrimary Primary) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Primary is { Number: > 0, IsPlausible: true };
 }
 
 /// <summary>What a node knows of the primaries of a group.</summary>

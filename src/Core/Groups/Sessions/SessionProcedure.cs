@@ -3,12 +3,21 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>A procedure whose entries are gatherings of programs, each under its name behind a prefix.</summary>
+/// <param name="accepts">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
-    string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load) : StateProcedure
+    string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load, Func<SessionCall, bool> accepts)
+    : StateProcedure
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
 {
     internal override bool Owns(string key) => key.StartsWith(prefix, StringComparison.Ordinal);
+
+    internal override bool Accepts(StateAction call) =>
+        call.Kind == StateActionKind.Call && IsName(call.Key) && call.Data.Holds<SessionCall>(Accepts);
+
+    /// <summary>Whether it is the key of a name, and not of an entry below one.</summary>
+    internal bool IsName(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name
+        && SessionLimits.ObjectionToName(key[prefix.Length..]) is null;
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {
@@ -29,4 +38,11 @@ internal sealed class SessionProcedure<THead, TMember>(
         foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
             load(state, entries.Key).Lose(entries);
     }
+
+    private bool Accepts(SessionCall call) => (call.Step == SessionStep.Open) == (call.Session == 0) && call.Step switch
+    {
+        SessionStep.Open or SessionStep.Act => accepts(call),
+        SessionStep.Overdue or SessionStep.NodesOff => call.About > 0,
+        _ => true,
+    };
 }

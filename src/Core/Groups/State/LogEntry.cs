@@ -11,6 +11,9 @@ namespace Ocf.Groups;
 [Wire]
 public readonly partial record struct LogPoint(ulong Term, ulong Position) : IComparable<LogPoint>
 {
+    /// <summary>No position reaches it, so that sums do not overflow.</summary>
+    internal const ulong Limit = 1UL << 62;
+
     /// <summary>Of two logs the one with the greater last point holds everything that was agreed on.</summary>
     public int CompareTo(LogPoint other) =>
         Term != other.Term ? Term.CompareTo(other.Term) : Position.CompareTo(other.Position);

@@ -93,7 +93,14 @@ internal sealed class LogLeader
     {
         Invariant.That(_view.Contains(caller.Node), _view, caller.Node);
         ref var last = ref _taken[caller.Node.Index];
-        Invariant.That(caller.Life >= last.Life && previous < caller.Number, caller, last, previous);
+        Invariant.That(previous < caller.Number, caller, previous);
+        if (caller.Life < last.Life)
+        {
+            // The store of that node has gone back. The end of its later incarnation would cover this one too.
+            effects.Reject(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previous));
+            return;
+        }
+
         var known = caller.Life == last.Life ? last.Number : 0;
         if (caller.Number <= known || previous > known) return;
         last = caller;
@@ -120,6 +127,9 @@ internal sealed class LogLeader
         Answer(effects);
         GiveAll(effects);
     }
+
+    /// <summary>A member can confirm only what this leader has.</summary>
+    public bool HasAskedFor(EntriesKept kept) => kept.Round <= _round && kept.Position <= _log.Last.Position;
 
     public void OnKept(NodeId from, EntriesKept kept, Effects effects)
     {

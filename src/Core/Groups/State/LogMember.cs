@@ -242,6 +242,12 @@ internal sealed class LogMember(
         }
 
         if (snapshot is null) return false;
+        if (!snapshot.IsSound())
+        {
+            effects.Reject(from, message);
+            return false;
+        }
+
         Invariant.That(from == Leader && Leading is null, from, Leader, self);
         var isNew = snapshot.At.Position > machine.At.Position;
         if (isNew)

@@ -23,6 +23,8 @@ public sealed partial record LogReport(
 
     public void Deconstruct(out ViewId View, out LogPoint Last, out LogPoint Applied, out bool IsBehind) =>
         (View, Last, Applied, IsBehind, _) = this;
+
+    internal override bool IsPlausible => Applied.Position <= Last.Position && Last.Position < LogPoint.Limit;
 }
 
 /// <summary>The coordinator of the view has named the member that leads the log.</summary>
@@ -53,6 +55,24 @@ public sealed partial record EntriesGiven(
     public const int LeastLength = 512;
 
     public override Channel Channel => Channel.Reliable;
+
+    /// <summary>The entries follow each other, and none is of a later view.</summary>
+    internal override bool IsPlausible
+    {
+        get
+        {
+            var last = Previous;
+            if (last.Position >= LogPoint.Limit) return false;
+            foreach (var entry in Entries)
+            {
+                if (entry.At.Position != last.Position + 1 || entry.At.Term < last.Term) return false;
+                if (entry.Caller is { Life: 0 } or { Number: 0 } || entry.Level > ProtocolLevel.Newest) return false;
+                last = entry.At;
+            }
+
+            return last.Term <= View.Packed;
+        }
+    }
 }
 
 /// <summary>A member holds everything up to that position, on its disk.</summary>
@@ -67,6 +87,9 @@ public sealed partial record EntriesKept(ViewId View, ulong Position, ulong Roun
 public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Head.At.Position is > 0 and < LogPoint.Limit
+        && Head.At.Term <= View.Packed && Head.Bytes <= int.MaxValue / 2 && Head.Callers.All(each => each.Life > 0);
 }
 
 /// <summary>A member asks for the next piece of a snapshot.</summary>
@@ -92,6 +115,8 @@ public sealed partial record PieceGiven(
 public sealed partial record CommandGiven(ViewId View, ulong Number, StateCommand Command, ulong Previous) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Previous < Number;
 }
 
 /// <summary>A program wants to read the newest state: the leader is asked how far that is.</summary>
@@ -99,6 +124,8 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
 public sealed partial record NewestWanted(ViewId View, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Number > 0;
 }
 
 /// <summary>What was agreed on before that question is in the state from that position on.</summary>

@@ -33,6 +33,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly DecisionEntries _decisions;
     private readonly LocalState _local;
     private readonly CatchUp _catchUp;
+    private readonly LogScreen _screen;
     private ViewId _followedIn;
     // No later view of this node has a lower protocol level.
     private int _level;
@@ -53,6 +54,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
         _local = new LocalState(_node);
+        _screen = new LogScreen(self, _member, _log, _machine, _requests);
         _catchUp = new CatchUp(self, _log, _machine, _requests);
     }
 
@@ -123,6 +125,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     {
         if (_local.Take(input.Event, effects)) return;
         var from = input.From;
+        if (input.Event is Message received && !_screen.Admits(from, received, effects)) return;
         _member.Now = input.Now;
         if (_member.Leading is { } leader) leader.Now = input.Now;
         _holds.OnTenure(_tenure.Take(input), effects);
@@ -309,6 +312,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void Apply(LogEntry entry, Effects effects)
     {
+        // A faulty leader has taken a request twice. It is committed, so every member applies it twice.
+        if (entry.Caller is { } again && again == _machine.LastOf(again.Node))
+            effects.Dispute(_member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, 0));
         var result = _machine.Apply(entry, _editor);
         StateNews.TellChanges(_machine, effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Life)

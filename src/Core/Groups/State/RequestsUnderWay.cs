@@ -152,6 +152,11 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
                 OnApplied(number, machine.ResultOf(command.Content), effects);
     }
 
+    public bool HasNumbered(ulong number) => number <= _last;
+
+    /// <summary>Some leader was told the command with that number, or a later one.</summary>
+    public bool HasGiven(ulong number) => number <= _lastGiven;
+
     /// <summary>A command has yet to be applied.</summary>
     public bool IsUnderWay(ulong number) => _commands.ContainsKey(number);
 

@@ -24,4 +24,13 @@ internal static class StateData
         Invariant.That(reader.IsComplete); // No program can write these bytes.
         return part;
     }
+
+    /// <summary>Whether bytes of another node are such a part, and meet a condition.</summary>
+    public static bool Holds<T>(this Payload data, Func<T, bool> condition)
+        where T : IWirePart<T>
+    {
+        var reader = new WireReader(data.Bytes.Span);
+        var part = T.Decode(ref reader);
+        return reader.IsComplete && condition(part);
+    }
 }

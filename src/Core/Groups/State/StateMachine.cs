@@ -69,6 +69,15 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         return null;
     }
 
+    /// <inheritdoc cref="StateProcedure.Allows"/>
+    public bool Allows(StateAction write)
+    {
+        foreach (var procedure in _procedures)
+            if (!procedure.Allows(write))
+                return false;
+        return true;
+    }
+
     public StateEntry? Find(string key) => _entries.Find(key);
 
     /// <summary>The entry of that key, or all whose keys begin with it, in the order of their keys.</summary>
@@ -122,7 +131,6 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         (At, Level) = (entry.At, entry.Level);
         Cluster ??= entry.Cluster;
         _changes.Clear();
-        Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0, entry.Caller, entry.At);
         if (entry.Caller is { } caller) NoteCaller(caller);
         if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);

@@ -21,6 +21,12 @@ public abstract class StateProcedure
 
     internal abstract StateResult Call(StateEditor state, StateAction call);
 
+    /// <summary>Whether a correct node can have made the call, in any state. No other one gets into the log.</summary>
+    internal abstract bool Accepts(StateAction call);
+
+    /// <summary>The same for a write to an entry without an owner, which its component reads.</summary>
+    internal virtual bool Allows(StateAction write) => true;
+
     /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
     internal virtual StateReserve? ReserveOf(string key) => null;
 

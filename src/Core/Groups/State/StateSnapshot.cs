@@ -8,6 +8,29 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     public static StateSnapshot Empty { get; } = new(new SnapshotHead(default, 0, 0, 0, []), []);
 
     public LogPoint At => Head.At;
+
+    /// <summary>Whether a state can be made of it, and has its digest. Checked before it is stored.</summary>
+    public bool IsSound()
+    {
+        var (keys, digest) = (new HashSet<string>(StringComparer.Ordinal), 0UL);
+        foreach (var entry in Pieces.SelectMany(piece => piece.Entries))
+        {
+            if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;
+            if (entry.Waiting.Count > 0 && entry is not { Holder: not null, IsExclusive: true }) return false;
+            digest ^= StateDigest.Of(entry);
+        }
+
+        keys.Clear();
+        if (!Pieces.SelectMany(piece => piece.Results).All(result => keys.Add(result.Once))) return false;
+        SessionPiece[] sessions = [.. Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>()];
+        foreach (var result in sessions.SelectMany(piece => piece.Results))
+        {
+            if (result.Revision > At.Position) return false;
+            digest ^= StateDigest.Of(result);
+        }
+
+        return (digest ^ (sessions is [.., var last] ? last.Horizon : 0)) == Head.Digest;
+    }
 }
 
 /// <summary>What a snapshot is.</summary>

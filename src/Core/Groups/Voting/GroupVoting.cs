@@ -16,7 +16,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     private const string WrongLimit = "the limit of a phase is above zero, and at most one day";
 
     public static StateProcedure Procedure { get; } =
-        new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key));
+        new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key), Accepts);
 
     public static ComponentKind Kind { get; } = new("voting", "replicated", 24)
     {
@@ -95,4 +95,16 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             "a proposal needs a weight or a majority, not both",
         _ => null,
     };
+
+    /// <summary>What another node sends in the name of a client passes the same checks.</summary>
+    private static bool Accepts(SessionCall call) => call.Step == SessionStep.Open
+        ? call.Data.Holds<VoterEntry>(voter => voter is { Vote: null, Message: "", IsTardy: false }
+            && Objection(new JoinVoting(Prefix, "", voter.Weight, Admission: voter.Admission)) is null
+            && (voter.Quorum is not { } quorum || (quorum.Last.IsEmpty && AreVotesOf(quorum.Voters, quorum.Votes)
+                && (quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority))))
+        : call.Data.Holds<VoterAct>(act => AreVotesOf(act.Nodes, act.Votes)
+            && (act.Proposal is null || Objection(new ProposeVote(0, act.Proposal)) is null));
+
+    private static bool AreVotesOf(NodeSet nodes, IReadOnlyList<int> votes) =>
+        votes.Count == 0 || (votes.Count == nodes.Count && votes.All(each => each >= 0));
 }

@@ -11,6 +11,8 @@ public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan
 {
     /// <summary>The protocol level since which members understand it.</summary>
     internal const int Level = 3;
+
+    internal override bool IsPlausible => Length > TimeSpan.Zero && Length.Ticks < long.MaxValue / 4;
 }
 
 /// <summary>The sender is in the same view, and passes on nothing of the receiver before the lease ends.</summary>

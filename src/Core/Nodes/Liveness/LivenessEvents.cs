@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -96,6 +97,9 @@ public sealed partial record Heartbeat(
     internal bool JudgesAs(Heartbeat other) =>
         Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow
         && HasStalled == other.HasStalled;
+
+    internal override bool IsPlausible => Incarnations.IsPlausible(Incarnation)
+        && ViewId.FromPacked(Math.Max(Beacon, Generation?.Number ?? 0)).Epoch < ViewId.EpochLimit;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>

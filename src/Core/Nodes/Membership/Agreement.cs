@@ -237,6 +237,11 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return true;
     }
 
+    /// <summary>Whether it has the id of the promised view, and is not what was proposed.</summary>
+    public bool Contradicts(View view) =>
+        view.Id == promise.View && view.Id != state.View?.Id && view.IncarnationOf(state.Self) == state.Incarnation
+        && (view.Nodes != _promised || view.Level != promise.Level || !(_named - _promised).Contains(view.Remotes));
+
     /// <summary>
     /// Only the proposal that this node promised last may become its view: anything else is late or not for it.
     /// </summary>
@@ -273,6 +278,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
+        yielding |= state.Complaints.Yielding;
         var view = proposal.ToView(
             state.Self, yielding, state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
 

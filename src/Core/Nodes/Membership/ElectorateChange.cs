@@ -74,6 +74,9 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
             case VoteGranted vote when vote.View == _view?.Id:
                 HasWon |= _quorum?.Claim?.Identities is [var only] && only == vote.Identity;
                 break;
+            case ElectorateMessage message when IsOutOfRole(input.From, message):
+                effects.Reject(input.From, message);
+                break;
             case VoterReady ready when ready.View == _view?.Id:
                 _proposer?.OnReady(input.From, ready, effects);
                 break;
@@ -111,6 +114,14 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
             effects.After(options.Window, new ShrinkDue(_view.Id));
     }
+
+    private bool IsOutOfRole(NodeId from, ElectorateMessage message) => _view is { } view && message switch
+    {
+        VoterReady ready => ready.View == view.Id && !view.Contains(from),
+        ElectorateProposed proposed => proposed.View == view.Id && from != view.Coordinator,
+        ElectorateCommitted done => done.View == view.Id && from != view.Coordinator,
+        _ => false,
+    };
 
     private void OnProposed(ElectorateProposed proposed, Effects effects)
     {

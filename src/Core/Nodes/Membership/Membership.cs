@@ -22,7 +22,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Messages =
         [
             Propose.Wire, Accept.Wire, Reject.Wire, Install.Wire, Renew.Wire, Withdraw.Wire, VoterReady.Wire,
-            ElectorateProposed.Wire, ElectorateCommitted.Wire,
+            ElectorateProposed.Wire, ElectorateCommitted.Wire, PeerAccused.Wire,
         ],
         Records = [PromiseRecord.Wire, LevelRecord.Wire, PairRecord.Wire, ElectorateRecord.Wire],
         Hears =
@@ -30,7 +30,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
             typeof(NodesDismissed), typeof(LogCaughtUp), typeof(TakeoverBegun), typeof(WitnessSeen),
-            typeof(VoteGranted), typeof(PeerDiffers),
+            typeof(VoteGranted), typeof(PeerDiffers), typeof(PeerMisbehaved),
         ],
         Raises =
         [
@@ -61,7 +61,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
 
     public View? View => _state.View;
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<string> Warnings => _state.Complaints.Warnings.Concat(LevelWarnings);
+
+    private IEnumerable<string> LevelWarnings =>
         View is { } view && view.Level < _state.Speaks.Newest && view.Nodes != _state.Configured
             ?
             [
@@ -116,6 +118,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case PeerStuck stuck:
                 // Its link has dropped what it had, as when contact is lost.
                 _state.IsSpent |= View?.Contains(stuck.Node) == true;
+                return true;
+            case PeerMisbehaved wrong:
+                _state.Complaints.Take(input.Now, wrong, effects);
                 return true;
             case RemotesWanted wanted:
                 _state.Take(wanted);
@@ -207,9 +212,15 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return false;
             case Reject reject:
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
+            case Install install when _agreement.Contradicts(install.View):
+                effects.Reject(input.From, install);
+                return false;
             case Install install:
                 if (!_agreement.OnInstall(install.View, effects)) return false;
                 _grace.Forget();
+                return true;
+            case PeerAccused accused:
+                _state.Complaints.Take(input.Now, input.From, accused, effects);
                 return true;
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);
@@ -269,6 +280,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private void Consider(Instant now, Effects effects)
     {
         if (_state.IsListeningOrDeparted) return;
+        _state.Complaints.Review(now, effects);
         Refuse(_agreement.Overdue(now), now, effects);
         var group = _state.Group(now, effects, out var isLeftOver);
         _state.Tell(_promise.Level, effects);

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -30,6 +31,9 @@ public sealed partial record Propose(
                 named += new NodeId((byte)i);
         return named;
     }
+
+    internal override bool IsPlausible => Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(life => life > 0)
+        && Lives.All(Incarnations.IsPlausible);
 }
 
 /// <summary>
@@ -83,11 +87,16 @@ public sealed partial record Accept(
         out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
         out bool IsNew, out int Level, out ulong Before) =>
         (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _) = this;
+
+    internal override bool IsPlausible => Born <= Epoch && LastSeen.All(Incarnations.IsPlausible);
 }
 
 /// <summary>"I have promised a newer epoch": the proposer tries again above it.</summary>
 [Wire(3, 2)]
-public sealed partial record Reject(ulong Epoch, ulong Promised) : Message;
+public sealed partial record Reject(ulong Epoch, ulong Promised) : Message
+{
+    internal override bool IsPlausible => Promised < ViewId.EpochLimit;
+}
 
 /// <summary>"Nothing comes of the proposal that you accepted": its members need not wait for the view.</summary>
 [Wire(3, 5)]
@@ -102,7 +111,10 @@ public sealed partial record Renew(ulong View) : Message;
 
 /// <summary>"All have accepted: this is the view."</summary>
 [Wire(3, 3)]
-public sealed partial record Install(View View) : Message;
+public sealed partial record Install(View View) : Message
+{
+    internal override bool IsPlausible => View.IsPlausible;
+}
 
 /// <summary>
 /// What a node may not forget: the newest epoch that it promised, whose, and for each node the newest life with

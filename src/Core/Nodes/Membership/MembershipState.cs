@@ -78,6 +78,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public Refusals Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
+    public Complaints Complaints => field ??= new(this);
+
     /// <summary>The nodes that a fence device is cutting off.</summary>
     public NodeSet Barred { get; set; }
 
@@ -101,7 +103,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public bool IsListeningOrDeparted => Phase is MembershipPhase.Listening or MembershipPhase.Departed;
 
-    private NodeSet Refused => Refusals.Nodes | KeptOut;
+    private NodeSet Refused => Refusals.Nodes | KeptOut | Complaints.Excluded;
+
+    /// <inheritdoc cref="IsOutdated"/>
+    public void Outdate() => IsOutdated |= View is not null;
 
     public void See(Connectivity connectivity)
     {

@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -13,6 +14,9 @@ public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<
     /// needs another view.
     /// </summary>
     public const ulong Spent = 1 << 7;
+
+    /// <summary>No epoch reaches it, because the token of a lock has 24 bits for the epoch.</summary>
+    internal const ulong EpochLimit = 1 << 24;
 
     /// <summary>The view before the first view. It has no members.</summary>
     public static ViewId None => default;
@@ -184,6 +188,11 @@ public sealed partial record View(
 
     /// <summary>It has members, each once: the first of them coordinates.</summary>
     public bool IsWellFormed() => Members.Count > 0 && Nodes.Count == Members.Count;
+
+    /// <inheritdoc cref="Message.IsPlausible"/>
+    internal bool IsPlausible => Id.Epoch < ViewId.EpochLimit && Contains(Id.Founder) && !Remotes.Overlaps(Nodes)
+        && _members.All(member => member.Incarnation > 0 && member.Born <= Id.Epoch)
+        && LastSeen.All(Incarnations.IsPlausible);
 
     private static NodeSet NodesOf(IReadOnlyList<Member> members)
     {

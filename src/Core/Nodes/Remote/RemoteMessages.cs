@@ -8,7 +8,10 @@ namespace Ocf.Nodes;
 /// (a-coordinator-that-loses-large-packets-keeps-its-remote-node).
 /// </remarks>
 [Wire(29, 0), Since(2)]
-public sealed partial record Attach(View View) : Message;
+public sealed partial record Attach(View View) : Message
+{
+    internal override bool IsPlausible => View.IsPlausible;
+}
 
 /// <summary>Time to repeat <see cref="Attach"/> to the remote nodes that have not taken this view.</summary>
 public sealed record AttachDue(ViewId View) : Alarm;

@@ -252,6 +252,7 @@ public sealed class Fencer : IFencing, IDescribed
 
     private void NoteRate(Instant now, NodeId node, Effects effects)
     {
+        if (!_configuration.AllNodes.Contains(node)) return;
         if (_off.View is not { } view || !_rate.Note(now, node, view.LastLifeOf(node))) return;
         Invariant.That(_rate.Unsteady.Contains(node));
         effects.After(FenceRate.Window, new SteadyDue(node));

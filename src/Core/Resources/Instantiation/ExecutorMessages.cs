@@ -39,6 +39,8 @@ public sealed partial record RunAction(
     /// Grows with each action of a view, and from each view with quorum to the next: no two of these have one epoch.
     /// </summary>
     public ulong Token => (View.Epoch << ActionBits) + (ulong)ActionId;
+
+    internal override bool IsPlausible => ActionId > 0;
 }
 
 /// <summary>The configuration has changed: actions up to that id which have not begun must not begin.</summary>
@@ -64,6 +66,8 @@ public sealed partial record ResourceReport(
     [Since(2)] ulong Heard = 0) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Status.IsPlausible;
 }
 
 /// <summary>
@@ -100,6 +104,8 @@ public sealed partial record NodeReport(
         (View, First, Statuses, Settings, _) = this;
 
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Statuses.All(each => each.Status.IsPlausible);
 }
 
 /// <summary>

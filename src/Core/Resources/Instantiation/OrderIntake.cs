@@ -20,6 +20,13 @@ internal sealed class OrderIntake(
             return;
         }
 
+        // Storage would refuse what is started with an older token.
+        if (action.Token <= resource.Token)
+        {
+            effects.Dispute(from, action);
+            return;
+        }
+
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {

@@ -122,6 +122,9 @@ public readonly partial record struct ResourceStatus(
     internal static string Shortened(string reason) => reason.Length <= MaxReason
         ? reason
         : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];
+
+    /// <inheritdoc cref="Message.IsPlausible"/>
+    internal bool IsPlausible => Demands <= OnFail.Restart || FailCount > 0;
 }
 
 /// <summary>The status of the resource with that id.</summary>

@@ -8,6 +8,8 @@ namespace Ocf.Resources;
 public sealed partial record OperatorStateChosen(ViewId View, OperatorState State) : Message
 {
     public override Channel Channel => Channel.Repeated;
+
+    internal override bool IsPlausible => State.IsPlausible;
 }
 
 /// <summary>The sender holds the operator state of that number, durably.</summary>

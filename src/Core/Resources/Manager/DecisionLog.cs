@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -93,4 +94,25 @@ internal sealed class DecisionLog(ManagerView view)
 
     private static ClusterEntry Entry(string key, OperatorState part) =>
         new(key, Convert.ToBase64String(part.Pack().Bytes.Span), 0);
+
+    /// <summary>Keeps out of the log what no node could read, now or after a restart.</summary>
+    internal sealed class Format : StateProcedure
+    {
+        internal override bool Owns(string key) => false;
+
+        internal override StateResult Call(StateEditor state, StateAction call) =>
+            throw new InvariantViolation("the decisions of operators are plain entries");
+
+        internal override bool Accepts(StateAction call) => false;
+
+        internal override bool Allows(StateAction write)
+        {
+            if (!ClusterEntry.IsDecision(write.Key)) return true;
+            if (write.Kind != StateActionKind.Set) return write is { Kind: StateActionKind.Remove, Key: not Head };
+            return Base64.IsValid(write.Value) && new Payload(Convert.FromBase64String(write.Value))
+                .Holds<OperatorState>(part => part.IsPlausible && (write.Key == Head
+                    ? part is { Overrides: [], Epoch: > 0 }
+                    : part.Overrides is [var only] && write.Key == Groups + only.Group));
+        }
+    }
 }

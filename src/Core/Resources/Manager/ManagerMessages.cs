@@ -24,6 +24,8 @@ public sealed partial record MemberReport(
         (View, Seen, Leaving, Operator, _, _) = this;
 
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Operator.IsPlausible;
 }
 
 /// <summary>

@@ -10,6 +10,9 @@ internal sealed class ReportIntake(
     {
         switch (input.Event)
         {
+            case Message report when IsOfFutureAction(input.From, report):
+                effects.Reject(input.From, report);
+                break;
             case NodeReport report when !view.IsHead:
                 picture.OnNodeReport(input.From, report, effects);
                 break;
@@ -47,4 +50,14 @@ internal sealed class ReportIntake(
                 break;
         }
     }
+
+    /// <summary>Such a report would end an action that is yet to come.</summary>
+    private bool IsOfFutureAction(NodeId from, Message message) => message switch
+    {
+        ResourceReport report =>
+            view.IsReportFor(from, report.View) && report.Status.ActionId > coordinator.Actions.LastActionId,
+        NodeReport report => view.IsReportFor(from, report.View)
+            && report.Statuses.Any(each => each.Status.ActionId > coordinator.Actions.LastActionId),
+        _ => false,
+    };
 }

@@ -136,7 +136,13 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     private void OnShared(NodeId from, TicketsShared shared, Effects effects)
     {
         Instant? askedAt = shared.Echo is { } echo ? new Instant(echo) : null;
-        Invariant.That(!(askedAt > _now)); // A view has one incarnation of this node, and so one clock.
+        // A view has one incarnation of this node, and so one clock.
+        if (askedAt > _now || askedAt?.Ticks < 0)
+        {
+            effects.Reject(from, shared);
+            return;
+        }
+
         foreach (var each in shared.Tickets)
         {
             // A member that was suspended must not bring an old lease back to its site.

@@ -15,6 +15,9 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
 
     public bool IsGrant => Site != "";
 
+    /// <summary>It leaves room for later terms.</summary>
+    public bool IsPlausible => Number < long.MaxValue;
+
     public bool Precedes(TicketTerm other) =>
         Number < other.Number || (Number == other.Number && string.CompareOrdinal(Site, other.Site) < 0);
 
@@ -47,7 +50,10 @@ internal sealed partial record TicketRequest(
     TimeSpan Reservation,
     TicketTerm Newest,
     TicketAction Action,
-    TicketTerm Term) : Message;
+    TicketTerm Term) : Message
+{
+    internal override bool IsPlausible => Newest.IsPlausible && Term.IsPlausible;
+}
 
 /// <summary>The state of a ticket at one arbiter, after the request.</summary>
 /// <param name="Holder">The site for which it is reserved; empty for none.</param>
@@ -66,7 +72,11 @@ internal sealed partial record TicketAnswer(
     bool IsAvailable,
     TimeSpan Quarantine,
     [Max(ArbitratedTicket.MaxName)] string Unseen,
-    [Max(ArbitratedTicket.MaxName)] string Differing) : Message;
+    [Max(ArbitratedTicket.MaxName)] string Differing) : Message
+{
+    internal override bool IsPlausible =>
+        Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxTime;
+}
 
 /// <summary>The arbiter does not serve that ticket to the sender.</summary>
 [Wire(42, 2), Since(ArbitratedTicket.Level)]
@@ -87,6 +97,9 @@ internal sealed partial record TicketsShared(
     [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<SharedTicket> Tickets) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible =>
+        Tickets.All(each => each.Term.IsPlausible && each.Remaining <= ArbitratedTicket.MaxTime);
 }
 
 /// <summary>What a node knows of one ticket.</summary>

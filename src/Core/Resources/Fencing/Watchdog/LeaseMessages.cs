@@ -44,6 +44,9 @@ public sealed partial record AbsenceReport(
     public const int Level = 3;
 
     public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Math.Max(WithoutLease.Ticks, PillAge.Ticks) < long.MaxValue / 4
+        && Math.Min(WithoutLease.Ticks, PillAge.Ticks) > long.MinValue / 4;
 }
 
 /// <summary>A lost node has been absent for another period.</summary>

@@ -91,6 +91,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case Started started:
                 OnStarted(started, effects);
                 break;
+            case LeaseGranted granted when granted.View == _decided?.View.Id && !_decided.View.Contains(input.From):
+                effects.Reject(input.From, granted);
+                break;
             case LeaseGranted granted when granted.View == _decided?.View.Id && granted.Number == _number:
                 OnGranted(input.From, effects);
                 break;

@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>Which member may send which message about the order of a view.</summary>
+internal static class OrderScreen
+{
+    public static ViewId ViewOf(Message message) => message switch
+    {
+        ItemsOrdered batch => batch.View,
+        OrderConfirmed confirmed => confirmed.View,
+        TurnGiven given => given.View,
+        OrderStable stable => stable.View,
+        EndsWanted wanted => wanted.View,
+        OrderEnds ends => ends.View,
+        EndsPlanned planned => planned.View,
+        ItemsWanted wanted => wanted.View,
+        ItemsAgain again => again.View,
+        OrderEnded ended => ended.View,
+        OrderBegins begins => begins.View,
+        _ => ViewId.None,
+    };
+
+    public static bool MaySend(NodeId from, Message message, NodeId to, View view) =>
+        view.Contains(from) && message switch
+        {
+            ItemsOrdered batch => AreAllOf(from, view.IncarnationOf(from), batch.Items),
+            TurnGiven or OrderStable or EndsWanted or EndsPlanned or OrderBegins => from == view.Coordinator,
+            OrderConfirmed or OrderEnded => to == view.Coordinator,
+            _ => true,
+        };
+
+    private static bool AreAllOf(NodeId node, ulong life, IReadOnlyList<GroupItem> items)
+    {
+        for (var i = 0; i < items.Count; i++)
+            if (items[i].From.Node != node || items[i].From.Life != life)
+                return false;
+        return true;
+    }
+}

@@ -1,0 +1,42 @@
+using System.Buffers.Text;
+using System.Globalization;
+
+namespace Ocf.Groups;
+
+/// <summary>What every command of a correct node is like, in any state. The state machine relies on it.</summary>
+internal static class CommandRules
+{
+    /// <param name="hasCaller">False for a command of the leader's own.</param>
+    public static bool Allow(StateCommand command, bool hasCaller, StateMachine machine)
+    {
+        if (command.CountBytes() > StateLimits.Command) return false;
+        if (command is { Session: not null, MaxSessions: 0 }) return false;
+        if (command.IsDecision && command is not { Conditions.Count: 0, Once: "" }) return false;
+        for (var i = 0; i < command.Actions.Count; i++)
+        {
+            var action = command.Actions[i];
+            var endsLife = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
+            if (endsLife ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine)) return false;
+        }
+
+        return true;
+    }
+
+    private static bool Allow(StateAction action, StateCommand command, StateMachine machine)
+    {
+        var owner = machine.OwnerOf(action.Key);
+        if (action.IsCall) return command.Actions.Count == 1 && owner?.Accepts(action) != false;
+        // The command is judged before its first action, so no other action may change what these depend on.
+        if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsAlone(action.Key, command)) return false;
+        return owner is null && machine.Allows(action) && action.Type switch
+        {
+            StateType.Integer =>
+                long.TryParse(action.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _),
+            StateType.Bytes => action.Kind != StateActionKind.Add && Base64.IsValid(action.Value),
+            _ => action.Kind != StateActionKind.Add,
+        };
+    }
+
+    private static bool IsAlone(string key, StateCommand command) =>
+        command.Actions.Count(each => each.Key == key) == 1;
+}

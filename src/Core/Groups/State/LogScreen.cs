@@ -1,0 +1,80 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Checks each message about the log before its handler runs. What gets into a log is applied by every member, and
+/// again after each restart, so the leader checks each command, and each follower checks it again.
+/// </summary>
+internal sealed class LogScreen(
+    NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
+{
+    /// <returns>False if the message is dropped.</returns>
+    public bool Admits(NodeId from, Message message, Effects effects)
+    {
+        if (member.View is not { } view || ViewOf(message) != view.Id) return true;
+        if (!view.Contains(from) || !IsSound(from, message, view)) effects.Reject(from, message);
+        else if (!Fits(from, message)) effects.Dispute(from, message);
+        else return true;
+        return false;
+    }
+
+    private static ViewId ViewOf(Message message) => message switch
+    {
+        EntriesGiven given => given.View,
+        EntriesKept kept => kept.View,
+        CommandGiven given => given.View,
+        NewestWanted wanted => wanted.View,
+        NewestIs newest => newest.View,
+        LogReport report => report.View,
+        LogLed led => led.View,
+        SnapshotOffered offered => offered.View,
+        PieceWanted wanted => wanted.View,
+        PieceGiven given => given.View,
+        _ => ViewId.None,
+    };
+
+    /// <summary>What the sender alone answers for.</summary>
+    private bool IsSound(NodeId from, Message message, View view) => message switch
+    {
+        EntriesGiven given => given.Entries.All(entry => IsSound(entry, view)),
+        EntriesKept kept => member.Leading?.HasAskedFor(kept) != false,
+        CommandGiven given => CommandRules.Allow(given.Command, hasCaller: true, machine),
+        LogLed led => from == view.Coordinator && view.Contains(led.Leader),
+        _ => true,
+    };
+
+    private bool IsSound(LogEntry entry, View view) =>
+        CommandRules.Allow(entry.Command, entry.Caller is not null, machine)
+        && (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller
+            || caller.Life == view.IncarnationOf(caller.Node));
+
+    /// <summary>A faulty coordinator can name two leaders, or one whose log is too short.</summary>
+    private bool Fits(NodeId from, Message message) => message switch
+    {
+        EntriesGiven given => MayLead(from) && Continues(given) && given.Entries.All(entry => IsKnown(entry.Caller)),
+        SnapshotOffered { Head: var head } => MayLead(from) && head.Callers.All(caller => IsKnown(caller))
+            && (head.At.Position <= machine.At.Position || head.At.Term >= machine.At.Term),
+        PieceGiven => from == member.Leader,
+        NewestIs newest => from == member.Leader && requests.HasNumbered(newest.Number),
+        _ => true,
+    };
+
+    private bool MayLead(NodeId from) => from == (member.Leader ?? from);
+
+    /// <summary>A request of this incarnation gets into a log only after this node has sent it.</summary>
+    private bool IsKnown(ProgramCall? caller) =>
+        caller is not { } call || call.Node != self || call.Life != requests.Life || requests.HasGiven(call.Number);
+
+    /// <summary>The entries begin within this log, and replace nothing that is committed.</summary>
+    private bool Continues(EntriesGiven given)
+    {
+        var first = log.Snapshot.At.Position;
+        if (given.Previous.Position >= first && !log.Contains(given.Previous)) return false;
+        foreach (var entry in given.Entries)
+            if (entry.At.Position >= first && entry.At.Position <= member.Agreed && !log.Contains(entry.At))
+                return false;
+        return true;
+    }
+}

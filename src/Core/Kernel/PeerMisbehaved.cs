@@ -1,0 +1,20 @@
+namespace Ocf.Kernel;
+
+/// <summary>
+/// A peer has sent what no correct node sends, and the message was dropped before it changed anything. Every component
+/// may raise it without declaring it. Membership decides what follows.
+/// </summary>
+/// <param name="IsSenderAtFault">No third node can have misled the sender, or this node.</param>
+internal sealed record PeerMisbehaved(NodeId Node, Message Message, bool IsSenderAtFault) : Event;
+
+/// <summary>What a handler calls in the place of an assertion on what it has received.</summary>
+internal static class PeerReporting
+{
+    /// <summary>Drops a message that is wrong whatever other nodes have sent.</summary>
+    public static void Reject(this Effects effects, NodeId from, Message message) =>
+        effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: true));
+
+    /// <summary>Drops a message that contradicts what this node holds. A third node may be the cause.</summary>
+    public static void Dispute(this Effects effects, NodeId from, Message message) =>
+        effects.Raise(new PeerMisbehaved(from, message, IsSenderAtFault: false));
+}

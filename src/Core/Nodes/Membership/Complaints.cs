@@ -1,0 +1,152 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>The sender has dropped a message of that incarnation which no correct node sends.</summary>
+[Wire(3, 20), Since(PeerAccused.Level)]
+internal sealed partial record PeerAccused(NodeId Node, ulong Incarnation) : Message
+{
+    public const int Level = 4;
+}
+
+/// <summary>
+/// What follows when a message of a peer was dropped (<see cref="PeerMisbehaved"/>). The layers above may wait for that
+/// message, so they begin anew in another view. The peer is refused only if two nodes have found it at fault: to a
+/// faulty node its healthy peers look faulty, and its word alone must not get them fenced.
+/// </summary>
+internal sealed class Complaints(MembershipState state)
+{
+    private const int MaxDoublings = 5;
+
+    /// <summary>How long after the last dropped message a complaint is forgotten.</summary>
+    private static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long an incarnation is refused. Fencing usually ends it sooner.</summary>
+    private static readonly TimeSpan Exclusion = TimeSpan.FromMinutes(1);
+
+    private readonly List<Complaint> _open = [];
+    private Instant _renewFrom;
+    private int _renewals;
+    private bool _isRenewalWanted;
+
+    public IEnumerable<string> Warnings =>
+        _open.Select(each => each.Last).OfType<PeerMisbehaved>().Select(last => Describe(last, state.Configuration));
+
+    /// <summary>
+    /// Some messages go only to the coordinator. If another view has not helped, this node lets the next member
+    /// coordinate, which can be the second witness.
+    /// </summary>
+    public NodeSet Yielding => _renewals > 1 && state.View is { Level: >= PeerAccused.Level, Members.Count: > 2 }
+        && _open.Exists(each => each.Witnesses == NodeSet.Of(state.Self))
+            ? NodeSet.Of(state.Self)
+            : NodeSet.Empty;
+
+    /// <summary>None while the others need them: a faulty member does less harm than the loss of quorum.</summary>
+    public NodeSet Excluded
+    {
+        get
+        {
+            if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } picture }) return NodeSet.Empty;
+            var nodes = NodeSet.Empty;
+            foreach (var each in _open)
+                if (each.ExcludedUntil is not null && each.Incarnation == state.LifeOf(each.Node))
+                    nodes += each.Node;
+            return state.Contacts.HaveMostVotes((view.Nodes & picture.Reachable) - nodes) ? nodes : NodeSet.Empty;
+        }
+    }
+
+    /// <summary>A sentence about the receiver, without its subject.</summary>
+    public static string Describe(PeerMisbehaved wrong, ClusterConfiguration configuration) =>
+        $"has dropped an invalid {wrong.Message.GetType().Name} message of {configuration.NameOf(wrong.Node)}: if this "
+        + "recurs, run 'ocf report', then restart the node that the warnings have in common; if it goes on, stop that "
+        + "node, move its data directory away and start it again";
+
+    public void Take(Instant now, PeerMisbehaved wrong, Effects effects)
+    {
+        var complaint = Open(now, wrong.Node, effects);
+        complaint.Last = wrong;
+        _isRenewalWanted = true;
+        if (!wrong.IsSenderAtFault || now < complaint.AccuseFrom) return;
+        complaint.AccuseFrom = now + state.Timing.Heartbeat;
+        if (state.View is { Level: >= PeerAccused.Level } view)
+            effects.Send(view.Nodes - state.Self - wrong.Node, new PeerAccused(wrong.Node, complaint.Incarnation));
+        AddWitness(now, complaint, state.Self, effects);
+    }
+
+    public void Take(Instant now, NodeId from, PeerAccused accused, Effects effects)
+    {
+        if (state.View?.Contains(from) != true || accused.Node == from || accused.Node == state.Self) return;
+        if (accused.Incarnation > 0 && accused.Incarnation == state.LifeOf(accused.Node))
+            AddWitness(now, Open(now, accused.Node, effects), from, effects);
+    }
+
+    /// <summary>Asks for a view ever more seldom: a peer that goes on must not keep the others from working.</summary>
+    public void Review(Instant now, Effects effects)
+    {
+        if (_open.Count == 0) return;
+        if (_isRenewalWanted && now >= _renewFrom && state.Phase == MembershipPhase.Stable)
+        {
+            var pause = new TimeSpan(state.Timing.Consensus.Ticks << Math.Min(_renewals++, MaxDoublings));
+            (_isRenewalWanted, _renewFrom) = (false, now + pause);
+            state.Outdate();
+            effects.After(pause, LookDue.Instance);
+        }
+
+        for (var i = _open.Count - 1; i >= 0; i--)
+        {
+            var each = _open[i];
+            if (now >= each.ExcludedUntil) each.ExcludedUntil = null;
+            var hasRestarted = each.Incarnation != state.LifeOf(each.Node);
+            if (now >= each.Until || (hasRestarted && !_isRenewalWanted)) _open.RemoveAt(i);
+            else if (now >= each.AlarmAt) Arm(now, each, effects);
+        }
+
+        if (_open.Count == 0) _renewals = 0;
+    }
+
+    private Complaint Open(Instant now, NodeId node, Effects effects)
+    {
+        _open.RemoveAll(each => each.Node == node && each.Incarnation != state.LifeOf(node));
+        var complaint = _open.Find(each => each.Node == node);
+        if (complaint is null) _open.Add(complaint = new Complaint(node, state.LifeOf(node)));
+        complaint.Until = now + Memory;
+        if (now >= complaint.AlarmAt) Arm(now, complaint, effects);
+        return complaint;
+    }
+
+    private static void Arm(Instant now, Complaint complaint, Effects effects)
+    {
+        complaint.AlarmAt = complaint.Until;
+        effects.After(complaint.Until - now, LookDue.Instance);
+    }
+
+    private static void AddWitness(Instant now, Complaint complaint, NodeId witness, Effects effects)
+    {
+        complaint.Witnesses += witness;
+        if (complaint.Witnesses.Count < 2 || complaint.ExcludedUntil is not null) return;
+        complaint.ExcludedUntil = now + Exclusion;
+        effects.After(Exclusion, LookDue.Instance);
+    }
+
+    private sealed class Complaint(NodeId node, ulong incarnation)
+    {
+        public NodeId Node => node;
+
+        public ulong Incarnation => incarnation;
+
+        /// <summary>Null if only other nodes have complained.</summary>
+        public PeerMisbehaved? Last { get; set; }
+
+        /// <summary>The nodes that have found it at fault.</summary>
+        public NodeSet Witnesses { get; set; }
+
+        public Instant? ExcludedUntil { get; set; }
+
+        public Instant AccuseFrom { get; set; }
+
+        public Instant Until { get; set; }
+
+        public Instant AlarmAt { get; set; }
+    }
+}
