@@ -67,11 +67,13 @@ public static class LabLimits
         Act.BreakDisk => "it needs a block device of its own for each node, and the kernel's device mapper to break it",
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
-        Act.OtherSites => "a lab has one cluster",
+        Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,
     };
 
     private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario) =>
-        verb is FailWitness fail ? [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)] : verb.Needs.Select(WhyNot);
+        verb is FailWitness fail ? [LabWitnesses.WhyNot(fail.Fault, scenario.Cluster)]
+        : verb is Reconfigure { Change.Tickets: not null } ? [WhyNot(Act.OtherSites)]
+        : verb.Needs.Select(WhyNot);
 }

@@ -149,6 +149,7 @@ internal static class ArbiterCommand
             output.WriteLine($"  connected:   {string.Join(", ", nodes)}");
             output.WriteLine($"  last vote:   {cluster.Vote?.ToString() ?? "none"}");
             foreach (var ticket in cluster.Tickets) output.WriteLine($"  ticket:      {ticket}");
+            foreach (var warning in cluster.Warnings ?? []) output.WriteLine($"  warning:     {warning}");
         }
     }
 }

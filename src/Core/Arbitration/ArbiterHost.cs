@@ -60,6 +60,9 @@ internal sealed class ArbiterHost
 
     public IEnumerable<TicketRecord> TicketsOf(string site) => _tickets.StatusAt(_ports.Now, site);
 
+    /// <summary>The tickets that this site holds, and for which a copy of it asks.</summary>
+    public IEnumerable<string> ContestedTicketsOf(string site) => _tickets.ContestedAt(_ports.Now, site);
+
     public void OnRequest(ArbiterCaller caller, Message request, object call)
     {
         if (_held.Count == MaxHeld)

@@ -34,6 +34,9 @@ internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Pa
 {
     /// <summary>With its length and checksum a sector fits the 512 bytes that a disk writes atomically.</summary>
     public const int MaxSectorBytes = 496;
+
+    /// <summary>In place of the write, the disk gets a new identity, which empties all its sectors at once.</summary>
+    public bool Erases { get; init; }
 }
 
 /// <param name="Identity">The random number that the disk got when it was initialised; zero if the call failed.</param>

@@ -9,8 +9,10 @@ internal sealed record ArbiterStatus(string Fingerprint, string Address, int Por
 
 /// <param name="Fingerprints">Two while the cluster replaces its key.</param>
 /// <param name="Vote">The newest grant that the arbiter keeps; null if there is none.</param>
+/// <param name="Warnings">About other clusters that use its name and key; null from a running arbiter of 0.2.0.</param>
 internal sealed record AdmittedCluster(
-    string Name, string[] Fingerprints, ConnectedNode[] Connected, GrantedVote? Vote, ReservedTicket[] Tickets);
+    string Name, string[] Fingerprints, ConnectedNode[] Connected, GrantedVote? Vote, ReservedTicket[] Tickets,
+    string[]? Warnings = null);
 
 internal sealed record ConnectedNode(int Number, string Address);
 

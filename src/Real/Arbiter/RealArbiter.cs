@@ -14,7 +14,10 @@ namespace Ocf.Real;
 internal sealed class RealArbiter : IArbiterPorts, IDisposable
 {
     /// <summary>A cluster file may name one arbiter in two ways. A further connection closes the oldest.</summary>
-    public const int MaxConnectionsPerNode = 2;
+    public const int MaxConnectionsPerAddress = 2;
+
+    /// <summary>Copies of a node connect from other addresses, and must not displace the original.</summary>
+    public const int MaxConnectionsPerNode = MaxConnectionsPerAddress * VoteService.MaxHistories;
 
     private readonly Lock _lock = new();
     private readonly List<Peer> _peers = [];
@@ -55,8 +58,10 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             CloseUnadmitted(hello.Cluster);
             var caller = new ArbiterCaller(hello.Cluster, hello.Node);
             _peers.Add(peer = new Peer(connection, caller, proved, address));
-            if (_peers.FindAll(each => each.Caller == caller) is { Count: > MaxConnectionsPerNode } own)
-                Close(own[0], "the node has connected again");
+            var own = _peers.FindAll(each => each.Caller == caller);
+            if (own.FindAll(each => each.Address == address) is { Count: > MaxConnectionsPerAddress } same)
+                Close(same[0], "the node has connected again");
+            else if (own.Count > MaxConnectionsPerNode) Close(own[0], "too many machines connect as this node");
         });
         return peer;
     }
@@ -133,7 +138,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
                        : null
                    select new AdmittedCluster(
                        name, _admissions.KeysOf(name), [.. nodes[name].Distinct()], vote,
-                       [.. _host.TicketsOf(name).Select(ReservedTicket.Of)]),
+                       [.. _host.TicketsOf(name).Select(ReservedTicket.Of)],
+                       [.. WarningsOf(name, served.GetValueOrDefault(name))]),
             ];
         }
     }
@@ -150,6 +156,17 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         if (record is ArbiterVotesRecord { Ledger.Newest: var grant } votes
             && GrantedVote.Of(grant.View, grant.Members) is { } vote)
             log.Notice("quorum", $"{votes.Cluster}: the vote goes to {vote}");
+    }
+
+    private IEnumerable<string> WarningsOf(string name, ServedCluster? served)
+    {
+        if (served is { Others: > 0 })
+            yield return $"{served.Others + 1} clusters or generations use this name, as after a restore; "
+                + "their votes are kept apart";
+        foreach (var node in served?.Copies ?? NodeSet.Empty)
+            yield return $"two machines run as node {node.Index}; the one that started later gets no vote, so stop it";
+        foreach (var ticket in _host.ContestedTicketsOf(name))
+            yield return $"a clone or a restored backup of this site asks for {ticket}, and is refused for now";
     }
 
     private void Fail(Exception fault) => _failed.TrySetException(fault);

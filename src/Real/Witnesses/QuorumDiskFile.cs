@@ -30,6 +30,8 @@ internal sealed class QuorumDiskFile(string path, string cluster)
     /// <summary>A read that overlaps another node's write may return a mix of both versions.</summary>
     private const int MaxReads = 3;
 
+    private byte[] Header => Encoding.UTF8.GetBytes(Magic + cluster);
+
     /// <summary>Gives an empty device a header. Never writes to one with other data.</summary>
     /// <param name="replaces">Whether an existing quorum disk may be erased.</param>
     public void Initialise(bool replaces)
@@ -40,13 +42,12 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         if (ReadHeader(file) is not { } header) CheckEmpty(file, length);
         else if (!replaces)
             throw new IOException($"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
-        var content = Encoding.UTF8.GetBytes(Magic + cluster);
         // A running node must not see the erased blocks under either identity before all are erased.
-        Write(file, 0, 0, content);
+        Write(file, 0, 0, Header);
         using var zeros = new AlignedBlocks(NodeSet.Capacity);
         zeros.Bytes.Clear();
         RandomAccess.Write(file, zeros.Bytes, Block);
-        Write(file, 0, (ulong)Random.Shared.NextInt64(1, long.MaxValue), content);
+        Write(file, 0, NewIdentity(), Header);
     }
 
     /// <inheritdoc cref="QuorumDiskCall"/>
@@ -54,7 +55,8 @@ internal sealed class QuorumDiskFile(string path, string cluster)
     {
         using var file = DirectFile.Open(path);
         var identity = ReadIdentity(file);
-        if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
+        if (call.Identity == identity && call.Erases) Write(file, 0, identity = NewIdentity(), Header);
+        else if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
         using var blocks = new AlignedBlocks(NodeSet.Capacity);
         Read(file, blocks.Bytes, Block);
         var sectors = new Payload[NodeSet.Capacity];
@@ -64,6 +66,8 @@ internal sealed class QuorumDiskFile(string path, string cluster)
             ? new QuorumDiskReply(call.Id, identity, sectors)
             : throw new IOException($"{path} has just been initialised again");
     }
+
+    private static ulong NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
     private static (ulong Identity, byte[] Content)? Parse(ReadOnlySpan<byte> block)
     {

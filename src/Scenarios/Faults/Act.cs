@@ -43,6 +43,9 @@ internal enum Act
     /// <summary>Act at the other sites of the arbitrated tickets.</summary>
     OtherSites,
 
+    /// <summary>Run a copy of the cluster that reaches its witnesses.</summary>
+    CopyCluster,
+
     /// <summary>Have an agent's action fail, hang, lie or take long.</summary>
     BreakAgent,
 

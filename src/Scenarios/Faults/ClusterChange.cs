@@ -38,6 +38,9 @@ public sealed record ClusterChange
     /// <summary>Replaces all quorum options; null leaves them.</summary>
     internal QuorumOptions? Quorum { get; init; }
 
+    /// <summary>Replaces the arbitrated tickets; null leaves them.</summary>
+    internal IReadOnlyList<ArbitratedTicket>? Tickets { get; init; }
+
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
@@ -85,6 +88,7 @@ public sealed record ClusterChange
         return Without(Absent, cluster with
         {
             Quorum = QuorumOf(cluster),
+            ArbitratedTickets = Tickets ?? cluster.ArbitratedTickets,
             Nodes = NodesOf(cluster),
             Timing = Token == default
                 ? cluster.Timing

@@ -76,6 +76,9 @@ internal interface IActs
     /// <summary>Returns how to end it.</summary>
     Action AtOtherSites(RivalAct act);
 
+    /// <summary>Returns how to switch the copy off.</summary>
+    Action CopyCluster(CopyKind how);
+
     /// <summary>Has the agent of a resource go wrong; gives back how to end that.</summary>
     Action BreakAgent(NodeSet nodes, AgentFault fault);
 

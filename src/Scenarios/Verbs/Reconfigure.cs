@@ -52,6 +52,10 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           quorum:
             type: object
             description: Replaces the cluster's quorum, with the same keys. An empty mapping leaves only the majority.
+          tickets:
+            type: array
+            description: Replaces the cluster's tickets, with the same keys. The other sites keep theirs.
+            items: {type: object}
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,
@@ -91,6 +95,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
         if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);
+        if (Change.Tickets is { } all) text.Add("tickets", TicketsText.Write(all) ?? new YamlSequence(default, []));
         return text.Mapping;
     }
 
@@ -144,6 +149,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         };
         if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
         if (given.Take("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
+        if (given.Take("tickets") is { } tickets)
+            change = change with { Tickets = new TicketsText(values, reading.Cluster, false).Read(tickets) };
         given.Finish();
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.Error(

@@ -53,6 +53,7 @@ public static class StandardVerbs
         LeaveCluster.Word,
         Revoke.Word,
         OtherSite.Word,
+        CopyCluster.Word,
         FenceByOperator.Word,
         FenceConfirm.Word,
         HealthReport.Word,

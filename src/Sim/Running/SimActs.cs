@@ -140,6 +140,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public Action AtOtherSites(RivalAct act) => world.Sites?.Do(act) ?? (() => { });
 
+    public Action CopyCluster(CopyKind how) => ClusterCopy.Start(world, how) + world.Sites?.Copy();
+
     public int LifeOf(NodeId node) => Machine(node).Life;
 
     public bool IsWell(NodeId node) => Machine(node).IsWell;

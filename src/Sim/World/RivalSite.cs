@@ -7,9 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Another site of one ticket, as one process around the real <see cref="TicketClient"/>. MODEL: it is as dangerous as
-/// the assumptions allow. It starts its resources at once, needs all of <c>acquire-after</c> to stop them after an
-/// expiry, and has the slowest permitted clock.
+/// Another site of one ticket, or a copy of this one, as one process around the real <see cref="TicketClient"/>. MODEL:
+/// it is as dangerous as the assumptions allow. It starts its resources at once, needs all of <c>acquire-after</c> to
+/// stop them after an expiry, and has the slowest permitted clock. Other sites name no lessee, like release 0.2.0.
 /// </summary>
 internal sealed class RivalSite(World world, string name, ArbitratedTicket ticket) : IRivalSite
 {
@@ -20,14 +20,14 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
     // The commands of a planned move: whether each is a grant.
     private readonly Queue<bool> _commands = new();
-    private TicketClient _client = new(name, ticket);
+    private TicketClient _client = NewClient(world, name, ticket);
     private TicketChange? _change;
     private int _attempts;
     private Instant _stoppedAt;
     private Instant _timerAt;
     private long _lastCall;
 
-    public string Name => name;
+    public string Name => name == world.Configuration.Name ? $"a copy of {name}" : name;
 
     public string Ticket => ticket.Id;
 
@@ -51,7 +51,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
             _faults.Add(act);
         }
 
-        if (act == RivalAct.Crash) (_client, _change, _stoppedAt) = (new TicketClient(name, ticket), null, default);
+        if (act == RivalAct.Crash) (_client, _change, _stoppedAt) = (NewClient(world, name, ticket), null, default);
         Advance();
     }
 
@@ -69,7 +69,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         {
             IsActive = !IsActive;
             world.Truth.Changed |= Aspect.Resources;
-            world.Tell(null, new Told("other-site", $"{name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
+            world.Tell(null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
         }
 
         if (_faults.Contains(RivalAct.Crash)) return;
@@ -82,6 +82,9 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         if (next > now && next != _timerAt)
             world.Witnesses.After(_clock.WhenShows((_timerAt = next).Ticks) - world.Simulation.Now, Advance);
     }
+
+    private static TicketClient NewClient(World world, string name, ArbitratedTicket ticket) =>
+        new(name, ticket, name == world.Configuration.Name ? world.Witnesses.NewIdentity() : 0);
 
     /// <summary>The operator repeats a command at each poll until it is done.</summary>
     private void AdvanceCommands()

@@ -15,7 +15,22 @@ internal sealed class SimQuorumDisk(World world, string path)
     private Payload[] _sectors = [];
     private NodeSet _writing;
 
-    public void Wipe() => (_identity, _sectors) = (world.Witnesses.NewIdentity(), []);
+    /// <summary>A copy of the cluster that still runs has written to it since it was last erased.</summary>
+    public bool IsUsedByCopy { get; set; }
+
+    public void Wipe() => (_identity, _sectors, IsUsedByCopy) = (world.Witnesses.NewIdentity(), [], false);
+
+    public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call)
+    {
+        if (call.Identity == _identity)
+        {
+            Store(node, call);
+            if (!IsUsedByCopy) world.Witnesses.OnTakenByCopy();
+            IsUsedByCopy = true;
+        }
+
+        return new QuorumDiskReply(call.Id, _identity, [.. _sectors]);
+    }
 
     public void Ask(QuorumDiskCall call, WitnessExchange exchange)
     {
@@ -33,16 +48,26 @@ internal sealed class SimQuorumDisk(World world, string path)
     private static void Fail(QuorumDiskCall call, WitnessExchange exchange, string fault = "input/output error") =>
         exchange.Reply(TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, 0, [], fault));
 
+    private void Store(NodeId node, QuorumDiskCall call)
+    {
+        if (call.Erases)
+        {
+            Wipe();
+            world.Tell(null, new Told("witness", $"the witness {path} is erased for another cluster or generation"));
+            return;
+        }
+
+        NodeSet.Of(node).MakeRoomIn(ref _sectors);
+        _sectors[node.Index] = call.Sector;
+        if (QuorumDisk.Decode(call.Sector) is { } sector) world.Witnesses.OnWritten(path, sector.Register.Ledger);
+    }
+
     private void Write(QuorumDiskCall call, WitnessExchange exchange)
     {
         var (witnesses, node) = (world.Witnesses, exchange.Node);
         _writing -= node;
         if (call.Identity == _identity && !Has(WitnessFaultKind.Cut) && !Has(WitnessFaultKind.Down))
-        {
-            NodeSet.Of(node).MakeRoomIn(ref _sectors);
-            _sectors[node.Index] = call.Sector;
-            if (QuorumDisk.Decode(call.Sector) is { } sector) witnesses.OnWritten(path, sector.Register.Ledger);
-        }
+            Store(node, call);
 
         if (Has(WitnessFaultKind.Cut)) exchange.StartTimer();
         else if (Has(WitnessFaultKind.Down) || Has(WitnessFaultKind.CrashOnWrite)) Fail(call, exchange);

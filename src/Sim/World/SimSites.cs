@@ -54,8 +54,22 @@ internal sealed class SimSites : ITicketTruth
     /// <summary>Returns how to end it.</summary>
     public Action Do(RivalAct act)
     {
-        var rivals = act == RivalAct.Take ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals;
+        var rivals = act == RivalAct.Take ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
         foreach (var rival in rivals) rival.Begin(act);
         return () => rivals.ForEach(rival => rival.End(act));
+    }
+
+    /// <summary>A copy of this site asks for each ticket. Returns how to switch it off.</summary>
+    public Action Copy()
+    {
+        var cluster = _world.Configuration;
+        var copies = cluster.ArbitratedTickets.Select(each => new RivalSite(_world, cluster.Name, each)).ToList();
+        _rivals.AddRange(copies);
+        foreach (var copy in copies) copy.Advance();
+        return () =>
+        {
+            foreach (var copy in copies) copy.Begin(RivalAct.Crash);
+            _rivals.RemoveAll(copies.Contains);
+        };
     }
 }

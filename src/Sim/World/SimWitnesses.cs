@@ -24,6 +24,9 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     public List<WitnessGrant> Grants { get; } = [];
 
+    /// <summary>Those of restored copies, whose votes are not the cluster's.</summary>
+    public List<ulong> CopiedGenerations { get; } = [];
+
     public Dice Dice => _dice ??= new Dice(world.Choices, "witness", "all");
 
     public SimArbiter Arbiter(string host) =>
@@ -42,8 +45,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
             ? IsHealthy(device.Arbiter.Host) && !world.Network.Cables.Unplugged.Contains(node)
             : quorum.Disk is { Devices: var paths } && 2 * paths.Count(IsHealthy) > paths.Count;
 
-        bool IsHealthy(string name) =>
-            !_faults.Exists(fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(name, node));
+        bool IsHealthy(string name) => _disks.GetValueOrDefault(name) is not { IsUsedByCopy: true }
+            && !_faults.Exists(fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(name, node));
     }
 
     /// <summary>Returns how to end the fault.</summary>
@@ -68,6 +71,22 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         };
     }
 
+    /// <summary>For the cluster that is a loss of the disk, which lasts as long as the copy.</summary>
+    public void OnTakenByCopy()
+    {
+        OnFaultChanged();
+        WipedAt = FaultyAt;
+    }
+
+    public void OnCopyEnded()
+    {
+        foreach (var disk in _disks.Values.Where(each => each.IsUsedByCopy))
+        {
+            disk.IsUsedByCopy = false;
+            OnTakenByCopy();
+        }
+    }
+
     public bool Has(WitnessFaultKind how, string name, NodeId? node = null) => Find(how, name, node) is not null;
 
     public bool FailsHeuristics(NodeId node) =>
@@ -83,6 +102,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public void OnWritten(string name, GrantLedger ledger)
     {
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
+        if (CopiedGenerations.Contains(ledger.Generation)) return;
         Grants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
         world.Tell(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));

@@ -137,6 +137,7 @@ internal sealed class World : IHostObserver
         Configuration = edited with
         {
             Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing, Quorum = agreed.Quorum,
+            ArbitratedTickets = agreed.ArbitratedTickets,
         };
     }
 

@@ -30,9 +30,9 @@ internal static class QuorumMutants
             "sum += Weigh(zones, child, members, votesOf);",
             "sum += Weigh(zones, child, members, votesOf) is var weight && weight == 0 && ON ? 1 : weight;",
             "A zone that is split evenly counts for each half.") { Breaks = Safety, Needs = Sets("nodes.n1.zone") },
-        new("an-arbiter-forgets-its-votes", "ffsplit", "Nodes/Witness/VoteService.cs",
-            "if (verdict.Outcome == VoteOutcome.Granted) ledger",
-            "if (verdict.Outcome == VoteOutcome.Granted && (terms.PrefersLarger || !ON)) ledger",
+        new("an-arbiter-forgets-its-votes", "ffsplit", "Nodes/Witness/ServedHistory.cs",
+            "if (verdict.Outcome == VoteOutcome.Granted) next",
+            "if (verdict.Outcome == VoteOutcome.Granted && (poll.Terms.PrefersLarger || !ON)) next",
             "The arbiter votes for the best half that it sees, whichever had the vote before.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "ffsplit") },
         new("the-last-node-needs-no-history", "lms", "Nodes/Witness/VoteContest.cs",

@@ -37,6 +37,13 @@ public sealed class QuorumDiskTests : IDisposable
         var erased = Exchange(disk, 1, first, 4);
         Assert.NotEqual(first, erased.Identity);
         Assert.Empty(ContentOf(erased));
+
+        Exchange(disk, 1, erased.Identity, 5);
+        var erasure = new QuorumDiskCall(1, Device, first, default, TimeSpan.Zero) { Erases = true };
+        Assert.Equal([5], ContentOf(disk.Exchange(default, erasure)));
+        var taken = disk.Exchange(default, erasure with { Identity = erased.Identity });
+        Assert.NotEqual(erased.Identity, taken.Identity);
+        Assert.Empty(ContentOf(taken));
     }
 
     [Fact]

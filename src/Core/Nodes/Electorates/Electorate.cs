@@ -14,6 +14,9 @@ namespace Ocf.Nodes;
 /// <param name="TieBreaker">The node whose half wins a tie; empty without <c>auto-tie-breaker</c>.</param>
 /// <param name="Shrinks">The voters follow the members: <c>last-man-standing</c>.</param>
 /// <param name="Identity">That of the witness's store; zero until one is enrolled.</param>
+/// <param name="Address">
+/// Where that store is. A view may need its vote when the cluster file already names another witness.
+/// </param>
 [Wire, Since(Electorate.Level)]
 public sealed partial record Electorate(
     NodeSet Voters,
@@ -23,15 +26,30 @@ public sealed partial record Electorate(
     NodeSet TieBreaker = default,
     bool Shrinks = false,
     WitnessScope Witness = WitnessScope.None,
-    ulong Identity = 0)
+    ulong Identity = 0,
+    [Since(Electorate.AddressLevel), Max(WitnessAddress.MaxBytes)] string Address = "")
 {
     internal const int Level = 3;
+    internal const int AddressLevel = 4;
     internal const int MaxNameBytes = 64;
+
+    /// <summary>With the fields of protocol level 3.</summary>
+    public Electorate(
+        NodeSet Voters, IReadOnlyList<int> Votes, IReadOnlyList<NodeSet> Zones, string PlugIn, NodeSet TieBreaker,
+        bool Shrinks, WitnessScope Witness, ulong Identity)
+        : this(Voters, Votes, Zones, PlugIn, TieBreaker, Shrinks, Witness, Identity, "")
+    {
+    }
 
     /// <summary>It has no rule but the majority, and stands for whatever votes a view is judged by.</summary>
     internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
     private bool BreaksTies => PlugIn != "" || !TieBreaker.IsEmpty || Witness != WitnessScope.None;
+
+    public void Deconstruct(
+        out NodeSet Voters, out IReadOnlyList<int> Votes, out IReadOnlyList<NodeSet> Zones, out string PlugIn,
+        out NodeSet TieBreaker, out bool Shrinks, out WitnessScope Witness, out ulong Identity) =>
+        (Voters, Votes, Zones, PlugIn, TieBreaker, Shrinks, Witness, Identity, _) = this;
 
     /// <summary>What the file asks for in a view of these members, before any shrinking or enrolment.</summary>
     internal static Electorate Of(ClusterConfiguration cluster, NodeSet members)
@@ -97,6 +115,7 @@ public sealed partial record Electorate(
     {
         Voters = Shrinks ? Voters & (last.Voters | members) : Voters,
         Identity = Witness == WitnessScope.None ? 0 : last.Identity,
+        Address = Witness == WitnessScope.None ? "" : last.Address,
     };
 
     /// <summary>Two voters without a tie-breaker survive no loss, so a third stays: it can only help.</summary>

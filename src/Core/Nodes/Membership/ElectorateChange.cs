@@ -135,7 +135,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private void SendReady(uint attempt, Effects effects)
     {
         Invariant.That(_view is not null);
-        _ready = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded);
+        _ready = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded, _witness.Address);
         effects.Send(_view.Coordinator, _ready);
     }
 

@@ -11,10 +11,12 @@ internal abstract record ElectorateMessage : Message
 /// <summary>To the coordinator: the sender's log has caught up. Sent again whenever a field changes.</summary>
 /// <param name="Attempt">The number of the last attempt of this view that it has stored.</param>
 /// <param name="Identity">That of the witness's store which it reaches; zero for none.</param>
-/// <param name="IsDegraded">It reaches only a majority of the quorum disks.</param>
+/// <param name="IsDegraded">It reaches only a majority of the quorum disks, whose tags are the identity.</param>
+/// <param name="Address">See <see cref="Electorate.Address"/>.</param>
 [Wire(3, 6), Since(Electorate.Level)]
-internal sealed partial record VoterReady(ViewId View, uint Attempt, ulong Identity, bool IsDegraded)
-    : ElectorateMessage;
+internal sealed partial record VoterReady(
+    ViewId View, uint Attempt, ulong Identity, bool IsDegraded,
+    [Since(Electorate.AddressLevel), Max(WitnessAddress.MaxBytes)] string Address = "") : ElectorateMessage;
 
 /// <summary>The coordinator asks all members to store an attempt.</summary>
 [Wire(3, 7), Since(Electorate.Level)]

@@ -30,8 +30,7 @@ internal sealed class ElectorateProposer(View view)
     {
         var reaching = NodeSet.Empty;
         foreach (var node in view.Nodes)
-            if (enrolled != 0 && _reports[node.Index] is { } report
-                && (report.Identity == enrolled || report.IsDegraded))
+            if (enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled))
                 reaching += node;
         if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
     }
@@ -40,12 +39,36 @@ internal sealed class ElectorateProposer(View view)
     {
         if (_isUnderWay || !_awaited.IsEmpty || quorum.Target is not { } wanted) return;
         if (_mayShrink) wanted = wanted.ShrunkTo(view.Nodes);
-
-        // Members that reach different stores would enrol them by turns.
-        var seen = _reports.Select(report => report?.Identity ?? 0).Where(each => each != 0).Distinct().ToArray();
-        if (wanted.Witness != WitnessScope.None && seen is [var identity]) wanted = wanted with { Identity = identity };
+        if (wanted.Witness != WitnessScope.None) wanted = Enrol(wanted, history.Newest);
         if (wanted.Decide(view.Nodes, cluster).IsLost || history.NextTowards(wanted) is not { } next) return;
         (_isUnderWay, _awaited) = (true, view.Nodes);
         effects.Send(view.Nodes, new ElectorateProposed(view.Id, ++_attempt, next));
+    }
+
+    /// <summary>Release 0.2.0 does not name the quorum disks that a degraded node reaches.</summary>
+    private static bool Reaches(VoterReady report, ulong enrolled) => report.IsDegraded
+        ? report.Identity == 0 || DiskTags.AreMajority(DiskTags.In(report.Identity), enrolled)
+        : report.Identity == enrolled;
+
+    /// <summary>
+    /// Where no member reaches all quorum disks, those that some member reaches are enrolled. A disk that has only
+    /// failed stays enrolled, so that it counts at once when it returns.
+    /// </summary>
+    private Electorate Enrol(Electorate wanted, Electorate last)
+    {
+        var seen = _reports.OfType<VoterReady>().Where(report => report.Identity != 0).ToArray();
+        if (seen.Any(report => !report.IsDegraded)) seen = [.. seen.Where(report => !report.IsDegraded)];
+        if (seen is not [var first, ..]) return wanted;
+
+        // Members that reach different stores would enrol them by turns.
+        var identity = seen.All(report => report.Identity == first.Identity) ? first.Identity : 0;
+        if (first.IsDegraded)
+        {
+            var tags = seen.SelectMany(report => DiskTags.In(report.Identity)).ToArray();
+            identity = tags.All(DiskTags.In(last.Identity).Contains) ? last.Identity : DiskTags.Join(tags);
+        }
+
+        var address = view.Level >= Electorate.AddressLevel ? first.Address : "";
+        return identity == 0 ? wanted : wanted with { Identity = identity, Address = address };
     }
 }

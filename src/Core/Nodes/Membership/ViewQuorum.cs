@@ -52,7 +52,7 @@ internal sealed class ViewQuorum
     public VoteWanted? Claim => Ruling.Outcome == QuorumOutcome.NeedsWitness
         ? new VoteWanted(
             _view.Id, [.. Undecided.Select(each => each.Electorate.Identity).Distinct()],
-            ViewId.FromPacked(_given.Known), _given.Keepers)
+            ViewId.FromPacked(_given.Known), _given.Keepers) { InForce = InForce }
         : null;
 
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
@@ -76,7 +76,9 @@ internal sealed class ViewQuorum
     {
         var attempt = new ElectorateAttempt(_view.Id.Packed, 0, established);
         var history = new ElectorateHistory([attempt], _given.History.Informed).EstablishedBy(Members);
-        var enrolled = Target is null ? null : Target with { Identity = established.Identity };
+        var enrolled = Target is null
+            ? null
+            : Target with { Identity = established.Identity, Address = established.Address };
         var target = established == enrolled || established == enrolled?.ShrunkTo(Members) ? established : Target;
         return Of(_view, _given with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
     }

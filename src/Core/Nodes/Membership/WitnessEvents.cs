@@ -10,7 +10,11 @@ namespace Ocf.Nodes;
 /// The newest view in which one of the members has caught up with the log; not older than the enrolment of the stores.
 /// </param>
 /// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
-internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, ViewId Known, NodeSet Keepers) : Event;
+internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, ViewId Known, NodeSet Keepers) : Event
+{
+    /// <summary>The electorates in force, which know where those stores are.</summary>
+    public IReadOnlyList<Electorate> InForce { get; init; } = [];
+}
 
 /// <summary>That store has given its vote to the present view. Raised once on every member.</summary>
 internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
@@ -23,8 +27,9 @@ internal sealed record VoteMissed(ViewId View) : Event;
 
 /// <summary>The store that the cluster could enrol has changed.</summary>
 /// <param name="Identity">Zero while this node reaches none.</param>
-/// <param name="IsDegraded">It reaches enough quorum disks for a vote, but not all, as enrolment needs.</param>
-internal sealed record WitnessSeen(ulong Identity, bool IsDegraded = false) : Event;
+/// <param name="IsDegraded">It reaches enough quorum disks for a vote, but not all.</param>
+/// <param name="Address">See <see cref="Electorate.Address"/>.</param>
+internal sealed record WitnessSeen(ulong Identity, bool IsDegraded = false, string Address = "") : Event;
 
 /// <summary>For the log: what the status reports about the witness now; empty for nothing.</summary>
 internal sealed record WitnessWarningChanged(string Warning) : Event;

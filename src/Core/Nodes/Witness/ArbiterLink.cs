@@ -7,28 +7,54 @@ namespace Ocf.Nodes;
 /// <summary>Polls an arbiter. Polls overlap, so that a long round trip does not make this node look dead.</summary>
 internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCall) : IWitnessLink
 {
-    // Earlier calls have been overtaken, or went to another arbiter.
-    private long _newestReply = nextCall();
+    // The calls of this link that are neither answered nor overtaken. Each gets a reply.
+    private readonly List<long> _calls = [];
+    private VoteVerdict? _verdict;
     private string _fault = "";
 
     public string Name => $"the arbiter {arbiter.Host}";
 
-    public ulong Identity { get; private set; }
+    public ulong Identity => _verdict?.Identity ?? 0;
 
-    public bool IsReached => Identity != 0;
+    public bool IsReached => _verdict is { Outcome: not VoteOutcome.Full };
 
-    public IEnumerable<string> Warnings => _fault == "" ? [] : [$"does not reach {Name}: {_fault}"];
+    public bool IsDegraded => false;
 
-    public bool Serves(ulong identity) => IsReached && identity == Identity;
+    public IEnumerable<string> Warnings => _fault != "" ? [$"does not reach {Name}: {_fault}"] : _verdict switch
+    {
+        { Outcome: VoteOutcome.Copy } =>
+            [$"gets no vote from {Name}, which takes it for a clone of a node that runs elsewhere; stop one of them"],
+        { Namesakes: Namesakes.Copy } =>
+            [$"shares {Name} with a clone of a node, which gets no vote; 'ocf arbiter status' shows its address"],
+        { Namesakes: Namesakes.OtherCluster } =>
+        [
+            $"shares {Name} with another cluster of this name, such as a restored backup, and each has votes of its "
+            + "own; 'ocf arbiter status' shows the addresses",
+        ],
+        _ => [],
+    };
 
-    public void Poll(Instant now, VotePoll poll, Effects effects) =>
-        effects.Ask(new ArbiterCall(nextCall(), arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
+    public bool Serves(ulong identity) => identity != 0 && identity == Identity;
+
+    public void Poll(Instant now, VotePoll poll, Effects effects)
+    {
+        // An arbiter of release 0.2.0 shuts the original cluster out as soon as a restored one reports quorum.
+        if (_verdict is null or { Namesakes: Namesakes.Unknown }
+            && poll.Report is { State: PartitionState.Quorate, Generation: not 0, Provenance.Parent: null })
+            poll = poll with { Report = poll.Report with { State = PartitionState.Inquorate } };
+        poll = poll with
+        {
+            Rival = _verdict?.Rival ?? 0, WasSuperseded = _verdict?.Outcome == VoteOutcome.OlderGeneration,
+        };
+        _calls.Add(nextCall());
+        effects.Ask(new ArbiterCall(_calls[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
+    }
 
     public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)
     {
-        if (reply is not ArbiterReply answered || reply.Id < _newestReply) return null;
-        var verdict = answered.Answer as VoteVerdict;
-        (_newestReply, _fault, Identity) = (reply.Id, answered.Fault, verdict?.Identity ?? 0);
-        return verdict;
+        if (reply is not ArbiterReply answered || !_calls.Contains(reply.Id)) return null;
+        _calls.RemoveAll(call => call <= reply.Id);
+        _fault = answered.Fault;
+        return _verdict = answered.Answer as VoteVerdict;
     }
 }

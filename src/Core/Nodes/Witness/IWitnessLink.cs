@@ -14,6 +14,9 @@ internal interface IWitnessLink
     /// <summary>Whether it answers well enough to vote.</summary>
     bool IsReached { get; }
 
+    /// <summary>It can vote, but a part of it does not answer.</summary>
+    bool IsDegraded { get; }
+
     IEnumerable<string> Warnings { get; }
 
     /// <summary>Whether it could vote as that enrolled store now.</summary>

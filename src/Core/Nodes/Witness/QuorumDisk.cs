@@ -6,21 +6,28 @@ namespace Ocf.Nodes;
 /// <summary>One device of <see cref="QuorumDisks"/>, with at most one call under way.</summary>
 internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
 {
-    /// <summary>The tags of three devices make one identity.</summary>
-    public const int TagBits = 21;
-    public const ulong TagMask = (1UL << TagBits) - 1;
-
     private readonly WireWriter _writer = new();
+    private DiskTenancy _tenancy = new(self);
     private ulong _identity;
     private long _call;
+    private bool _isWriting;
     private Instant _askedAt;
+    private Instant _readAt;
 
     public string Path => path;
 
-    /// <summary>Tells it from other devices, and from itself before it was initialised again; zero if unread.</summary>
-    public ulong Tag => _identity == 0 ? 0 : _identity % TagMask + 1;
+    /// <summary>
+    /// Tells it from other devices, and from itself before it was initialised again; zero if unread, or another's.
+    /// </summary>
+    public ulong Tag => _tenancy.Tenant is Tenant.Unsure or Tenant.Own ? DiskTags.OfDevice(_identity) : 0;
 
-    /// <summary>Why the last call has failed; empty if it has not.</summary>
+    /// <summary>The device is in use under another path, so this one only reads.</summary>
+    public bool IsTwin { get; set; }
+
+    /// <summary>The sector of this node may still be in use by another process.</summary>
+    public bool IsWatched => _tenancy.Tenant == Tenant.Unsure;
+
+    /// <summary>Why the last call has failed, or the disk is not used; otherwise empty.</summary>
     public string Fault { get; private set; } = "";
 
     public bool IsReached => _identity != 0 && Fault == "";
@@ -56,12 +63,19 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         _writer.Clear();
         Codec.Encode(new QuorumSector(beat, poll.Report, Wanted), _writer);
         Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
+
+        // While this node was silent, another tenant may have come.
+        var mayWrite = now - _readAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs)
+            && !poll.Report.IsAnonymous && !IsTwin;
+        var erases = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
+        _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
+        var (identity, sector) = (_isWriting || erases ? _identity : 0, new Payload(_writer.Written.ToArray()));
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
-        effects.Ask(new QuorumDiskCall(_call, path, _identity, new Payload(_writer.Written.ToArray()), timeout));
+        effects.Ask(new QuorumDiskCall(_call, path, identity, sector, timeout) { Erases = erases });
     }
 
     /// <summary>False if the reply is for another device.</summary>
-    public bool OnReply(Instant now, QuorumDiskReply reply)
+    public bool OnReply(Instant now, QuorumDiskReply reply, VotePoll poll)
     {
         if (reply.Id != _call) return false;
         (_call, Fault) = (0, reply.Fault);
@@ -71,9 +85,21 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
                 Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init --force'";
         if (Fault != "") return true;
 
-        (Sectors, RoundTrip) = (sectors, now - _askedAt);
+        if (reply.Identity != _identity) (_identity, _tenancy, _isWriting) = (reply.Identity, new(self), false);
+        _tenancy.OnRead(now, sectors, poll);
+        (Sectors, RoundTrip, _readAt) = (Tag == 0 ? [] : sectors, now - _askedAt, now);
+        Fault = _tenancy.Tenant switch
+        {
+            Tenant.Foreign => "another cluster of this name, or another generation, has written it; this cluster takes "
+                + "it over when it has quorum and the other is stopped, but a restore drill needs a disk of its own",
+            Tenant.Original => "another machine writes to it as this node; one of the two is a clone, so stop it",
+            _ => "",
+        };
+        if (_isWriting) return true;
+
         // Nothing was written. What earlier incarnations have accepted here must stay.
-        if (reply.Identity != _identity) (_identity, Wanted, IsDue) = (reply.Identity, Stored, true);
+        Wanted = Stored;
+        IsDue |= _tenancy.Tenant == Tenant.Own && !poll.Report.IsAnonymous && !IsTwin;
         return true;
     }
 }

@@ -11,35 +11,45 @@ namespace Ocf.Nodes;
 internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<string> paths, Func<long> nextCall)
     : IWitnessLink
 {
-    private readonly QuorumDisk[] _devices = [.. paths.Select(path => new QuorumDisk(self, path, nextCall))];
+    // The configured devices, and then the former ones whose vote the view needs.
+    private readonly List<QuorumDisk> _devices = [.. paths.Select(path => new QuorumDisk(self, path, nextCall))];
     private readonly VoteContest _contest = new();
     private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
 
     // Above the beats of earlier incarnations, even on a disk that has lost them.
     private ulong _beat = incarnation << 24;
-    private ulong _generation;
     private VotePoll? _poll;
     private Attempt? _attempt;
     private Instant _notBefore;
 
     public string Name => "the quorum disk";
 
-    /// <summary>The tags of all devices, so a claim can tell which of them were enrolled.</summary>
-    public ulong Identity => _devices.All(device => device.IsReached) && !HasTwins
-        ? _devices.Select(device => device.Tag).Order().Aggregate((all, tag) => all << QuorumDisk.TagBits | tag)
+    /// <summary>The tags of the devices that work, once each has answered or failed.</summary>
+    public ulong Identity => IsReached && !HasTwins && Configured.All(each => each.IsReached || each.Fault != "")
+        ? DiskTags.Join(Configured.Where(each => each.IsReached).Select(each => each.Tag))
         : 0;
 
-    public bool IsReached => 2 * _devices.Count(device => device.IsReached) > _devices.Length;
+    public bool IsReached => 2 * Configured.Count(device => device.IsReached) > paths.Count;
+
+    public bool IsDegraded => IsReached && (HasTwins || !Configured.All(device => device.IsReached));
 
     public IEnumerable<string> Warnings => _devices.Where(device => device.Fault != "")
         .Select(device => $"cannot use the quorum disk {device.Path}: {device.Fault}")
         .Concat(HasTwins ? ["finds the same quorum disk under two paths; name each disk once"] : []);
 
-    private bool HasTwins => _devices.Any(one => one.Tag != 0 && _devices.Count(other => other.Tag == one.Tag) > 1);
+    private IEnumerable<QuorumDisk> Configured => _devices.Take(paths.Count);
 
-    public bool Serves(ulong identity) => AreMajority(
-        _devices.Where(each => each.IsReached && TagsOf(identity).Contains(each.Tag)).DistinctBy(each => each.Tag),
-        identity);
+    private bool HasTwins => Configured.Any(one => one.Tag != 0 && Configured.Count(each => each.Tag == one.Tag) > 1);
+
+    public bool Serves(ulong identity) => AreMajority(Configured.Where(each => each.IsReached), identity);
+
+    /// <summary>Uses these devices too. The sets may overlap, and a sector must have one writer.</summary>
+    public void Include(IReadOnlyList<string> former)
+    {
+        _devices.RemoveAll(device => !paths.Contains(device.Path) && !former.Contains(device.Path));
+        foreach (var path in former.Where(path => !_devices.Exists(device => device.Path == path)))
+            _devices.Add(new QuorumDisk(self, path, nextCall));
+    }
 
     public void Poll(Instant now, VotePoll poll, Effects effects)
     {
@@ -61,7 +71,9 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         VoteVerdict? verdict = null;
         foreach (var device in _devices)
         {
-            if (!device.OnReply(now, read) || !device.IsReached) continue;
+            if (!device.OnReply(now, read, poll) || !device.IsReached) continue;
+            device.IsTwin = _devices.Exists(other => other != device && !other.IsTwin && other.Tag == device.Tag);
+            if (poll.Report.IsAnonymous) continue;
             NoteReports(now, device, poll);
             verdict = Advance(now, poll);
         }
@@ -77,13 +89,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
         _peers[node.Index].IgnoredUntil = until;
     }
 
-    private static IEnumerable<ulong> TagsOf(ulong identity)
-    {
-        for (; identity != 0; identity >>= QuorumDisk.TagBits) yield return identity & QuorumDisk.TagMask;
-    }
-
     private static bool AreMajority(IEnumerable<QuorumDisk> devices, ulong identity) =>
-        2 * devices.Count() > TagsOf(identity).Count();
+        DiskTags.AreMajority(devices.Select(device => device.Tag), identity);
 
     private static IEnumerable<VoteRegister> RegistersOn(QuorumDisk[] devices) =>
         devices.SelectMany(device => device.Sectors).OfType<QuorumSector>().Select(sector => sector.Register);
@@ -103,7 +110,6 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
             if (sector is null || sector.Beat <= _peers[index].Beat) continue;
             _peers[index].Beat = sector.Beat;
             var report = sector.Report;
-            if (report.State == PartitionState.Quorate) _generation = Math.Max(_generation, report.Generation);
             if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
             else if (now >= _peers[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
         }
@@ -112,19 +118,20 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
     }
 
     private GrantLedger LedgerOn(QuorumDisk[] devices, ulong identity) =>
-        (RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
-            ?? GrantLedger.Empty).In(_generation);
+        RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
+            ?? GrantLedger.Empty;
 
     private VoteVerdict? Advance(Instant now, VotePoll poll)
     {
         var report = poll.Report;
         var identity = report.Claim?.Identity ?? Identity;
-        if (report.Claim is not { } claim) return LedgerOn(_devices, identity).Check(report, identity);
+        if (report.Claim is not { } claim) return LedgerOn([.. _devices], identity).Check(report, identity);
 
-        var tags = TagsOf(identity);
-        var devices = _devices.Where(each => tags.Contains(each.Tag)).DistinctBy(each => each.Tag).ToArray();
+        var devices = _devices.Where(each => !each.IsTwin && DiskTags.In(identity).Contains(each.Tag)).ToArray();
         if (!AreMajority(devices, identity))
-            return Identity == 0 ? null : new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled);
+            return _devices.TrueForAll(each => each.IsReached)
+                ? new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled)
+                : null;
 
         var highest = RegistersOn(devices).Select(each => each.Promised).DefaultIfEmpty().Max();
         if (highest > _attempt?.Ballot)
@@ -152,7 +159,8 @@ internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<
             return verdict;
         }
 
-        if (now < _notBefore) return verdict with { Outcome = VoteOutcome.Deferred };
+        if (now < _notBefore || !AreMajority(devices.Where(device => !device.IsWatched), identity))
+            return verdict with { Outcome = VoteOutcome.Deferred };
         _attempt ??= new Attempt(BallotAbove(Math.Max(highest, devices.Max(each => each.Wanted.Promised))));
         var isPromised = AreMajority(devices.Where(device => device.Stored.Promised == _attempt.Ballot), identity);
         if (isPromised) _attempt = _attempt with { Proposal = ledger.With(report) };

@@ -3,65 +3,110 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>One cluster in the status of an arbiter.</summary>
+/// <summary>The name of one cluster in the status of an arbiter.</summary>
 /// <param name="GrantedTo">The members of the last view that has got the vote; empty if none has.</param>
+/// <param name="Others">How many further clusters or generations poll under that name.</param>
+/// <param name="Copies">The nodes of which a clone polls.</param>
 internal sealed record ServedCluster(
-    string Name, ulong Identity, NodeSet Connected, ViewId GrantedView, NodeSet GrantedTo);
+    string Name, ulong Identity, NodeSet Connected, ViewId GrantedView, NodeSet GrantedTo, int Others, NodeSet Copies);
 
 /// <summary>
-/// The votes of an arbiter (paper 4.2.4). Each cluster has one record of bounded size, which is written only when the
-/// cluster first polls, gets a vote or has been recovered.
+/// The votes of an arbiter (paper 4.2.4). A name and a key are no identity: a restored backup and a reinstalled cluster
+/// have them too. So each history under a name has one record of bounded size, which is written only when it first
+/// polls, has quorum, gets a vote or is superseded.
 /// </summary>
 internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 {
     public const int MaxClusters = 256;
 
-    private readonly SortedDictionary<string, (ArbiterVotesRecord Record, VoteContest Contest)> _clusters =
-        new(StringComparer.Ordinal);
+    /// <summary>Under one name. To forget one is safe, because it then has to enrol again.</summary>
+    public const int MaxHistories = 8;
+
+    private readonly SortedDictionary<string, List<ServedHistory>> _clusters = new(StringComparer.Ordinal);
 
     public void Start(Instant now, IReadOnlyList<Record> records)
     {
-        foreach (var record in records.OfType<ArbiterVotesRecord>())
-            _clusters.Add(record.Cluster, (record, new VoteContest()));
+        foreach (var named in records.OfType<ArbiterVotesRecord>().GroupBy(each => each.Cluster))
+            _clusters.Add(named.Key, [.. named.Select(each => new ServedHistory(now, each))]);
     }
 
     public Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects)
     {
-        if (request is not VotePoll(var report, var terms)) return null;
-        var isNew = !_clusters.TryGetValue(caller.Cluster, out var cluster);
-        if (isNew && _clusters.Count >= MaxClusters) return new VoteVerdict(report.View, 0, VoteOutcome.Full);
-        if (isNew) cluster = (new ArbiterVotesRecord(caller.Cluster, newIdentity(), GrantLedger.Empty), new());
+        if (request is not VotePoll poll) return null;
+        if (!poll.Report.Members.Contains(caller.Node)) poll = poll with { Report = poll.Report with { Claim = null } };
+        var (report, all) = (poll.Report, _clusters.GetValueOrDefault(caller.Cluster) ?? []);
+        var history = all.Find(each => each.Record.Identity == report.Claim?.Identity);
+        if (history is null && report.Provenance is { IsAwaited: true })
+        {
+            var outcome = report.IsAnonymous ? VoteOutcome.Noted : VoteOutcome.NotEnrolled;
+            return new VoteVerdict(report.View, 0, outcome, Namesakes: Namesakes.None);
+        }
 
-        var (record, contest) = cluster;
-        if (!report.Members.Contains(caller.Node)) report = report with { Claim = null };
-        var ledger = report.State == PartitionState.Quorate ? record.Ledger.In(report.Generation) : record.Ledger;
-        contest.OnReport(now, caller.Node, report, terms);
-        var verdict = contest.Judge(now, caller.Node, ledger, record.Identity, terms);
-        if (verdict.Outcome == VoteOutcome.Granted) ledger = ledger.With(report);
-        if (!isNew && ledger == record.Ledger) return verdict;
+        history ??= all.Where(each => each.Has(report)).MaxBy(each => each.Record.Owner == report.Cluster)
+            ?? Add(now, caller.Cluster, all, poll, effects);
+        if (history is null) return new VoteVerdict(report.View, 0, VoteOutcome.Full, Namesakes: Namesakes.None);
 
-        record = record with { Ledger = ledger };
-        _clusters[caller.Cluster] = (record, contest);
-        effects.Write(record);
-        return verdict;
+        var wasNew = history.Record.Standing == VoteStanding.New;
+        var verdict = history.Answer(now, caller.Node, poll, effects);
+        if (wasNew && history.Record.Standing == VoteStanding.Served)
+            foreach (var other in all.Where(each => each != history))
+                other.OnFounded(report, effects);
+        return verdict with
+        {
+            Namesakes = !history.CopiesAt(now).IsEmpty ? Namesakes.Copy
+                : all.Exists(each => each != history && IsActive(each, now)) ? Namesakes.OtherCluster
+                : Namesakes.None,
+        };
     }
 
     public void Forget(string cluster, Effects effects)
     {
-        if (_clusters.Remove(cluster, out var known))
-            effects.Delete(new RecordRange(known.Record.Tag, known.Record.Key, known.Record.Key));
+        if (!_clusters.Remove(cluster, out var all)) return;
+        foreach (var history in all) Delete(history, effects);
     }
 
     public void OnDisconnected(ArbiterCaller caller)
     {
-        if (_clusters.TryGetValue(caller.Cluster, out var cluster)) cluster.Contest.OnDisconnected(caller.Node);
+        foreach (var history in _clusters.GetValueOrDefault(caller.Cluster) ?? []) history.OnDisconnected(caller.Node);
     }
 
     public IReadOnlyList<ServedCluster> StatusAt(Instant now) =>
     [
-        .. from cluster in _clusters.Values
-           let grant = cluster.Record.Ledger.Newest
+        .. from all in _clusters.Values
+           let shown = all.Find(each => IsActive(each, now))
+               ?? all.OrderBy(each => (!each.IsSuperseded, each.HeardAt)).Last()
+           let grant = shown.Record.Ledger.Newest
            select new ServedCluster(
-               cluster.Record.Cluster, cluster.Record.Identity, cluster.Contest.LiveAt(now), grant.View, grant.Members),
+               shown.Record.Cluster, shown.Record.Identity, shown.LiveAt(now), grant.View, grant.Members,
+               all.Count(each => each != shown && !each.LiveAt(now).IsEmpty),
+               all.Aggregate(NodeSet.Empty, (copies, each) => copies | each.CopiesAt(now))),
     ];
+
+    private static bool IsActive(ServedHistory history, Instant now) =>
+        !history.IsSuperseded && !history.LiveAt(now).IsEmpty;
+
+    private static void Delete(ServedHistory history, Effects effects) =>
+        effects.Delete(new RecordRange(history.Record.Tag, history.Record.Key, history.Record.Key));
+
+    /// <returns>Null if there is no room. A history that still polls never makes room.</returns>
+    private ServedHistory? Add(Instant now, string name, List<ServedHistory> all, VotePoll poll, Effects effects)
+    {
+        if (all.Count == 0 && _clusters.Count >= MaxClusters) return null;
+        if (all.Count >= MaxHistories)
+        {
+            var silent = all.Where(each => now - each.HeardAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
+            if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.HeardAt)) is not { } unused)
+                return null;
+            all.Remove(unused);
+            Delete(unused, effects);
+        }
+
+        var report = poll.Report;
+        var record = new ArbiterVotesRecord(
+            name, newIdentity(), new GrantLedger(report.Generation, []), report.Cluster,
+            report.Provenance is { IsOriginal: true }, VoteStanding.New);
+        effects.Write(record);
+        (_clusters[name] = all).Add(new ServedHistory(now, record));
+        return all[^1];
+    }
 }

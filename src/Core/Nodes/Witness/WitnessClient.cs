@@ -18,7 +18,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Hears =
         [
             typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
-            typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged),
+            typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged), typeof(ClusterIdentified),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
@@ -28,15 +28,19 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     // For this view, and for later ones whose Install they have overtaken.
     private readonly List<VoteRelayed> _votes = [];
     private WitnessOptions? _options;
-    private IWitnessLink? _link;
     private View? _view;
     private bool _isQuorate;
     private Instant? _missedAt;
+    private Instant? _wantedSince;
     private VoteWanted? _wanted;
     private VoteVerdict? _verdict;
     private NodeSet _reachable;
-    private ulong _incarnation;
-    private ulong _generation;
+    private Started _started = new(0, []);
+    private Instant _startedAt;
+    private ClusterIdentity? _cluster;
+
+    // The cluster has quorum at a protocol level without identities.
+    private bool _isNameless;
     private WitnessSeen _seen = new(0);
     private string _warning = "";
     private long _lastCall;
@@ -44,16 +48,27 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _isPollArmed;
     private bool _isRetryArmed;
 
-    public IEnumerable<StatusValue> Status => _link is null ? [] : [new("reached", Flag: _link.IsReached)];
+    public IEnumerable<StatusValue> Status => Link is null ? [] : [new("reached", Flag: Link.IsReached)];
 
-    public IEnumerable<string> Warnings => _link is null
+    public IEnumerable<string> Warnings => Links.Voter is not { } voter
         ? []
-        : _link.Warnings.Append(WarningOf(_link.Name))
+        : Links.All.SelectMany(link => link.Warnings).Append(WarningOf(voter.Name))
             .Append(Heuristics.Result == HeuristicsResult.Failed ? $"fails its heuristics: {Heuristics.Fault}" : "")
             .Where(warning => warning != "");
 
     /// <summary>Only to be read; null without a witness.</summary>
-    public IWitnessLink? Link => _link;
+    public IWitnessLink? Link => Links.Configured;
+
+    /// <summary>Only to be read: what a clone of this node's disk would start with.</summary>
+    public Started Stored => _started with { Cluster = _cluster };
+
+    private WitnessLinks Links => field ??= new WitnessLinks(node.Self, () => _started.Incarnation, NextCall);
+
+    private TimeSpan Timeout => _options?.Timeout ?? WitnessOptions.DefaultTimeout;
+
+    private Provenance Provenance => new(
+        _cluster?.Id ?? 0, _cluster is { IsOriginal: true }, _cluster is null && !_isNameless,
+        _started.Generation is { Lost.IsEmpty: false } recovery ? recovery.Parent : null, _started.Entropy);
 
     private HeuristicsRuns Heuristics => field ??= new HeuristicsRuns(NextCall);
 
@@ -68,7 +83,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private bool IsChanging => !(_reachable + node.Self).Contains(Members);
 
-    private bool IsRefused => _link is null
+    private bool IsRefused => Links.Voter is null
         || _verdict is { Outcome: not (VoteOutcome.Noted or VoteOutcome.Deferred or VoteOutcome.Granted) };
 
     public void Step(in Input input, Effects effects)
@@ -76,8 +91,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         switch (input.Event)
         {
             case Started started:
-                (_incarnation, _generation) = (started.Incarnation, started.Generation?.Number ?? 0);
-                Configure(input.Now, effects);
+                OnStarted(input.Now, started, effects);
+                break;
+            case ClusterIdentified identified:
+                _cluster = identified.Cluster;
+                PollAfter(TimeSpan.Zero, effects);
                 break;
             case Reconfigured:
                 Configure(input.Now, effects);
@@ -86,10 +104,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnView(installed.View, effects);
                 break;
             case QuorumDecided decided:
-                _isQuorate = decided.Quorate && decided.View.Id == ViewId;
+                OnQuorumDecided(decided, effects);
                 break;
             case VoteWanted wanted:
-                (_wanted, _missedAt) = (wanted, input.Now + (_options?.Timeout ?? TimeSpan.Zero));
+                (_wanted, _missedAt) = (wanted, input.Now + Timeout);
+                _wantedSince ??= input.Now;
+                Aim();
                 PollAfter(TimeSpan.Zero, effects);
                 break;
             case ConnectivityChanged changed:
@@ -101,7 +121,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 _hasCarrier = carrier.IsUp;
                 break;
             case PortClosed closed:
-                (_link as QuorumDisks)?.OnDaemonEnded(closed.Node, input.Now + Interval);
+                foreach (var disks in Links.All.OfType<QuorumDisks>())
+                    disks.OnDaemonEnded(closed.Node, input.Now + Interval);
                 break;
             case WitnessPollDue:
                 OnPollDue(input.Now, effects);
@@ -131,8 +152,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     public void Describe(StateText state)
     {
-        if (_link is null) return;
-        state.Add("reached", _link.IsReached);
+        if (Link is null) return;
+        state.Add("reached", Link.IsReached);
         state.Add("verdict", _verdict?.Outcome.ToString() ?? "none");
         state.Add("heuristics", Heuristics.Result.ToString());
     }
@@ -142,22 +163,31 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private long NextCall() => ++_lastCall;
 
+    private void OnStarted(Instant now, Started started, Effects effects)
+    {
+        (_started, _startedAt, _cluster) = (started, now, started.Cluster);
+        _isNameless = started is { Level: < Provenance.Level, History.IsNew: false };
+        Configure(now, effects);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        _isQuorate = decided.Quorate && decided.View.Id == ViewId;
+        if (_isQuorate) _wantedSince = null;
+        if (!decided.Quorate || _isNameless == decided.View.Level < Provenance.Level) return;
+        _isNameless = !_isNameless;
+        PollAfter(TimeSpan.Zero, effects);
+    }
+
     private void Configure(Instant now, Effects effects)
     {
         var next = node.Configuration.Quorum.Witness;
         if (next == _options) return;
-        var link = (_options, next) switch
-        {
-            (QuorumDeviceOptions old, QuorumDeviceOptions device) when old.Arbiter == device.Arbiter => _link,
-            (QuorumDiskOptions old, QuorumDiskOptions disk) when old.Devices.SequenceEqual(disk.Devices) => _link,
-            (_, QuorumDeviceOptions device) => new ArbiterLink(device.Arbiter, NextCall),
-            (_, QuorumDiskOptions disk) => new QuorumDisks(node.Self, _incarnation, disk.Devices, NextCall),
-            _ => null,
-        };
-        if (link != _link) Report(new WitnessSeen(0), effects);
-        (_options, _link, _verdict) = (next, link, null);
+        if (Links.Configure(next)) Report(new WitnessSeen(0), effects);
+        (_options, _verdict) = (next, null);
+        Aim();
         Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
-        if (!_isPollArmed) OnPollDue(now, effects);
+        if (!_isPollArmed) Poll(now, effects);
     }
 
     private void OnView(View view, Effects effects)
@@ -167,7 +197,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         foreach (var vote in _votes)
             if (vote.View == ViewId)
                 effects.Raise(new VoteGranted(vote.View, vote.Identity));
-        if (_link is not null) Heuristics.Renew(effects);
+        if (Link is not null) Heuristics.Renew(effects);
 
         // Not in this step: a report without the claim that may follow would let a worse rival win.
         PollAfter(TimeSpan.Zero, effects);
@@ -175,16 +205,18 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnPollDue(Instant now, Effects effects)
     {
-        _isPollArmed = _link is not null;
-        if (_isPollArmed) effects.After(Interval, new WitnessPollDue());
+        _isPollArmed = false;
         Poll(now, effects);
     }
 
     private void OnReply(Instant now, Reply reply, Effects effects)
     {
-        if (_link is null) return;
-        var verdict = _link.OnReply(now, reply, effects);
-        Report(new WitnessSeen(_link.Identity, _link is { Identity: 0, IsReached: true }), effects);
+        if (Link != Links.Voter) Link?.OnReply(now, reply, effects);
+        var verdict = Links.Voter?.OnReply(now, reply, effects);
+
+        // Until the witness knows which cluster asks, what it answers may be another's.
+        if (Link is { } link && !Provenance.IsAwaited)
+            Report(new WitnessSeen(link.Identity, link.IsDegraded, Links.Address), effects);
         if (verdict is null || verdict.View != ViewId) return;
         _verdict = verdict;
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
@@ -223,31 +255,53 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void PollAfter(TimeSpan delay, Effects effects)
     {
-        if (_isRetryArmed || _link is null) return;
+        if (_isRetryArmed || Links.Voter is null) return;
         _isRetryArmed = true;
         effects.After(delay, new ClaimRetryDue());
     }
 
-    private void Poll(Instant now, Effects effects)
+    /// <returns>What the view claims next; null for nothing.</returns>
+    private VoteClaim? Aim()
     {
-        if (_link is null || _options is null) return;
-        var state = IsChanging ? PartitionState.Changing
-            : _isQuorate ? PartitionState.Quorate
-            : PartitionState.Inquorate;
-        var claim = state == PartitionState.Inquorate && _wanted?.View == ViewId
+        var claim = !_isQuorate && _wanted?.View == ViewId
             && _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each)) is not 0 and var identity
                 ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers)
                 : null;
+        var enrolled = claim is null ? null : _wanted?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
+        Links.Aim(claim?.Identity ?? 0, enrolled?.Address ?? "");
+        return claim;
+    }
+
+    private void Poll(Instant now, Effects effects)
+    {
+        var claim = Aim();
+        if (Links.Voter is not { } voter) return;
+        if (!_isPollArmed) effects.After(Interval, new WitnessPollDue());
+        _isPollArmed = true;
+        var state = IsChanging ? PartitionState.Changing
+            : _isQuorate ? PartitionState.Quorate
+            : PartitionState.Inquorate;
+        var tieBreaker = _options?.TieBreaker ?? WitnessOptions.Lowest;
         var terms = new VoteTerms(
-            MsOf(Interval + Timing.Heartbeat), MsOf(_options.Timeout),
+            MsOf(Interval + Timing.Heartbeat), MsOf(Timeout),
             _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
-            node.Configuration.FindNode(_options.TieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
-            _options.TieBreaker == WitnessOptions.Highest);
+            node.Configuration.FindNode(tieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
+            tieBreaker == WitnessOptions.Highest);
         // An unplugged node still reaches a disk, and would serve no client (an-unplugged-node-loses-the-quorum-disk).
         var health = _hasCarrier ? Heuristics.Result : HeuristicsResult.Failed;
-        var report = new PartitionReport(_generation, ViewId, Members, state, health, claim);
-        _link.Poll(now, new VotePoll(report, terms), effects);
+        var generation = _started.Generation?.Number ?? 0;
+        var report = new PartitionReport(generation, ViewId, Members, state, health, null, Provenance);
+        var poll = new VotePoll(report, terms, (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
+        if (Link != voter) Link?.Poll(now, poll, effects);
+        voter.Poll(now, MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll, effects);
     }
+
+    /// <summary>
+    /// A witness that the operator has removed is the last resort. Its vote could have a node fenced that only
+    /// restarts, and that the new rules wait for (a-majority-survives-a-restart-during-a-change-of-witness).
+    /// </summary>
+    private bool MayClaim(Instant now) => !IsChanging && (!Links.AimsAtFormer
+        || now >= _wantedSince + new TimeSpan(Math.Min(Timing.Token.Ticks, Timeout.Ticks / 2)));
 
     private string WarningOf(string witness) => _verdict?.Outcome switch
     {
@@ -260,10 +314,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         VoteOutcome.NotEnrolled => $"gets no vote from {witness}, which is new or has lost its store, until the "
             + "cluster has had quorum without it; start the absent nodes, or run 'ocf cluster recover'",
         VoteOutcome.OlderGeneration => $"is refused by {witness}, because the cluster was recovered or restored since",
-        VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters",
+        VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters, or "
+            + $"{VoteService.MaxHistories} of this name; see 'ocf arbiter status' there",
         VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsChanging =>
             $"finds that {witness} has voted for a later view; if the cluster was set up anew, clear the old votes by "
-            + (_link is QuorumDisks ? "'ocf quorum disk init --force'" : "'ocf arbiter remove'"),
+            + (Link is QuorumDisks ? "'ocf quorum disk init --force'" : "'ocf arbiter remove'"),
         _ => "",
     };
 }

@@ -6,10 +6,41 @@ namespace Ocf.Nodes;
 /// <param name="Generation">See <see cref="ClusterGeneration.Number"/>.</param>
 /// <param name="Members">Empty before the first view.</param>
 /// <param name="Claim">Null unless the view asks for the vote.</param>
+/// <param name="Provenance">Null from release 0.2.0. It is sent at every level, because a witness has none.</param>
 [Wire, Since(3)]
 internal sealed partial record PartitionReport(
     ulong Generation, ViewId View, NodeSet Members, PartitionState State, HeuristicsResult Heuristics,
-    VoteClaim? Claim = null);
+    VoteClaim? Claim = null, [Since(Provenance.Level)] Provenance? Provenance = null)
+{
+    /// <summary>Zero for a cluster without an identity.</summary>
+    public ulong Cluster => Provenance?.Cluster ?? 0;
+
+    /// <summary>It may come from any cluster of that name, so it must leave no trace at the witness.</summary>
+    public bool IsAnonymous => Provenance is { IsAwaited: true } && Claim is null;
+
+    public bool HasQuorumWith(PartitionReport? other) =>
+        State == PartitionState.Quorate && (State, View, Members) == (other?.State, other?.View, other?.Members);
+
+    /// <summary>
+    /// Whether it belongs to that history. Only a cluster that has got its identity late has a past without one.
+    /// </summary>
+    public bool IsOf(ulong generation, ulong cluster, bool isOriginal) => generation == Generation
+        && (cluster == Cluster
+            || (cluster == 0 ? Provenance is not { IsOriginal: true } : Cluster == 0 && !isOriginal));
+}
+
+/// <summary>Tells a reporter from those of other clusters that have the same name and key.</summary>
+/// <param name="Cluster">See <see cref="ClusterIdentity.Id"/>; zero while the node knows none.</param>
+/// <param name="IsOriginal">See <see cref="ClusterIdentity.IsOriginal"/>.</param>
+/// <param name="IsAwaited">The cluster may have an identity, or be about to get one, and the node lacks it.</param>
+/// <param name="Parent">The generation from which this one was recovered; absent if it was not.</param>
+/// <param name="Process">Random for each incarnation, so a clone of the node's disk has another.</param>
+[Wire, Since(Provenance.Level)]
+internal sealed partial record Provenance(
+    [Fixed64] ulong Cluster, bool IsOriginal, bool IsAwaited, ulong? Parent, [Fixed64] ulong Process)
+{
+    public const int Level = 4;
+}
 
 internal enum PartitionState
 {
@@ -62,21 +93,45 @@ internal enum VoteOutcome
 
     /// <summary>The arbiter serves <see cref="VoteService.MaxClusters"/> other clusters.</summary>
     Full,
+
+    /// <summary>Another process has reported as that node since before the sender started, and still does.</summary>
+    Copy,
 }
 
 /// <summary>From a node to its arbiter.</summary>
+/// <param name="AgeMs">How long the sender's process has run.</param>
+/// <param name="Rival">Repeats <see cref="VoteVerdict.Rival"/>, which proves that both have run at once.</param>
+/// <param name="WasSuperseded">The last verdict was <see cref="VoteOutcome.OlderGeneration"/>.</param>
 [Wire(41, 0), Since(3)]
-internal sealed partial record VotePoll(PartitionReport Report, VoteTerms Terms) : Message;
+internal sealed partial record VotePoll(
+    PartitionReport Report, VoteTerms Terms, [Since(Provenance.Level), Max(1L << 44)] long AgeMs = 0,
+    [Since(Provenance.Level), Fixed64] ulong Rival = 0, [Since(Provenance.Level)] bool WasSuperseded = false) : Message;
 
 /// <summary>The answer to a <see cref="VotePoll"/>.</summary>
 /// <param name="View">That of the report.</param>
 /// <param name="Identity">Of the store that answers.</param>
 /// <param name="Needed">With <see cref="VoteOutcome.Behind"/>: the nodes of which the view lacks one.</param>
 /// <param name="Newest">The last view that has got the vote.</param>
+/// <param name="Rival">A younger process that has reported as the same node; zero for none.</param>
 [Wire(41, 1), Since(3)]
 internal sealed partial record VoteVerdict(
-    ViewId View, [Fixed64] ulong Identity, VoteOutcome Outcome, NodeSet Needed = default, ViewId Newest = default)
-    : Message;
+    ViewId View, [Fixed64] ulong Identity, VoteOutcome Outcome, NodeSet Needed = default, ViewId Newest = default,
+    [Since(Provenance.Level), Fixed64] ulong Rival = 0,
+    [Since(Provenance.Level)] Namesakes Namesakes = Namesakes.Unknown) : Message;
+
+/// <summary>Who else polls an arbiter under the name of a cluster.</summary>
+internal enum Namesakes
+{
+    /// <summary>An arbiter of release 0.2.0 takes them all for one cluster.</summary>
+    Unknown,
+    None,
+
+    /// <summary>A cluster with another identity or generation, which has votes of its own.</summary>
+    OtherCluster,
+
+    /// <summary>A clone of a node, which gets no vote.</summary>
+    Copy,
+}
 
 /// <summary>The view has got the vote. Sent to its members, which may not reach the witness themselves.</summary>
 [Wire(41, 2), Since(3)]
@@ -85,12 +140,28 @@ internal sealed partial record VoteRelayed(ViewId View, [Fixed64] ulong Identity
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>What an arbiter stores for one cluster.</summary>
+/// <summary>What an arbiter stores for one generation of one cluster.</summary>
+/// <param name="Owner">See <see cref="Provenance.Cluster"/>.</param>
+/// <param name="Founders">The nodes that have recovered the cluster from this generation, if it is superseded.</param>
 [Wire(41, 32), Since(3)]
 internal sealed partial record ArbiterVotesRecord(
-    [Max(1000)] string Cluster, [Fixed64] ulong Identity, GrantLedger Ledger) : Record
+    [Max(1000)] string Cluster, [Fixed64] ulong Identity, GrantLedger Ledger,
+    [Since(Provenance.Level), Fixed64] ulong Owner = 0, [Since(Provenance.Level)] bool IsOriginal = false,
+    [Since(Provenance.Level)] VoteStanding Standing = VoteStanding.Served,
+    [Since(Provenance.Level)] NodeSet Founders = default) : Record
 {
     public override ulong Key => Identity;
+}
+
+internal enum VoteStanding
+{
+    Served,
+
+    /// <summary>It has yet to report quorum.</summary>
+    New,
+
+    /// <summary>Another generation of the cluster has reported its first quorum since.</summary>
+    Superseded,
 }
 
 /// <summary>What a node writes to its sector of a quorum disk.</summary>

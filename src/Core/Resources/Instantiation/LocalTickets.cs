@@ -11,6 +11,7 @@ internal sealed class LocalTickets(KnownResources resources)
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
     private string[] _idle = [];
+    private string[] _running = [];
 
     /// <summary>The time of the present step. After a pause an action may arrive before the timer of a lease.</summary>
     public Instant Now { get; set; }
@@ -56,8 +57,14 @@ internal sealed class LocalTickets(KnownResources resources)
                 or ResourceState.Demoting) _mayBePromoted.Add(resource.Number);
         var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
             .Where(ticket => _bindings.All(each => each.Ticket != ticket || FindActive(each) is null));
-        if (!idle.SequenceEqual(_idle)) effects.Raise(new TicketsIdle(_idle = [.. idle]));
+        var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
+            .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
+        if (!idle.SequenceEqual(_idle) || !running.SequenceEqual(_running))
+            effects.Raise(new TicketsIdle(_idle = [.. idle]) { Running = _running = [.. running] });
     }
+
+    private bool IsRunning(TicketBinding binding) => Find(binding)?.State is { } state
+        && (state == ResourceState.Promoted || (state == ResourceState.Started && !binding.IsPromotedOnly));
 
     private LocalResource? Find(TicketBinding binding) =>
         resources.Find(binding.Resource.Id) ?? resources.FindOrphan(binding.Resource.Id);

@@ -26,4 +26,8 @@ internal sealed record TicketLeasesChanged(IReadOnlyList<TicketLease> Leases) : 
 /// Raised by the executor: the arbitrated tickets of which no resource is active on this node, and none can start. A
 /// ticket that is held is never idle, because a start may be queued beside the news of its revocation.
 /// </summary>
-internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event;
+internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event
+{
+    /// <summary>The pending tickets of which a resource runs on this node, in the role that needs them.</summary>
+    public IReadOnlyList<string> Running { get; init; } = [];
+}

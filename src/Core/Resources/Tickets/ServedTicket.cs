@@ -18,9 +18,17 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     // When the term began here, or the quarantine ended.
     private Instant _openedAt = since;
 
+    // When the lessee last asked; and the present series of requests by other lessees of its site.
+    private Instant _heardAt = since;
+    private (Instant From, Instant Until) _copy;
+
     public TicketRecord Record { get; private set; } = stored;
 
-    public TicketRecord RecordAt(Instant now) => now >= _reservedUntil ? Record with { Holder = "" } : Record;
+    public TicketRecord RecordAt(Instant now) =>
+        now >= _reservedUntil ? Record with { Holder = "", Lessee = 0 } : Record;
+
+    /// <summary>Whether a second cluster keeps asking under the name of the holder.</summary>
+    public bool HasCopyAt(Instant now) => now >= _copy.From && now < _copy.Until && now < _reservedUntil;
 
     public bool Matches(TicketRequest request) =>
         request.Arbiters == Record.Arbiters && request.Sites.SequenceEqual(Record.Sites);
@@ -35,28 +43,51 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
         if (Record.IsQuarantined && quarantine <= TimeSpan.Zero)
             (Record, _openedAt) = (Record with { IsQuarantined = false }, now);
         if (Record.Term.Precedes(request.Newest)) (Record, _openedAt) = (Record with { Term = request.Newest }, now);
-        if (request.Action == TicketAction.Release && Record.Holder == site && Record.HeldIn.Precedes(request.Term))
+        if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
             _reservedUntil = now;
         Record = RecordAt(now);
+        if (Record.Holder == site) NoteLessee(now, request);
 
         var isLeased = request.Term.IsGrant && request.Action switch
         {
-            TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site),
-            TicketAction.Renew => Record.Holder == "" || Record.Holder == site,
+            TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site, request),
+
+            // A site that has reached protocol level 4 names a lessee for the lease that it has.
+            TicketAction.Renew => Record.Holder == "" || IsHeldBy(site, request)
+                || (Record.Holder == site && Record.Lessee == 0),
             _ => false,
         };
         if (isLeased) Reserve(now, site, request);
         if (Record != before && Record.Term != TicketTerm.None) effects.Write(Record);
         return new TicketAnswer(
-            Record.Term, Record.Holder, Record.HeldIn, isLeased, MayAcquire(now, site),
+            Record.Term, Record.Holder, Record.HeldIn, isLeased, MayAcquire(now, site, request),
             Record.IsQuarantined ? quarantine : TimeSpan.Zero,
             Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), ""),
-            _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, ""));
+            _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, ""),
+            Record.Lessee, HasCopyAt(now));
     }
 
+    private bool IsHeldBy(string site, TicketRequest request) =>
+        Record.Holder == site && Record.Lessee == request.Lessee;
+
+    /// <summary>A single request makes no copy: a new coordinator may have yet to learn the lessee.</summary>
+    private void NoteLessee(Instant now, TicketRequest request)
+    {
+        if (Record.Lessee == request.Lessee) _heardAt = now;
+        else if (request.Stance != TicketStance.Watches)
+            _copy = (now < _copy.Until ? _copy.From : now + request.Silence + request.Silence, now + request.Silence);
+    }
+
+    /// <summary>
+    /// A silent lessee may be cut off and still run the resources, so only a site that runs them itself may replace it.
+    /// </summary>
+    private bool IsFreeFor(Instant now, string site, TicketRequest request) =>
+        Record.Holder == "" || IsHeldBy(site, request)
+        || (Record.Holder == site && request.Stance == TicketStance.Inherits && now - _heardAt >= request.Silence);
+
     /// <summary>The site that an operator chose has one reservation time to take it, before any other may.</summary>
-    private bool MayAcquire(Instant now, string site) =>
-        Record is { IsQuarantined: false, Term.IsGrant: true } && (Record.Holder == "" || Record.Holder == site)
+    private bool MayAcquire(Instant now, string site, TicketRequest request) =>
+        Record is { IsQuarantined: false, Term.IsGrant: true } && IsFreeFor(now, site, request)
         && (Record.Term.Site == site || Record.HeldIn == Record.Term
             || (now >= _openedAt + _asked[site] && now >= _reservedUntil + _asked[site]));
 
@@ -64,9 +95,11 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     private void Reserve(Instant now, string site, TicketRequest request)
     {
         if (now + request.Reservation > _reservedUntil) _reservedUntil = now + request.Reservation;
+        if (!IsHeldBy(site, request)) (_heardAt, _copy) = (now, default);
         Record = Record with
         {
             Holder = site,
+            Lessee = request.Lessee,
             HeldIn = Record.Holder == site ? Record.HeldIn.OrLater(request.Term) : request.Term,
             Reservation = _reservedUntil - now,
         };

@@ -5,14 +5,22 @@ namespace Ocf.Resources;
 
 /// <summary>One arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.</summary>
 /// <param name="graceUntil">Until then resources of an earlier incarnation may go on without a lease.</param>
-internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil)
+/// <param name="lessee">See <see cref="SiteLessees"/>.</param>
+internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {
+    public const string Namesake = "reserved for another cluster with the name of this site, or for this one before "
+        + "all its daemons ended; stop any clone or restored backup, and wait until the reservation expires";
+
     // By node index: the last term in which that node was idle.
     private readonly SortedDictionary<int, TicketTerm> _idleIn = [];
     private Instant _graceUntil = graceUntil;
     private TicketChange? _change;
+    private NodeSet _heirs;
 
-    public TicketClient Client { get; } = new(site, ticket);
+    public TicketClient Client { get; } = new(site, ticket, lessee);
+
+    /// <summary>This node has just restarted, and has found resources of the ticket running.</summary>
+    public bool Inherits { get; private set; }
 
     public string Id => Client.Ticket.Id;
 
@@ -28,18 +36,23 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 yield return $"gets no answer for the ticket {Id} from the arbiter {fault}";
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var other })
                 yield return $"has another 'expire' or 'acquire-after' for the ticket {Id} than the site {other}";
+            if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldByNamesake)
+                yield return $"holds the ticket {Id}, for which a clone or a restored backup of this site asks too, "
+                    + "and would get it in a failover; 'ocf arbiter status' shows its address";
         }
     }
 
     public void OnViewChanged()
     {
         _idleIn.Clear();
+        _heirs = NodeSet.Empty;
         Client.PollSoon();
     }
 
     public void OnShared(NodeId from, SharedTicket shared, Instant? askedAt)
     {
         Client.Adopt(shared, askedAt);
+        _heirs = shared.Inherits ? _heirs + from : _heirs - from;
         if (shared.IsIdle) _idleIn[from.Index] = shared.Term;
         else _idleIn.Remove(from.Index);
     }
@@ -57,9 +70,14 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         effects.Answer(_change.Request.Call, new OrderAnswered(OperatorOutcome.Unknown, "the ticket has been removed"));
     }
 
-    public void Advance(Instant now, Effects effects)
+    /// <param name="isRunning">Whether this node runs resources of the ticket.</param>
+    public void Advance(Instant now, bool isRunning, Effects effects)
     {
         if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
+        Inherits = isRunning && now < _graceUntil;
+        var isHeir = now >= Client.Lease.Until && (Inherits || !_heirs.IsEmpty);
+        if (isHeir && !Client.Inherits) Client.PollSoon();
+        Client.Inherits = isHeir;
         if (_change?.Advance() is not { } answer) return;
         effects.Answer(_change.Request.Call, answer);
         _change = null;
@@ -79,6 +97,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
             return new(Id, "releasing", holder, $"{holder} keeps it until its resources have stopped, or it expires");
         if (Client.IsHeldElsewhere) return new(Id, "elsewhere", holder, $"{holder} holds it");
+        if (Client.IsHeldByNamesake) return new(Id, "elsewhere", holder, $"it is {Namesake}");
         if (!Client.Term.IsGrant) return new(Id, TicketStatus.Revoked, "", "no site takes it until it is granted");
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         return new(Id, "vacant", "", wait > 0

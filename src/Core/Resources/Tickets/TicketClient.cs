@@ -24,13 +24,22 @@ internal enum TicketDuty
 /// One node's lease on one ticket (paper 4.2.4). It asks all arbiters in rounds, one at a time. A lease needs a
 /// majority in one round, counts from the start of that round, and is never stored.
 /// </summary>
-internal sealed class TicketClient(string site, ArbitratedTicket ticket)
+/// <param name="lessee">Random for each incarnation; zero for a site of release 0.2.0.</param>
+internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong lessee = 0)
 {
     private Round? _round;
     private TicketAction _lastAction;
 
     // The rounds in a row in which a majority would have let this site acquire the ticket.
     private int _vacantRounds;
+
+    // Whether a reservation without a lessee is this site's: an arbiter of release 0.2.0 keeps none.
+    private bool _hasReserved;
+
+    public SiteLessees Lessees { get; } = new(lessee);
+
+    /// <summary>See <see cref="TicketStance.Inherits"/>.</summary>
+    public bool Inherits { get; set; }
 
     public ArbitratedTicket Ticket { get; set; } = ticket;
 
@@ -58,6 +67,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
 
     public bool IsHeldElsewhere => Holder is { Length: > 0 } holder && holder != site;
 
+    /// <summary>It is reserved under the name of this site, for a copy of it or for daemons that have ended.</summary>
+    public bool IsHeldByNamesake => IsMajority(each => each.Holder == site && !IsOurs(each));
+
     public LeaseState StateAt(Instant now) =>
         now >= Lease.Until ? LeaseState.None : Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
 
@@ -65,15 +77,17 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
 
     public void PollSoon() => NextPoll = default;
 
-    public SharedTicket Share(Instant now, bool isIdle) =>
-        new(Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle);
+    public SharedTicket Share(Instant now, bool isIdle, bool inherits) => new(
+        Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Present,
+        inherits);
 
     /// <param name="askedAt">A time before the peer measured its lease; null if none is known.</param>
     public void Adopt(SharedTicket shared, Instant? askedAt)
     {
         (Term, Newest) = (Term.OrLater(shared.Term), Newest.OrLater(shared.Term));
+        Lessees.Learn(shared.Lessee);
         if (askedAt is { } start && shared.Remaining > TimeSpan.Zero)
-            Extend(shared.LeaseTerm, start + shared.Remaining);
+            Extend(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
     }
 
     /// <summary>Begins a round if one is due. An action need not wait for the poll after a query.</summary>
@@ -83,16 +97,25 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
         if (IsAsking) return [];
         var action = Choose(now, duty);
         if (now < NextPoll && (action == TicketAction.Query || _lastAction != TicketAction.Query)) return [];
+        ResumeLessee(now);
+        var stance = duty == TicketDuty.Watch ? TicketStance.Watches
+            : Inherits ? TicketStance.Inherits
+            : TicketStance.Wants;
         var request = new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
-            Newest, action, action == TicketAction.Renew ? Lease.Term : Term);
+            Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance,
+            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2));
+        _hasReserved |= action == TicketAction.Acquire;
 
         // A renewal that a quarantined arbiter accepts proves nothing once the lease has had a gap. And a longer
         // acquisition could count an arbiter that was wiped meanwhile, and has renewed the lease of another site.
         var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
         var first = lastCall + 1;
         _round = new Round(first, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
-        (_lastAction, NextPoll, lastCall) = (action, now + Ticket.PollInterval, lastCall + Ticket.Arbiters.Count);
+
+        // An heir has little time before it must stop its resources.
+        var pause = new TimeSpan(Ticket.PollInterval.Ticks / (stance == TicketStance.Inherits ? 4 : 1));
+        (_lastAction, NextPoll, lastCall) = (action, now + pause, lastCall + Ticket.Arbiters.Count);
         return [.. Ticket.Arbiters.Select((each, i) => new ArbiterCall(first + i, each, request, Ticket.PollInterval))];
     }
 
@@ -107,7 +130,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
             if (round.Answers.Count(each => each.Term == answer.Term) >= Ticket.Majority)
                 Term = Term.OrLater(answer.Term);
             if (round.Answers.Count(each => each.IsLeased) >= Ticket.Majority && now < round.Deadline)
-                Extend(round.Request.Term, round.LeaseEnd);
+                Extend(round.Request.Term, round.LeaseEnd, round.Request.Lessee);
         }
         else
         {
@@ -120,12 +143,24 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
 
         // The lease was released, or a clock has stood still. In the second case this limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.FormerEnd) Lease = (Lease.Term, default);
-        _vacantRounds = IsMajority(each => each.IsAvailable && each.Term == Term)
+        if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
+        _vacantRounds = IsMajority(
+            each => each.IsAvailable && each.Term == Term && (each.Holder != site || IsOurs(each) || Inherits))
             ? Math.Min(_vacantRounds + 1, 4 * ArbitratedTicket.MaxSites)
             : 0;
     }
 
     private bool IsMajority(Func<TicketAnswer, bool> agrees) => Answers.Count(agrees) >= Ticket.Majority;
+
+    private bool IsOurs(TicketAnswer answer) => answer.Holder == site
+        && (answer.Lessee == 0 ? Lessees.Present == 0 || _hasReserved : Lessees.Contains(answer.Lessee));
+
+    /// <summary>A coordinator may have ended before it shared the lease that it had acquired.</summary>
+    private void ResumeLessee(Instant now)
+    {
+        var most = Answers.Where(IsOurs).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
+        if (most is not null && (now >= Lease.Until || most.Count() >= Ticket.Majority)) Lessees.Become(most.Key);
+    }
 
     /// <summary>
     /// A site asks only for a ticket that it saw available, and after the sites before it have had their turn.
@@ -139,14 +174,16 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket)
         if (state == LeaseState.Held) return renewal;
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > 2 * rank) return TicketAction.Acquire;
-        if (duty == TicketDuty.Release && Answers.Any(each => each.Holder == site && each.HeldIn.Precedes(Term)))
+        if (duty == TicketDuty.Release && Answers.Any(each => IsOurs(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
     }
 
-    private void Extend(TicketTerm term, Instant until)
+    private void Extend(TicketTerm term, Instant until, ulong holder)
     {
-        if (Lease.Term.Precedes(term) || (Lease.Term == term && until > Lease.Until)) Lease = (term, until);
+        if (!Lease.Term.Precedes(term) && !(Lease.Term == term && until > Lease.Until)) return;
+        (Lease, _hasReserved) = ((term, until), true);
+        Lessees.Become(holder);
     }
 
     private sealed record Round(

@@ -16,12 +16,14 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     private QuorumDecided? _decided;
     private FencingChanged? _fencing;
     private IReadOnlyList<string> _idle = [];
+    private IReadOnlyList<string> _running = [];
+    private ulong _lessee;
     private TicketLease[] _raised = [];
 
     // The peers that have answered in this view; those that have since the last exchange began; and its state.
     private NodeSet _answered;
     private NodeSet _responsive;
-    private (TicketTerm Term, Instant Until, bool IsIdle)[] _shared = [];
+    private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits)[] _shared = [];
     private Instant _now;
     private Instant _timerAt;
     private long _lastCall;
@@ -47,7 +49,11 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         from each in _tickets
         where each.Client.StateAt(_now) == LeaseState.Draining && DutyOf(each) == TicketDuty.Keep
         from node in Undrained(each).Select(cluster.NameOf)
-        select $"keeps the revoked ticket {each.Id} until {node} has stopped its resources, or is off");
+        select $"keeps the revoked ticket {each.Id} until {node} has stopped its resources, or is off").Concat(
+        from each in _tickets
+        where IsCoordinator && _decided is { Quorate: true } && each.Client.IsHeldByNamesake
+            && each.LeaseAt(_now, awaitsPeers: false).State == LeaseState.None
+        select $"does not get the ticket {each.Id}, which is {SiteTicket.Namesake}");
 
     private bool IsCoordinator => _decided?.View.Coordinator == self;
 
@@ -70,9 +76,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         _now = input.Now;
         switch (input.Event)
         {
-            case Started:
+            case Started started:
+                _lessee = started.Entropy;
                 foreach (var each in cluster.ArbitratedTickets)
-                    _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing)));
+                    _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing), _lessee));
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided.WithRemotes());
@@ -81,7 +88,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
                 _fencing = changed;
                 break;
             case TicketsIdle idle:
-                _idle = idle.Tickets;
+                (_idle, _running) = (idle.Tickets, idle.Running);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -124,7 +131,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         (cluster, _tickets, _shared) = (next, [], []);
         foreach (var ticket in next.ArbitratedTickets)
         {
-            var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket)) ?? new(next.Name, ticket, default);
+            var kept = former.Find(each => each.Client.Ticket.IsSameAs(ticket))
+                ?? new(next.Name, ticket, default, _lessee);
             kept.Client.Ticket = ticket;
             former.Remove(kept);
             _tickets.Add(kept);
@@ -155,7 +163,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     }
 
     private TicketsShared Share(ViewId view, long? echo, bool isLast) => new(
-        view, _now.Ticks, echo, isLast, [.. _tickets.Select(each => each.Client.Share(_now, _idle.Contains(each.Id)))]);
+        view, _now.Ticks, echo, isLast,
+        [.. _tickets.Select(each => each.Client.Share(_now, _idle.Contains(each.Id), each.Inherits))]);
 
     /// <returns>Why not; null if the command has begun.</returns>
     private string? TryBegin(ChangeTicket request) =>
@@ -169,13 +178,15 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     {
         foreach (var each in _tickets)
         {
-            each.Advance(_now, effects);
+            each.Client.Lessees.AreUsed = _decided is not { View.Level: < SiteLessees.Level };
+            each.Advance(_now, _running.Contains(each.Id), effects);
             if (IsRemote) continue;
             foreach (var call in each.Client.Poll(_now, DutyOf(each), ref _lastCall)) effects.Ask(call);
         }
 
-        var state = _tickets.Select(
-            each => (each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idle.Contains(each.Id)));
+        var state = _tickets.Select(each => (
+            each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idle.Contains(each.Id),
+            each.Client.Lessees.Present, each.Inherits));
         if (_decided is not null && !state.SequenceEqual(_shared))
         {
             (_shared, _responsive) = ([.. state], NodeSet.Empty);

@@ -36,12 +36,27 @@ internal enum TicketAction
     Release,
 }
 
+/// <summary>What the sender of a <see cref="TicketRequest"/> is after.</summary>
+internal enum TicketStance
+{
+    /// <summary>It does not coordinate a view with quorum.</summary>
+    Watches,
+    Wants,
+
+    /// <summary>
+    /// The daemons of its site have restarted, and have found the resources running, as a clone of a disk does not.
+    /// </summary>
+    Inherits,
+}
+
 /// <summary>From a member to each arbiter of a ticket.</summary>
 /// <param name="Sites">Sorted.</param>
 /// <param name="Arbiters">How many the ticket has.</param>
 /// <param name="Reservation">For how long other sites are to be refused.</param>
 /// <param name="Newest">The greatest term that the sender knows. The arbiter adopts it.</param>
 /// <param name="Term">The term of the action.</param>
+/// <param name="Lessee">See <see cref="SiteLessees"/>; zero below protocol level 4.</param>
+/// <param name="Silence">After so long without a request, a lessee is taken to have ended.</param>
 [Wire(42, 0), Since(ArbitratedTicket.Level)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -50,7 +65,10 @@ internal sealed partial record TicketRequest(
     TimeSpan Reservation,
     TicketTerm Newest,
     TicketAction Action,
-    TicketTerm Term) : Message
+    TicketTerm Term,
+    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
+    [Since(SiteLessees.Level)] TicketStance Stance = TicketStance.Watches,
+    [Since(SiteLessees.Level)] TimeSpan Silence = default) : Message
 {
     internal override bool IsPlausible => Newest.IsPlausible && Term.IsPlausible;
 }
@@ -63,6 +81,8 @@ internal sealed partial record TicketRequest(
 /// <param name="Quarantine">How much longer this arbiter only renews leases.</param>
 /// <param name="Unseen">A site that has not asked since the arbiter started; empty for none.</param>
 /// <param name="Differing">A site with another reservation time; empty for none.</param>
+/// <param name="Lessee">Of the reservation; zero from release 0.2.0.</param>
+/// <param name="HasCopy">Another lessee keeps asking under the name of the holder.</param>
 [Wire(42, 1), Since(ArbitratedTicket.Level)]
 internal sealed partial record TicketAnswer(
     TicketTerm Term,
@@ -72,7 +92,9 @@ internal sealed partial record TicketAnswer(
     bool IsAvailable,
     TimeSpan Quarantine,
     [Max(ArbitratedTicket.MaxName)] string Unseen,
-    [Max(ArbitratedTicket.MaxName)] string Differing) : Message
+    [Max(ArbitratedTicket.MaxName)] string Differing,
+    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
+    [Since(SiteLessees.Level)] bool HasCopy = false) : Message
 {
     internal override bool IsPlausible =>
         Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxTime;
@@ -106,13 +128,17 @@ internal sealed partial record TicketsShared(
 /// <param name="Term">The greatest term that a majority of the arbiters is known to have.</param>
 /// <param name="Remaining">Of the sender's lease; zero without one.</param>
 /// <param name="IsIdle">None of its resources can be active on the sender.</param>
+/// <param name="Lessee">As which the sender asks the arbiters.</param>
+/// <param name="Inherits">The sender has just restarted, and has found its resources running.</param>
 [Wire]
 internal readonly partial record struct SharedTicket(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
     TicketTerm Term,
     TicketTerm LeaseTerm,
     TimeSpan Remaining,
-    bool IsIdle);
+    bool IsIdle,
+    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
+    [Since(SiteLessees.Level)] bool Inherits = false);
 
 /// <summary>What an arbiter stores of a ticket. A renewal changes nothing in it.</summary>
 /// <param name="Reservation">How long the holder keeps the ticket after a restart of the arbiter.</param>
@@ -127,7 +153,8 @@ internal sealed partial record TicketRecord(
     [Max(ArbitratedTicket.MaxName)] string Holder,
     TicketTerm HeldIn,
     TimeSpan Reservation,
-    bool IsQuarantined) : Record
+    bool IsQuarantined,
+    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0) : Record
 {
     public override ulong Key => Slot;
 }

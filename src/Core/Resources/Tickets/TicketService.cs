@@ -27,6 +27,7 @@ internal sealed class TicketService : IArbiterService
         if (request is not TicketRequest asked) return null;
         var (site, known) = (caller.Cluster, _tickets.GetValueOrDefault(asked.Ticket));
         if (asked.Reservation <= TimeSpan.Zero || asked.Reservation > 3 * ArbitratedTicket.MaxTime
+            || asked.Silence < TimeSpan.Zero || asked.Silence > ArbitratedTicket.MaxTime
             || asked.Newest.Precedes(asked.Term)) return new TicketRefused("the request is invalid");
         if (!asked.Sites.Contains(site) || known?.Record.Sites.Contains(site) == false)
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
@@ -52,6 +53,10 @@ internal sealed class TicketService : IArbiterService
 
     public IEnumerable<TicketRecord> StatusAt(Instant now, string site) =>
         _tickets.Values.Where(each => each.Record.Sites.Contains(site)).Select(each => each.RecordAt(now));
+
+    /// <summary>The tickets that this site holds, and for which a copy of it asks.</summary>
+    public IEnumerable<string> ContestedAt(Instant now, string site) => _tickets.Values
+        .Where(each => each.Record.Holder == site && each.HasCopyAt(now)).Select(each => each.Record.Ticket);
 
     private void Remove(TicketRecord record, Effects effects)
     {

@@ -68,7 +68,9 @@ internal sealed class QuorumSuccession(ITruth truth)
 
     private bool IsExempt() => History.IsFoundedAnew && truth.Exemptions.Grant(FoundedBesideWinner);
 
-    private int PlaceOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes);
+    /// <summary>A reinstalled cluster uses the ids of the former one again.</summary>
+    private int PlaceOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
+        && view.Nodes.Those(node => DiskIn(each, node) != DiskIn(view, node)).IsEmpty);
 
     /// <returns>Null if it is known.</returns>
     private int? Add(View view)

@@ -35,18 +35,63 @@ internal static class TicketsTestbed
                 "elsewhere: another site has an arbitrated ticket, or has yet to stop its resources",
                 static facts => (facts as IServiceTruth)?.Tickets?.Rivals.Any(each => each.IsActive) == true),
         ],
-        Features = [new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults }],
+        Features =
+        [
+            new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
+            new("a change of tickets", 2, AddChange) { IsLate = true, Fits = HasTicket },
+
+            // A clone can take the vote from a node that is cut off from the witness.
+            new("a cloned site", 2, draft => AddCopy(draft, "cloned"))
+            {
+                IsLate = true,
+                Fits = HasTicket,
+                Excludes =
+                [
+                    "an arbiter with ffsplit", "an arbiter with lms", "a quorum disk", "an added quorum rule",
+                    "a change of quorum rules",
+                ],
+            },
+            new("a restore drill", 3, draft => AddCopy(draft, "restored"))
+            {
+                IsLate = true,
+                Fits = draft => HasTicket(draft) || (draft.ChoosesFaults && HasWitness(draft)),
+            },
+        ],
+    };
+
+    private static bool HasTicket(Draft draft) => draft.ChoosesFaults && draft.Cluster.Find("tickets") is not null;
+
+    private static bool HasWitness(Draft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
+        && (quorum.Find("device") ?? quorum.Find("disk")) is not null;
+
+    private static void AddCopy(Draft draft, string how) =>
+        draft.AddStep($"at: 2s..20s, for: 5s..60s, copy-cluster: {how}");
+
+    /// <summary>The times of the ticket change while it is in use, and another ticket may come and go.</summary>
+    private static void AddChange(Draft draft)
+    {
+        var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
+        var sites = ticket.ItemsOf("sites").OfType<YamlScalar>().Select(each => each.Value);
+        var arbiters = ticket.ItemsOf("arbiters").OfType<YamlMapping>()
+            .Select(each => $"{{host: {each.TextOf("host")}}}");
+        var (expire, acquireAfter) = TimesOf(draft);
+        var rest = $"sites: [{string.Join(", ", sites)}], arbiters: [{string.Join(", ", arbiters)}], "
+            + $"expire: {expire + 2}s, acquire-after: {acquireAfter + 2}s, renewal-freq: {draft.OneOf("1s", "4s")}";
+        var tickets = $"{{id: geo, {rest}}}" + draft.OneOf("", $", {{id: spare, {rest}}}");
+        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
+    }
+
+    private static (int Expire, int AcquireAfter) TimesOf(Draft draft) => draft.Get("timing", "token") switch
+    {
+        "5s" => (42, 39),
+        "2s" => (18, 24),
+        _ => (11, 21),
     };
 
     private static void AddTicket(Draft draft)
     {
         const string timeouts = "monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s";
-        var (expire, acquireAfter) = draft.Get("timing", "token") switch
-        {
-            "5s" => (42, 39),
-            "2s" => (18, 24),
-            _ => (11, 21),
-        };
+        var (expire, acquireAfter) = TimesOf(draft);
         var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
         draft.Set("name", "north");
         draft.Add(

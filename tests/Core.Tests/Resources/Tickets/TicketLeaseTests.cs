@@ -18,6 +18,7 @@ public sealed class TicketLeaseTests
     private TicketService _arbiter = new();
     private Instant _now;
     private long _lastCall;
+    private bool _isReleasedArbiter;
 
     [Theory]
     [InlineData(false), InlineData(true)]
@@ -54,6 +55,35 @@ public sealed class TicketLeaseTests
         Poll("north", delay: 2);
         Assert.True(Site("north").Answers[0].IsLeased);
         Assert.Equal(LeaseState.None, StateOf("north"));
+    }
+
+    [Theory]
+    [InlineData(0UL, false), InlineData(1UL, false), InlineData(1UL, true)]
+    public void A_copy_of_the_holder_waits_for_the_reservation(ulong original, bool isReleasedArbiter)
+    {
+        (_sites["north"], _isReleasedArbiter) = (new TicketClient("north", Geo, original), isReleasedArbiter);
+        GrantToNorth();
+        _sites["north copy"] = new TicketClient("north", Geo, 2);
+        Run(60, "north", "north copy");
+        Assert.Equal((LeaseState.Held, LeaseState.None), (StateOf("north"), StateOf("north copy")));
+        Assert.True(Site("north copy").IsHeldByNamesake);
+        Assert.Equal(!isReleasedArbiter, Site("north").Answers[0].HasCopy);
+        while (_now < Site("north").Lease.Until + Geo.AcquireAfter) Run(1, "north copy");
+        Assert.Equal(LeaseState.None, StateOf("north copy"));
+        Run(10, "north copy");
+        Assert.Equal(LeaseState.Held, StateOf("north copy"));
+    }
+
+    [Fact]
+    public void A_site_that_runs_the_resources_inherits_the_lease_of_a_silent_lessee()
+    {
+        _sites["north"] = new TicketClient("north", Geo, 1);
+        GrantToNorth();
+        _sites["north heir"] = new TicketClient("north", Geo, 2) { Inherits = true };
+        Run(20, "north", "north heir");
+        Assert.Equal(LeaseState.None, StateOf("north heir"));
+        Run(5, "north heir");
+        Assert.Equal(LeaseState.Held, StateOf("north heir"));
     }
 
     [Theory]
@@ -138,7 +168,9 @@ public sealed class TicketLeaseTests
         foreach (var call in Site(site).Poll(_now, TicketDuty.Keep, ref _lastCall))
         {
             var effects = new Effects();
-            var answer = _arbiter.Answer(_now, new ArbiterCaller(site, default), call.Request, effects);
+            var request = (TicketRequest)call.Request;
+            if (_isReleasedArbiter) request = request with { Lessee = 0, Stance = default, Silence = default };
+            var answer = _arbiter.Answer(_now, new ArbiterCaller(site.Split(' ')[0], default), request, effects);
             if (effects.Count > 0 && effects[0].Event is TicketRecord record) _store[record.Key] = record;
             Site(site).OnReply(_now += Seconds(delay), new ArbiterReply(call.Id, answer));
         }

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: one-missing-quorum-disk-of-three-costs-quorum
-summary: One of three quorum disks has been down since the first start. When a node leaves, its peer loses quorum although it reaches two disks, and stops a healthy service.
-tags: [no-needless-fencing, quorum-disk, leave]
+name: one-missing-quorum-disk-of-three-costs-no-quorum
+summary: One of three quorum disks has been down since the first start. When a node leaves, its peer gets the vote of the other two, and keeps its service.
+tags: [quorum-disk, leave]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-change-of-the-witness-in-a-split-ends-all-quorum
-summary: The last node with quorum changes from an arbiter with lms to a quorum disk. When a second node returns, the two are a majority without quorum, and the service stays down.
-tags: [converges, arbiter, quorum-disk]
+name: a-change-of-the-witness-in-a-split-keeps-quorum
+summary: The last node with quorum changes from an arbiter with lms to a quorum disk. When a second node returns, the two get the vote of the witness that is still enrolled.
+tags: [arbiter, quorum-disk]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]

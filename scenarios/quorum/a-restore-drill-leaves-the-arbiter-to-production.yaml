@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-restore-drill-leaves-the-arbiter-to-production
+summary: A restored backup reaches the arbiter, has quorum, and claims the vote. The original pair still fails over.
+tags: [arbiter]
+seeds: 1..50
+limit: 6m
+
+cluster:
+  nodes: [n1, n2]
+  quorum: {device: {host: judge}}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch"}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n1: 100}}
+
+steps:
+  - {at: 10s, for: 60s, copy-cluster: restored}
+  - {at: 35s..80s, id: lost, power-off: n1}
+
+expect:
+  eventually:
+    - {id: failover, that: "owner(app) == n2", after: lost, within: 15s, hold: 10s}

@@ -1,0 +1,37 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Configuration;
+
+namespace Ocf.Nodes;
+
+/// <summary>Where an arbiter or a set of quorum disks is, as the text that an <see cref="Electorate"/> keeps.</summary>
+internal static class WitnessAddress
+{
+    public const int MaxBytes = 1000;
+
+    private const string Arbiter = "arbiter";
+    private const string Disks = "disks";
+
+    /// <summary>Empty without a witness, and if the text would be too long.</summary>
+    public static string Of(WitnessOptions? witness)
+    {
+        string[] lines = witness switch
+        {
+            QuorumDeviceOptions { Arbiter: var (host, port, key) } =>
+                [Arbiter, host, port.ToString(CultureInfo.InvariantCulture), key],
+            QuorumDiskOptions disk => [Disks, .. disk.Devices],
+            _ => [],
+        };
+        var text = string.Join('\n', lines);
+        return Encoding.UTF8.GetByteCount(text) <= MaxBytes ? text : "";
+    }
+
+    /// <summary>Null if the text names no witness.</summary>
+    public static WitnessOptions? Parse(string address) => address.Split('\n') switch
+    {
+        [Arbiter, var host, var port, var key] when ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)
+            => new QuorumDeviceOptions(new ArbiterAddress(host, number, key)),
+        [Disks, .. { Length: > 0 and <= QuorumDiskOptions.MaxDevices } paths] => new QuorumDiskOptions(paths),
+        _ => null,
+    };
+}

@@ -1,0 +1,96 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Whose a quorum disk is, as one node sees it.</summary>
+internal enum Tenant
+{
+    /// <summary>The node's sector is that of another process, which has yet to prove silent.</summary>
+    Unsure,
+    Own,
+
+    /// <summary>Another process still writes the node's sector, so this one is a clone.</summary>
+    Original,
+
+    /// <summary>Another cluster or generation has written it.</summary>
+    Foreign,
+}
+
+/// <summary>
+/// Decides by its sectors whether this node may write to one quorum disk. A restored backup, a clone and a reinstalled
+/// cluster have the same node numbers, and would overwrite the votes. A cluster with quorum erases a foreign disk that
+/// has fallen silent: that is as safe as any loss of the disk, because the former tenant has to enrol it again.
+/// </summary>
+internal sealed class DiskTenancy(NodeId self)
+{
+    private QuorumSector?[]? _last;
+    private Instant _ownChangedAt;
+    private Instant _anyChangedAt;
+    private Instant _foreignUsedAt;
+
+    public Tenant Tenant { get; private set; }
+
+    /// <summary>The foreign tenant has long had neither quorum nor a claim, and is taken to be gone.</summary>
+    public bool IsAbandoned { get; private set; }
+
+    public void OnRead(Instant now, QuorumSector?[] sectors, VotePoll poll)
+    {
+        if (_last is null) (_last, _ownChangedAt, _anyChangedAt) = (sectors, now, now);
+        var changed = sectors.Where((each, i) => each?.Beat != _last.ElementAtOrDefault(i)?.Beat)
+            .OfType<QuorumSector>().ToArray();
+        var own = sectors.ElementAtOrDefault(self.Index);
+        var isOwnChanged = own?.Beat != _last.ElementAtOrDefault(self.Index)?.Beat;
+        _last = sectors;
+        if (changed.Length > 0) _anyChangedAt = now;
+        if (isOwnChanged) _ownChangedAt = now;
+
+        var foreign = ForeignAmong([.. sectors.OfType<QuorumSector>()], poll.Report);
+        IsAbandoned = foreign.Length > 0 && HasFallenSilent(now, foreign, changed, poll);
+        Tenant = foreign.Length > 0 ? Tenant.Foreign
+            : own is null || own.Report.Provenance?.Process == poll.Report.Provenance?.Process ? Tenant.Own
+            : isOwnChanged || (Tenant == Tenant.Original && IsStillCopy(now, changed, poll)) ? Tenant.Original
+            : now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs) ? Tenant.Own
+            : Tenant.Unsure;
+    }
+
+    /// <summary>
+    /// A node that awaits its identity writes only to a disk that its cluster has enrolled. And a recovery by release
+    /// 0.2.0 leaves the sectors of the lost nodes.
+    /// </summary>
+    private static QuorumSector[] ForeignAmong(QuorumSector[] sectors, PartitionReport own)
+    {
+        var isInUse = sectors.Any(IsOwn);
+        return
+        [
+            .. sectors.Where(each => each.Register.Ledger.Generation > own.Generation
+                || !(IsOwn(each) || (isInUse && each.Report.Cluster == 0 && each.Report.Generation < own.Generation))),
+        ];
+
+        bool IsOwn(QuorumSector sector) =>
+            own.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true }
+                ? sector.Report.Generation == own.Generation
+                : sector.Report.IsOf(own.Generation, own.Cluster, own.Provenance is { IsOriginal: true });
+    }
+
+    /// <summary>Nodes that a recovery has declared lost must get no vote, so their claims do not count.</summary>
+    private bool HasFallenSilent(Instant now, QuorumSector[] foreign, QuorumSector[] changed, VotePoll poll)
+    {
+        var own = poll.Report;
+        var isParent = own.Provenance is { Parent: { } parent } from
+            && foreign.All(each => each.Report.IsOf(parent, from.Cluster, from.IsOriginal));
+        var isUsed = changed.Any(each => foreign.Contains(each)
+            && (each.Report.State != PartitionState.Inquorate || (each.Report.Claim is not null && !isParent)));
+        if (isUsed || Tenant != Tenant.Foreign) _foreignUsedAt = now;
+
+        // The members take turns, so that the disk is erased once.
+        var leases = 2L + (own.Members & NodeSet.FirstNodes(self.Index)).Count;
+        var waitMs = leases * poll.Terms.LeaseMs + (isParent ? 0 : poll.Terms.TimeoutMs);
+        return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);
+    }
+
+    /// <summary>The rule of <see cref="Incumbents"/>.</summary>
+    private bool IsStillCopy(Instant now, QuorumSector[] changed, VotePoll poll) =>
+        now - _anyChangedAt < Incumbents.Succession
+        && (now - _ownChangedAt < TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)
+            || !changed.Any(each => each.Report.HasQuorumWith(poll.Report)));
+}

@@ -1,0 +1,78 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Tells the nodes of one cluster from their clones, at an arbiter. A clone has all that is stored, so it looks like a
+/// restart, except that the older process goes on polling. This state is volatile, and only ever withholds a vote.
+/// </summary>
+internal sealed class Incumbents
+{
+    /// <summary>When the original has been silent for so long, the copy is taken for its successor.</summary>
+    public static readonly TimeSpan Succession = TimeSpan.FromMinutes(1);
+
+    private const int MaxPerNode = 4;
+
+    private readonly List<Process> _processes = [];
+
+    public NodeSet CopiesAt(Instant now) => _processes.Where(each => each.IsCopy && now < each.ExpiresAt)
+        .Aggregate(NodeSet.Empty, (all, each) => all + each.Node);
+
+    public void OnDisconnected(NodeId node)
+    {
+        foreach (var each in _processes.Where(each => each.Node == node)) each.ExpiresAt = default;
+    }
+
+    /// <returns>The outcome for a process that does not speak for its node, and the rival of one that does.</returns>
+    public (VoteOutcome? Refusal, ulong Rival) OnPoll(Instant now, NodeId node, VotePoll poll)
+    {
+        if (poll.Report.Provenance is not { Process: not 0 and var id }) return (null, 0);
+        var own = _processes.Find(each => each.Node == node && each.Id == id)
+            ?? Add(new Process(node, id, now - TimeSpan.FromMilliseconds(poll.AgeMs)));
+        (own.Report, own.HeardAt) = (poll.Report, now);
+        own.ExpiresAt = now + TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
+        if (own.IsCopy && IsStillCopy(now, own, poll.Terms)) return (VoteOutcome.Copy, 0);
+        own.IsCopy = false;
+
+        var others = _processes.FindAll(each => each.Node == node && each != own && !each.IsCopy);
+        if (others.Exists(each => each.StartedAt < own.StartedAt && now < each.ExpiresAt))
+            return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
+        others.RemoveAll(each => each.StartedAt < own.StartedAt);
+        if (others.Find(each => each.Id == poll.Rival) is { } proved) proved.IsCopy = true;
+        return (null, others.Where(each => !each.IsCopy).MaxBy(each => each.HeardAt)?.Id ?? 0);
+    }
+
+    /// <summary>A node was misjudged if its rival has ended, and the others have quorum with it.</summary>
+    private bool IsStillCopy(Instant now, Process own, VoteTerms terms)
+    {
+        var originals = _processes.FindAll(each => !each.IsCopy && now - each.HeardAt < Succession);
+        var timeout = TimeSpan.FromMilliseconds(terms.TimeoutMs);
+        return originals.Count > 0 && (originals.Exists(each => each.Node == own.Node && now - each.HeardAt < timeout)
+            || !originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(own.Report) == true));
+    }
+
+    private Process Add(Process next)
+    {
+        var same = _processes.FindAll(each => each.Node == next.Node);
+        if (same.Count == MaxPerNode && same.MinBy(each => each.HeardAt) is { } oldest) _processes.Remove(oldest);
+        _processes.Add(next);
+        return next;
+    }
+
+    private sealed class Process(NodeId node, ulong id, Instant startedAt)
+    {
+        public NodeId Node => node;
+
+        public ulong Id => id;
+
+        public Instant StartedAt => startedAt;
+
+        public PartitionReport? Report { get; set; }
+
+        public Instant HeardAt { get; set; }
+
+        public Instant ExpiresAt { get; set; }
+
+        public bool IsCopy { get; set; }
+    }
+}

@@ -1,0 +1,134 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// A copy of the cluster at its arbiter or quorum disks, as one process around the real <see cref="WitnessClient"/>.
+/// MODEL: only one of its nodes polls, and its views follow a script. A clone is alone, and claims the vote by the
+/// electorates of its original. A restored copy has all nodes and one node by turns.
+/// </summary>
+internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration cluster)
+{
+    private static readonly TimeSpan WholeFor = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan AloneFor = TimeSpan.FromSeconds(5);
+
+    private readonly WitnessClient _client = new(new ComponentContext(self, cluster));
+    private readonly Effects _effects = new();
+    private ViewId _view;
+    private ulong _enrolled;
+    private bool _isOff;
+
+    private SimWitnesses Witnesses => world.Witnesses;
+
+    /// <returns>How to switch it off.</returns>
+    public static Action Start(World world, CopyKind how)
+    {
+        var cluster = world.Configuration;
+        var stacks = cluster.MemberNodes.Select(node => world.Nodes[node.Index].Stack).OfType<Stack>();
+        if (cluster.Quorum.Witness is null || stacks.FirstOrDefault(HasQuorum) is not { } original) return () => { };
+        var copy = new ClusterCopy(world, original.Context.Self, cluster);
+        if (how == CopyKind.Cloned) copy.Clone(original);
+        else copy.Restore(original.Of<NodeQuorum>().View?.Id.Epoch ?? 0);
+        return () =>
+        {
+            copy._isOff = true;
+            world.Witnesses.OnCopyEnded();
+        };
+    }
+
+    private static bool HasQuorum(Stack stack) => stack.Components.OfType<NodeQuorum>().Any(each => each.IsQuorate);
+
+    private void Clone(Stack original)
+    {
+        var (stored, quorum) = (original.Of<WitnessClient>().Stored, original.Of<NodeQuorum>());
+        (_view, _enrolled) = (quorum.View?.Id ?? default, quorum.Quorum?.InForce[0].Identity ?? 0);
+        Step(stored with { Incarnation = stored.Incarnation + 1, Entropy = Witnesses.NewIdentity() });
+        Claim();
+    }
+
+    private void Restore(ulong epoch)
+    {
+        // No generation of the original has this founder.
+        _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
+        Witnesses.CopiedGenerations.Add(_view.Packed);
+        var generation = new ClusterGeneration(_view.Packed, 0, cluster.MemberNodes, default, GenerationRole.Founder);
+        Step(new Started(1, []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
+        Unite();
+        var identity = new ClusterIdentity(Witnesses.NewIdentity(), 0, IsOriginal: false);
+        Witnesses.After(cluster.Timing.Token.Ticks, () => Step(new ClusterIdentified(identity)));
+    }
+
+    private void Unite()
+    {
+        if (_isOff) return;
+        Step(new QuorumDecided(Install(cluster.MemberNodes), true));
+        Witnesses.After(WholeFor.Ticks, Claim);
+        Witnesses.After((WholeFor + AloneFor).Ticks, Unite);
+    }
+
+    private void Claim()
+    {
+        var known = _view;
+        var view = Install(NodeSet.Of(self));
+        if (_enrolled != 0) Step(new VoteWanted(view.Id, [_enrolled], known, view.Nodes));
+    }
+
+    private View Install(NodeSet nodes)
+    {
+        _view = new ViewId(_view.Epoch + 1, self);
+        var view = new View(_view, [.. nodes.Select(node => new Member(node, 1, 1))], [], ProtocolLevel.Newest);
+        Step(new ViewInstalled(view));
+        var said = Enumerable.Repeat(new Heartbeat(1, 0, nodes, 0), nodes.IndexLimit);
+        Step(new ConnectivityChanged(new Connectivity(self, [.. said])));
+        return view;
+    }
+
+    private void Step(Event happened)
+    {
+        if (_isOff) return;
+        _client.Step(new Input(new Instant(world.Simulation.Now), self, happened), _effects);
+        for (var i = 0; i < _effects.Count; i++)
+        {
+            var (kind, effect, _, delay) = _effects[i];
+            if (kind == EffectKind.After) Witnesses.After(delay.Ticks, () => Step(effect));
+            else if (effect is WitnessSeen { Identity: not 0 } seen) _enrolled = seen.Identity;
+            else if (effect is WitnessCall call) Witnesses.After(Witnesses.DelayOf(""), () => Arrive(call));
+        }
+
+        _effects.Clear();
+    }
+
+    private void Arrive(WitnessCall call)
+    {
+        const string fault = "no answer in time";
+        if (_isOff) return;
+        switch (call)
+        {
+            case ArbiterCall { Arbiter.Host: var host } asked when IsReached(host):
+                Witnesses.Arbiter(host).Receive(
+                    new ArbiterCaller(cluster.Name, self), asked.Request,
+                    (answer, why) => Return(new ArbiterReply(call.Id, answer, why)));
+                break;
+            case ArbiterCall:
+                Return(new ArbiterReply(call.Id, null, fault));
+                break;
+            case QuorumDiskCall { Device: var path } asked:
+                Return(IsReached(path)
+                    ? Witnesses.Disk(path).AnswerCopy(self, asked)
+                    : new QuorumDiskReply(call.Id, 0, [], fault));
+                break;
+            default:
+                Return(new HeuristicsReply(call.Id));
+                break;
+        }
+    }
+
+    private bool IsReached(string witness) => !Witnesses.Has(WitnessFaultKind.Cut, witness)
+        && !Witnesses.Has(WitnessFaultKind.Hang, witness) && !Witnesses.Has(WitnessFaultKind.Down, witness);
+
+    private void Return(Reply reply) => Witnesses.After(Witnesses.DelayOf(""), () => Step(reply));
+}
