@@ -69,7 +69,8 @@ public sealed class QuorumDisksTests
                 _links[node] = link = new QuorumDisks(new NodeId(node), (ulong)_step, paths, () => ++_lastCall);
             }
 
-            _identity = Math.Max(_identity, link.Identity);
+            // The cluster enrols once: all disks, or those that work at that moment.
+            if (_identity == 0) _identity = link.Identity;
             var report = Claims.Of(2UL + node, 1UL << node, identity: _identity);
             link.Poll(Claims.At(_step), new VotePoll(report, Claims.Terms with { TimeoutMs = 0 }), _effects);
             TakeCalls(node);
