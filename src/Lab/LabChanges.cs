@@ -92,7 +92,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// <summary>The truth keeps the indexes of the scenario, so a removed group counts as disabled.</summary>
     private void JudgeBy(Wish wish)
     {
-        lab.Cluster = (wish.Change with { Removed = null, IsReversed = false }).AppliedTo(wish.Edited);
+        lab.Cluster = (wish.Change with { Removed = null, IsReversed = false, Devices = [] }).AppliedTo(wish.Edited);
         if (_removed is { } back && lab.Cluster.Groups[back].Started)
             lab.Truth.Wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
         _removed = wish.Change.Removed;

@@ -37,7 +37,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(),
+            .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(),
             .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
@@ -195,6 +195,39 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             if (!HasDevice(next, node) && (!_now.AllNodes.Contains(node) || HasDevice(_now, node)))
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered", true);
+    }
+
+    private IEnumerable<Objection> JudgeWatchdogs()
+    {
+        foreach (var node in (_now.AllNodes & next.AllNodes) - context.KnownOff)
+        {
+            var (now, then) = (ArmedBoot.Of("", _now.WatchdogOf(node)), ArmedBoot.Of("", next.WatchdogOf(node)));
+            if (now != then && context.View?.LastLifeOf(node) > 0 && JudgeWatchdog(node, now, then) is { } objection)
+                yield return objection;
+        }
+    }
+
+    /// <summary>Until nodes report what they have armed, a fencing node believes its own file.</summary>
+    private Objection? JudgeWatchdog(NodeId node, ArmedBoot now, ArmedBoot then)
+    {
+        var (name, isPresent) = (_now.NameOf(node), context.Present.Contains(node));
+        if (context.Level >= WatchdogTerms.Level)
+            return isPresent && now.Terms != default && _now.Quorum is { TwoNode: true, Waits: false }
+                && !context.Present.Contains(_now.MemberNodes)
+                ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
+                    + "first bring the peer back", CanBeForced: true)
+                : null;
+        if (isPresent)
+            return new Objection(
+                $"until all nodes are upgraded, a change of its watchdog can reset '{name}', or let it count as reset "
+                + "while it runs; finish the upgrade", CanBeForced: true);
+        var isCovered = then.Terms == default || (now.Terms != default && now.Terms.HasPill == then.Terms.HasPill
+            && now.Terms.Timeout <= then.Terms.Timeout);
+        return isCovered
+            ? null
+            : new Objection(
+                $"'{name}' is away and has not armed this watchdog, so its resources could run twice; bring it back, "
+                + $"or switch it off and run: ocf fence confirm {name}");
     }
 
     private IEnumerable<Objection> JudgeSplits()

@@ -58,6 +58,9 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
 
     /// <summary>To <see cref="PowerAction.Off"/>: another device must have the node off at the same time.</summary>
     public bool SharesLevel { get; init; }
+
+    /// <summary>Of a watchdog: other nodes may rely on it already, so a failure to set it must not stop it.</summary>
+    internal bool IsRunning { get; init; }
 }
 
 public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : Reply(Id)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -30,14 +31,11 @@ internal sealed class FenceRunner(
 
     public const string DefaultFolder = "/usr/sbin";
 
-    private readonly HardwareWatchdog _watchdog = new(Libc.Control, HardwareWatchdog.UsualAttributes);
     private readonly ParameterFiles _files = new();
 
-    // By the id of the device. No poison pill comes, goes or changes within a life of the node.
-    private readonly Dictionary<string, PoisonPill> _pills = configuration.Fencing.Where(device => device.IsPoisonPill)
-        .ToDictionary(
-            pill => pill.Id,
-            pill => new PoisonPill(new SentenceFile(ParameterOf(pill, SharedDisk) ?? "", configuration.Name, self)));
+    // Both by their path. A former watchdog is stopped once its successor runs, and an added node may bring a pill.
+    private readonly ConcurrentDictionary<string, HardwareWatchdog> _watchdogs = [];
+    private readonly ConcurrentDictionary<string, PoisonPill> _pills = [];
 
     public delegate void Answer(int component, PowerReply reply);
 
@@ -50,7 +48,10 @@ internal sealed class FenceRunner(
     public FenceMetaData MetaData { get; init; } = new(children);
 
     /// <summary>A watchdog goes on, and waits for the next life of the node.</summary>
-    public void Dispose() => _watchdog.Dispose();
+    public void Dispose()
+    {
+        foreach (var watchdog in _watchdogs.Values) watchdog.Dispose();
+    }
 
     public string? WhyNotUsable(FencingDevice device)
     {
@@ -66,9 +67,11 @@ internal sealed class FenceRunner(
     public void Ask(int component, PowerCall call)
     {
         var device = call.Device;
-        if (_pills.TryGetValue(device.Id, out var pill)
-            && call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check)
+        if (device.IsPoisonPill && call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check)
         {
+            var pill = _pills.GetOrAdd(
+                ParameterOf(device, SharedDisk) ?? "",
+                disk => new PoisonPill(new SentenceFile(disk, configuration.Name, self)));
             _ = pill.AskAsync(call).ContinueWith(
                 asked => answer(component, asked.Result), TaskContinuationOptions.ExecuteSynchronously);
             return;
@@ -76,7 +79,9 @@ internal sealed class FenceRunner(
 
         if (device.IsWatchdog)
         {
-            answer(component, _watchdog.Do(call, FileOf(device)));
+            var watchdog = _watchdogs.GetOrAdd(
+                FileOf(device), _ => new HardwareWatchdog(Libc.Control, HardwareWatchdog.UsualAttributes));
+            answer(component, watchdog.Do(call, FileOf(device)));
             return;
         }
 

@@ -39,17 +39,18 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
             switch (call.Action)
             {
                 case PowerAction.KeepOn:
-                    _file ??= Open(path, call.Timeout);
+                    _file ??= Open(path, call);
                     _file.WriteByte(0);
                     return new PowerReply(call.Id, PowerOutcome.On, "");
                 case PowerAction.On:
-                    _file?.WriteByte(Disarm);
-                    _file?.Dispose();
+                    _file ??= OpenFile(path); // An earlier process may have armed it.
+                    _file.WriteByte(Disarm);
+                    _file.Dispose();
                     _file = null;
                     return new PowerReply(call.Id, PowerOutcome.On, "");
                 default:
                     // A driver that cannot count one second keeps its time. A close would feed it once more.
-                    _file ??= Open(path, call.Timeout);
+                    _file ??= Open(path, call);
                     _isResetting = true;
                     TrySet(_file, 1);
                     return new PowerReply(call.Id, PowerOutcome.Off, "");
@@ -63,16 +64,21 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string 
 
     public void Dispose() => _file?.Dispose();
 
-    private FileStream Open(string path, TimeSpan timeout)
+    private static FileStream OpenFile(string path) =>
+        new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+
+    private FileStream Open(string path, PowerCall call)
     {
-        var file = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        var file = OpenFile(path);
         // Whole seconds only: a longer time would be waited for by no other node.
-        var seconds = Math.Max(1, (int)timeout.TotalSeconds);
+        var seconds = Math.Max(1, (int)call.Timeout.TotalSeconds);
         var fault = TrySet(file, seconds)
             ? WhyStoppedByClose(file)
             : $"it cannot be set to {seconds} s: {Marshal.GetLastPInvokeErrorMessage()}";
         if (fault is null) return file;
-        using (file) file.WriteByte(Disarm);
+        using (file)
+            if (!call.IsRunning)
+                file.WriteByte(Disarm);
         throw new IOException(fault);
     }
 

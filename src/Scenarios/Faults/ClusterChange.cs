@@ -41,6 +41,8 @@ public sealed record ClusterChange
     /// <summary>Replaces the arbitrated tickets; null leaves them.</summary>
     internal IReadOnlyList<ArbitratedTicket>? Tickets { get; init; }
 
+    internal IReadOnlyList<DeviceChange> Devices { get; init; } = [];
+
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
@@ -84,7 +86,8 @@ public sealed record ClusterChange
     public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
     {
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
-        FencingDevice[] devices = [.. ordered.Select((each, i) => each with { Index = i })];
+        FencingDevice[] devices =
+            [.. ordered.Select(Changed).OfType<FencingDevice>().Select((each, i) => each with { Index = i })];
         return Without(Absent, cluster with
         {
             Quorum = QuorumOf(cluster),
@@ -97,11 +100,16 @@ public sealed record ClusterChange
             Fencing = devices,
             Topology =
             [
-                .. cluster.Topology.Select(level => new FencingLevel(
-                    level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))])),
+                .. from level in cluster.Topology
+                   where level.Devices.All(each => Changed(each)?.Targets.Contains(level.Target) == true)
+                   select new FencingLevel(
+                       level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))]),
             ],
         });
     }
+
+    private FencingDevice? Changed(FencingDevice device) =>
+        Devices.FirstOrDefault(each => each.Id == device.Id) is { } change ? change.AppliedTo(device) : device;
 
     /// <summary>The operator removes what the rest of the change rules out.</summary>
     private QuorumOptions QuorumOf(ClusterConfiguration cluster)

@@ -136,7 +136,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
     }
 
-    private static int FindDevice(VerbReading reading, YamlNode? node)
+    internal static int FindDevice(VerbReading reading, YamlNode? node)
     {
         if (reading.Values.Scalar(node, "'device'") is not { } id) return -1;
         foreach (var device in reading.Cluster.Fencing)

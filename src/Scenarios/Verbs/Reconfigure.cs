@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -47,6 +48,22 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
               The nodes that the file lacks. The operator has them leave first; at 0s the others start with this
               file. A later file that has them again is put on them, and they are restarted, before it is applied.
             items: {$ref: "#/definitions/id"}
+          fencing:
+            type: array
+            description: >-
+              The fence devices that differ. To add one, begin without it: at 0s the simulated nodes start with this
+              file. A level that has lost a device is dropped.
+            items:
+              type: object
+              required: [id]
+              additionalProperties: false
+              properties:
+                id: {$ref: "#/definitions/id", description: A device of the scenario.}
+                targets:
+                  type: array
+                  description: Some of its targets. With none the file lacks the device.
+                  items: {$ref: "#/definitions/id"}
+                timeout: {$ref: "#/definitions/duration", description: Its timeout.}
           two-node: {type: boolean, description: Switches two-node and wait-for-all. A pair without a node has neither.}
           wait-for-all: {type: boolean, description: Switches wait-for-all alone.}
           quorum:
@@ -92,6 +109,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (Change.Zones is { } zones) text.Add("zones", MappingBuilder.Words(zones));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
+        if (Change.Devices.Count > 0)
+            text.Add("fencing", new YamlSequence(default, [.. Change.Devices.Select(each => Write(each, cluster))]));
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
         if (Change.Quorum is { } quorum) text.Add("quorum", QuorumWriter.Write(quorum).Mapping);
@@ -109,6 +128,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             stage.Acts.Editor.Apply(new ClusterChange());
         };
     }
+
+    private static YamlMapping Write(DeviceChange device, ClusterConfiguration cluster) => new MappingBuilder()
+        .Add("id", device.Id)
+        .Add("targets", device.Targets is { } targets ? MappingBuilder.Words(targets.Select(cluster.NameOf)) : null)
+        .AddTime("timeout", device.Timeout).Mapping;
 
     private static ClusterChange Draw(ChaosDraw draw)
     {
@@ -147,6 +171,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Absent = ReadAbsent(reading, given.Take("without")),
             WaitsForAll = given.Take("wait-for-all") is { } waits ? values.Flag(waits, "'wait-for-all'", false) : null,
         };
+        var devices = values.List(given.Take("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
+        change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
         if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
         if (given.Take("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         if (given.Take("tickets") is { } tickets)
@@ -164,6 +190,28 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         else if (votes is not null && change.Votes.Sum() == 0)
             reading.Error(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
         return new Reconfigure(change);
+    }
+
+    private static DeviceChange? ReadDevice(VerbReading reading, YamlNode value, ClusterChange change)
+    {
+        if (reading.Values.Mapping(value, "a fencing device") is not { } given) return null;
+        var (index, listed) = (FailDevice.FindDevice(reading, given.Require("id")), given.Take("targets"));
+        var timeout = reading.Values.Time(given.Take("timeout"), "'timeout'", TimeSpan.Zero);
+        var targets = NodeSet.Empty;
+        foreach (var each in reading.Values.List(listed, "'targets'"))
+            if (ReadNode(reading, each, "a target") is { } node)
+                targets += node;
+        given.Finish();
+        if (index < 0) return null;
+        var device = reading.Cluster.Fencing[index];
+        var token = change.Token == default ? reading.Cluster.Timing.Token : change.Token;
+        if (!device.Targets.Contains(targets))
+            reading.Error(value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
+        if (device.IsWatchdog && timeout != default && timeout < token * WatchdogTimes.LeastTokens)
+            reading.Error(
+                value.Place, Codes.OutOfBounds,
+                $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token'");
+        return new DeviceChange(device.Id, listed is null ? null : targets, timeout);
     }
 
     private static QuorumOptions ReadQuorum(VerbReading reading, YamlNode value, ClusterChange change)

@@ -32,7 +32,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     {
         if (_wanted is not null && _wanted != _sent) world.Tell(null, CommandStory.FileReplaced);
         var file = world.Drafts.Add(change.AppliedTo(edited), next => applied.Add(next, edited, change), change.Length);
-        if (change is { Absent.IsEmpty: false, Removed: null } && world.Nodes.All(node => node.Steps == 0))
+        if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
+            && world.Nodes.All(node => node.Steps == 0))
         {
             // The nodes start with that file, so the cluster has never seen those that it lacks.
             var first = file.Cluster with { Agreed = new AgreedText((ulong)world.Files.Count, file.Text) };
@@ -92,10 +93,15 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     }
 
     /// <summary>During an upgrade the cluster rightly refuses to delete or redefine what may be running.</summary>
-    private bool MayForce(SimFile file, SimNode node) =>
-        world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= DefinitionRecord.Level }
-        || world.Files[^1].Resources.All(each => file.Cluster.FindResource(each.Id) is >= 0 and var index
-            && each.HasSameDefinition(file.Cluster.Resources[index]));
+    private bool MayForce(SimFile file, SimNode node) => KeepsWatchdogs(file.Cluster)
+        && (world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= DefinitionRecord.Level }
+            || world.Files[^1].Resources.All(each => file.Cluster.FindResource(each.Id) is >= 0 and var index
+                && each.HasSameDefinition(file.Cluster.Resources[index])));
+
+    /// <summary>The operator heeds a warning that a change would reset a node, or take it for reset.</summary>
+    private bool KeepsWatchdogs(ClusterConfiguration next) => (world.Files[^1].AllNodes & next.AllNodes)
+        .Those(node => WatchdogTerms.Of(world.Files[^1].WatchdogOf(node)) != WatchdogTerms.Of(next.WatchdogOf(node)))
+        .IsEmpty;
 
     private void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)
     {

@@ -295,6 +295,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _inbox.Clear();
         Disk.Crash();
         Agents.LoseDaemon();
+        Watchdog.LoseDaemon();
         Programs.End();
         _world.Truth.DaemonChanged(Id, false, why);
     }

@@ -91,6 +91,20 @@ public sealed class ChangeRulesTests
         AssertJudged(nodes, WithVotes(1, 1, 3) with { Quorum = rules }, "never: n2 may not know the quorum rules");
     }
 
+    [Theory]
+    [InlineData(3, false, "with force: until all nodes are upgraded, a change of its watchdog")]
+    [InlineData(3, true, "never: 'n2' is away and has not armed this watchdog")]
+    [InlineData(4, true, null)]
+    public void A_watchdog_for_a_lost_node_needs_level_four(int level, bool isLost, string? says)
+    {
+        var now = WithVotes(1, 1, 1);
+        var dog = now.Fencing[0] with { Id = "dog", Agent = FencingDevice.WatchdogAgent, Targets = TestViews.Set(2) };
+        now = now with { Fencing = [now.Fencing[0] with { Targets = NodeSet.FirstNodes(2) }] };
+        var nodes = new ChangingCluster(now, level);
+        if (isLost) Lose(nodes, 2);
+        AssertJudged(nodes, now with { Fencing = [now.Fencing[0], dog with { Index = 1 }] }, says);
+    }
+
     [Fact]
     public void Names_numbers_and_fencing_are_judged()
     {

@@ -36,10 +36,29 @@ public sealed class MagicCloseTests : IDisposable
         Assert.Equal(0, new FileInfo(_folder.At("watchdog")).Length);
     }
 
-    private PowerReply Do(HardwareWatchdog watchdog, PowerAction action)
+    [Fact]
+    public void The_watchdog_of_an_earlier_process_can_be_stopped()
+    {
+        using var watchdog = Driver(0x8180, "timer", "0");
+        Assert.Equal(PowerOutcome.On, Do(watchdog, PowerAction.On).Outcome);
+        Assert.Equal("V", File.ReadAllText(_folder.At("watchdog")));
+    }
+
+    [Theory]
+    [InlineData(false, "V")]
+    [InlineData(true, "")]
+    public void A_refused_device_is_stopped_unless_others_rely_on_it(bool isRunning, string written)
+    {
+        using var watchdog = Driver(0x8080, "timer", "0");
+        Assert.Equal(PowerOutcome.Failed, Do(watchdog, PowerAction.KeepOn, isRunning).Outcome);
+        Assert.Equal(written, File.ReadAllText(_folder.At("watchdog")));
+    }
+
+    private PowerReply Do(HardwareWatchdog watchdog, PowerAction action, bool isRunning = false)
     {
         var device = new FencingDevice(0, "w", FencingDevice.WatchdogAgent, default, [], TimeSpan.FromSeconds(8), []);
-        return watchdog.Do(new PowerCall(1, device, default, action, device.Timeout), _folder.At("watchdog"));
+        var call = new PowerCall(1, device, default, action, device.Timeout) { IsRunning = isRunning };
+        return watchdog.Do(call, _folder.At("watchdog"));
     }
 
     private HardwareWatchdog Driver(int options, string identity, string nowayout)

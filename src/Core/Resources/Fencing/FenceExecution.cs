@@ -169,9 +169,15 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         if (detachments.Away.Nodes.Contains(order.Target)) return Reply(PowerOutcome.Failed, WatchdogStopped);
         var left = view.Id == call.Running.View ? due.Steps : WholeWait;
         call.Running.View = view.Id;
-        if (left == 0 || absences.HasBeenReset(order.Target)) return Reply(PowerOutcome.Off, "");
-        if (off.HaveAllNoticed) left--;
-        effects.After(new WatchdogTimes(call.Device.Timeout).Period, due with { Steps = left });
+        var times = off.Watchdogs.TimesOf(order.Target, call.Device);
+        // A single member may know what the node has armed.
+        if (off.HaveAllNoticed)
+        {
+            if (off.Watchdogs.WhyNoProof(order.Target, call.Device) is { } why) return Reply(PowerOutcome.Failed, why);
+            if (left-- == 0 || absences.HasBeenReset(order.Target, times.Wait)) return Reply(PowerOutcome.Off, "");
+        }
+
+        effects.After(times.Period, due with { Steps = left });
         return null;
 
         FenceResult? Reply(PowerOutcome outcome, string reason) =>

@@ -31,6 +31,13 @@ public sealed class FenceLedger(NodeSet configured)
         next.MakeRoomIn(ref _facts);
     }
 
+    /// <summary>Also of a removed node (a-site-gives-up-a-revoked-ticket-after-a-node-was-added-again).</summary>
+    internal void Restore(OffFact fact)
+    {
+        NodeSet.Of(fact.Node).MakeRoomIn(ref _facts);
+        (_facts[fact.Node.Index], _known) = (fact, null);
+    }
+
     /// <summary>Takes a fact if it is newer than what is known; true if so.</summary>
     public bool Learn(OffFact fact)
     {

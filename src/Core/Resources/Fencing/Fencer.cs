@@ -14,7 +14,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// Each target: Delaying (a race of two halves) -> Executing -> confirmed, or Backing off -> Executing ...
 /// </remarks>
-public sealed class Fencer : IFencing, IDescribed
+public sealed class Fencer : IFencing, IDescribed, IReported
 {
     public static ComponentKind Kind { get; } = new("fencing", "power-off", 5)
     {
@@ -24,14 +24,15 @@ public sealed class Fencer : IFencing, IDescribed
         Messages =
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
-            NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire,
+            NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
         ],
-        Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire],
+        Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
-            typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged),
+            typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
+            typeof(PeerDiffers),
         ],
         Raises =
         [
@@ -75,6 +76,8 @@ public sealed class Fencer : IFencing, IDescribed
     public IReadOnlyList<FenceEntry> Backlog => _backlog.Entries;
 
     public string Reason => _attempts.Reason;
+
+    IEnumerable<string> IReported.Warnings => _off.Watchdogs.Warnings;
 
     public void Step(in Input input, Effects effects)
     {
@@ -133,6 +136,15 @@ public sealed class Fencer : IFencing, IDescribed
                 break;
             case DetachAnnounced or DetachStored or ResourcesLeftRunning or LeaseChanged:
                 _off.Detachments.Step(input, effects);
+                break;
+            case WatchdogNotice notice:
+                _off.Watchdogs.OnNotice(input.From, notice, effects);
+                break;
+            case WatchdogOpened opened:
+                _off.Watchdogs.OnOwnOpened(opened, effects);
+                break;
+            case PeerDiffers peer:
+                _off.Watchdogs.OnPeerDiffers(peer, effects);
                 break;
             case AbsenceReport absence:
                 _absences.OnReport(input.From, absence);

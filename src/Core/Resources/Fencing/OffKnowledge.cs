@@ -22,6 +22,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     public Detachments Detachments => field ??= new Detachments(this);
 
+    public ArmedWatchdogs Watchdogs => field ??= new ArmedWatchdogs(this);
+
     /// <summary>Null until the first view of this life.</summary>
     public View? View { get; private set; }
 
@@ -73,18 +75,20 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         _ledger.Take(next.AllNodes);
         next.AllNodes.MakeRoomIn(ref _noticed);
         next.AllNodes.MakeRoomIn(ref _early);
+        Watchdogs.OnReconfigured(effects);
     }
 
     public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null);
         foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
+        Watchdogs.OnStarted(started, effects);
         _takeover.OnStarted(started);
         if (started.Recovering() is not { } generation)
         {
             foreach (var record in started.Records)
                 if (record is OffRecord off && _takeover.Trusts(off.Fact, configuration, started.Level))
-                    _ledger.Learn(off.Fact);
+                    _ledger.Restore(off.Fact);
             return;
         }
 
@@ -116,6 +120,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         foreach (var notice in _early)
             if (notice?.View == View.Id)
                 LearnAll(notice, effects);
+        Watchdogs.OnView(View, effects);
         Notify(effects);
         effects.After(configuration.Timing.Token, new NoticesDue(View.Id));
     }

@@ -27,6 +27,7 @@ internal sealed class Coordinator
     {
         (_view, _decisions, _askAgain) = (view, decisions, new AskAgain(view));
         Reports = new MemberReports(view);
+        Remembered = new RememberedNodes(view);
         Actions = new OrderedActions(view);
         Missing = new MissingNodes(view);
         State = new StateWait(view);
@@ -44,6 +45,8 @@ internal sealed class Coordinator
     }
 
     public MemberReports Reports { get; }
+
+    public RememberedNodes Remembered { get; }
 
     public OrderedActions Actions { get; }
 
@@ -124,6 +127,7 @@ internal sealed class Coordinator
         Missing.Begin(view, effects);
         _lost.Begin(view, Reports, Actions);
         Reports.Begin(view);
+        Remembered.Store(view, Reports.Seen, effects);
         Actions.Forget();
         Peers.Begin(view);
         Grants.Forget();
@@ -325,7 +329,7 @@ internal sealed class Coordinator
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
         Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
-        Seen = reports.Seen,
+        Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
         Standby = _decisions.State.Emptied, Locked = _decisions.State.Locked,
@@ -360,7 +364,8 @@ internal sealed class Coordinator
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
     public MemberReport Report(ViewId view) => new(
-        view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached);
+        view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
+        _view.Current is { Level: >= RememberedNodes.Level } ? Remembered.Nodes : NodeSet.Empty);
 
     private void SendReport(Effects effects)
     {

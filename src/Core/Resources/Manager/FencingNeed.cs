@@ -31,8 +31,8 @@ public static class FencingNeed
         var unseen = lost - situation.Seen - situation.Away;
         if (!properties.StartupFencing)
         {
-            lost -= unseen;
-            unseen = NodeSet.Empty;
+            lost -= unseen - situation.Remembered;
+            unseen &= situation.Remembered;
         }
 
         plan.NotKnownOff = lost;

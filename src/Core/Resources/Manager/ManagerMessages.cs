@@ -9,11 +9,19 @@ namespace Ocf.Resources;
 /// <param name="Operator">The decisions that it knows, for a coordinator whose own log may lack some.</param>
 /// <param name="IsDetaching">It probes whether it has to detach, or waits for the members to store that.</param>
 /// <param name="IsDetached">It is ready to end with its resources running.</param>
+/// <param name="Remembered">The nodes that its earlier incarnations have seen, and that may still run.</param>
 [Wire(7, 0)]
 public sealed partial record MemberReport(
     ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(InstanceState.Level)] bool IsDetaching,
-    [Since(InstanceState.Level)] bool IsDetached) : Message
+    [Since(InstanceState.Level)] bool IsDetached, [Since(RememberedNodes.Level)] NodeSet Remembered) : Message
 {
+    /// <summary>With the fields of protocol level 3.</summary>
+    public MemberReport(
+        ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, bool IsDetaching, bool IsDetached)
+        : this(View, Seen, Leaving, Operator, IsDetaching, IsDetached, default)
+    {
+    }
+
     /// <summary>With the fields of protocol level 2.</summary>
     public MemberReport(ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator)
         : this(View, Seen, Leaving, Operator, false, false)
@@ -22,6 +30,10 @@ public sealed partial record MemberReport(
 
     public void Deconstruct(out ViewId View, out NodeSet Seen, out bool Leaving, out OperatorState Operator) =>
         (View, Seen, Leaving, Operator, _, _) = this;
+
+    public void Deconstruct(
+        out ViewId View, out NodeSet Seen, out bool Leaving, out OperatorState Operator, out bool IsDetaching,
+        out bool IsDetached) => (View, Seen, Leaving, Operator, IsDetaching, IsDetached, _) = this;
 
     public override Channel Channel => Channel.Reliable;
 

@@ -13,6 +13,7 @@ internal sealed class MemberReports(ManagerView view)
     private ResourceTable? _table;
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
+    private NodeSet _remembered;
 
     // Members that may still begin an action up to that id, which their reports would not show.
     private (NodeSet Nodes, long UpTo) _revoking;
@@ -24,6 +25,10 @@ internal sealed class MemberReports(ManagerView view)
 
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public NodeSet Seen { get; private set; }
+
+    /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>
+    public NodeSet Remembered => view.Configuration.AllNodes
+        & (view.Current is { Level: < RememberedNodes.Level } old ? RememberedNodes.In(old.LastSeen) : _remembered);
 
     /// <summary>Members of the view that have reported that they leave.</summary>
     public NodeSet Leaving { get; private set; }
@@ -101,6 +106,7 @@ internal sealed class MemberReports(ManagerView view)
         Invariant.That(view.Members.Contains(from));
         Seen |= report.Seen & view.Configuration.AllNodes;
         Invariant.That(Seen.Contains(view.Members)); // Else a lost one would be taken for slow to boot.
+        _remembered |= report.Remembered;
         if (report.Leaving) Leaving += from;
         Detaching = report.IsDetaching ? Detaching + from : Detaching - from;
         Detached = report.IsDetached ? Detached + from : Detached - from;

@@ -33,7 +33,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
         ],
-        Records = [OperatorRecord.Wire],
+        Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
         [
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
@@ -193,6 +193,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         {
             case Started started:
                 _decisions.Restore(started.Records, effects);
+                _coordinator.Remembered.OnStarted(started);
                 _coordinator.Dates.Take(started.Date, effects);
                 break;
             case SelfFenceDue lost when !IsLeaving && !Maintenance.Contains(_view.Self):

@@ -29,6 +29,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public required NodeSet Seen { get; init; }
 
+    /// <summary>Nodes that a member saw before it restarted. Each may run resources, or be slow to boot.</summary>
+    internal NodeSet Remembered { get; init; }
+
     /// <summary>
     /// Nodes that have been out of the view for longer than a view that is only in between would last.
     /// </summary>

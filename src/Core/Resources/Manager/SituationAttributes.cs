@@ -22,7 +22,8 @@ internal static class SituationAttributes
         var (configuration, table, values) = (now.Configuration, Foresight.Settled(now), new List<(string, string)>());
         Add(
             Cluster, Of(now.Members), Of(now.KnownOff), Of(now.Seen), Of(now.Standby), Of(now.Locked), Of(now.Unsteady),
-            Of(now.Flapping), Of(now.Maintenance), Of(now.Leaving), Of(now.MayMigrate), (long)now.Currency);
+            Of(now.Flapping), Of(now.Maintenance), Of(now.Leaving), Of(now.MayMigrate), (long)now.Currency,
+            Of(now.Remembered));
         foreach (var (i, group) in configuration.Groups.Index())
             Add(
                 NameOf(group), Of(now.IsWanted[i]), Of(now.IsManaged[i]), Of(now.Preferred[i]), Of(now.Banned[i]),
@@ -61,7 +62,7 @@ internal static class SituationAttributes
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
         if (Find(Cluster) is not [var members, var off, var seen, var standby, var locked, var unsteady, var flapping,
-            var maintenance, var leaving, var mayMigrate, var currency, ..])
+            var maintenance, var leaving, var mayMigrate, var currency, .. var later])
             throw new InvariantViolation($"the description lacks '{Cluster}'");
         var idle = ClusterDescription.Idle(configuration, Nodes(members));
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
@@ -83,6 +84,7 @@ internal static class SituationAttributes
             KnownOff = Nodes(off), Seen = Nodes(seen), Standby = Nodes(standby), Locked = Nodes(locked),
             Unsteady = Nodes(unsteady), Flapping = Nodes(flapping), Maintenance = Nodes(maintenance),
             Leaving = Nodes(leaving), MayMigrate = mayMigrate != 0, Currency = (StateCurrency)currency,
+            Remembered = Nodes(later.FirstOrDefault()),
             Detached = ReadDetached(configuration, Nodes(Find(Detached)?[0] ?? 0), Find),
             IsWanted = groups.ConvertAll(each => each[0] != 0),
             EnabledMembers =

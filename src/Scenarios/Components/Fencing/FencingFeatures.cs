@@ -87,6 +87,7 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
+        new("changes of fence devices", 5, ChangeDevice),
         // A node that loses its power takes its resources with it, so S1 and S2 hold without fencing.
         Unfenced("failover without fencing", LoseLiveNodes, draft => draft.SuggestToChaos(
             "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with
@@ -130,6 +131,22 @@ internal static class FencingFeatures
         Fits = IsUnfenced,
         Excludes = [.. excludes, .. WithFencing, "a cluster at rest"],
     };
+
+    /// <summary>A device gets another timeout. Beside a power switch it may also come, go or lose a target.</summary>
+    private static void ChangeDevice(Draft draft)
+    {
+        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var last] devices) return;
+        var change = $"timeout: {(draft.Get("timing", "token") == "5s" ? 80 : 40)}s";
+        // The delays of a pair would not decide a race between two kinds of device.
+        if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
+        {
+            draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
+            change = draft.OneOf(change, "targets: []", "targets: []", $"targets: [{draft.OneOf(draft.Members)}]");
+        }
+
+        var step = $"reconfigure: {{fencing: [{{id: {last.TextOf("id")}, {change}}}]}}";
+        draft.AddStep($"at: {draft.OneOf("0s", "3s..20s", "3s..20s")}, for: 5s..20s, {step}");
+    }
 
     /// <summary>Long enough for the token of the cluster, and for the longest that a change of it draws.</summary>
     private static string Timeout(Draft draft) =>

@@ -16,11 +16,11 @@ public sealed class WatchdogModelTests
 
     /// <summary>So the model can fail, and the margin is known.</summary>
     [Fact]
-    public void Half_of_the_wait_is_needed()
+    public void Three_quarters_of_the_wait_are_needed()
     {
-        var half = WatchdogTimes.Steps / 2;
-        Assert.Equal(0, CountOverlaps(half));
-        Assert.True(CountOverlaps(half - 2) > 0);
+        var needed = WatchdogTimes.Steps / 4 * 3;
+        Assert.Equal(0, CountOverlaps(needed));
+        Assert.True(CountOverlaps(needed - 3) > 0);
     }
 
     private static int CountOverlaps(int wait)
@@ -44,7 +44,9 @@ public sealed class WatchdogModelTests
         // A member that is still in the old view may grant a lease, and one more may move to the new view.
         if (state.InNewView < 2 && !state.Granted) yield return state with { Granted = true };
         if (state.InNewView < 2) yield return state with { InNewView = state.InNewView + 1 };
-        if (state.Granted) yield return state with { Granted = false, Fires = (int)Times.Fires.Ticks };
+        var fed = state with { Fires = (int)Times.Fires.Ticks };
+        if (state is { Granted: true, HasDied: false }) yield return fed with { Granted = false };
+        if (!state.HasDied) yield return fed with { HasDied = true };
         yield return state with
         {
             Fires = state.Fires - 1,
@@ -56,5 +58,6 @@ public sealed class WatchdogModelTests
     /// <param name="Granted">A lease is on its way to it.</param>
     /// <param name="InNewView">Members that are in the view without the isolated node.</param>
     /// <param name="Waited">Periods since both are.</param>
-    private readonly record struct State(int Fires, bool Granted, int InNewView, int Waited);
+    /// <param name="HasDied">Its daemon has ended, and the kernel has fed the watchdog when it closed it.</param>
+    private readonly record struct State(int Fires, bool Granted, int InNewView, int Waited, bool HasDied = false);
 }

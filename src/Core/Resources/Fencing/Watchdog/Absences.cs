@@ -111,14 +111,16 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         effects.After(period, due);
     }
 
-    public bool HasBeenReset(NodeId node)
+    /// <param name="armed">The timeout that the node has reported, which counts if it is the longer one.</param>
+    public bool HasBeenReset(NodeId node, TimeSpan armed = default)
     {
         if (Of(node) is not { Device: var device } absence) return false;
-        if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < device.Timeout) return false;
-        if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= device.Timeout;
+        var timeout = armed > device.Timeout ? armed : device.Timeout;
+        if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
+        if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= timeout;
         var mayHaveGranted = configuration.MemberNodes;
         foreach (var member in absence.Reporters + self)
-            if (absence.WithoutLease[member.Index] >= device.Timeout)
+            if (absence.WithoutLease[member.Index] >= timeout)
                 mayHaveGranted -= member;
         var votes = new Votes(configuration.Nodes);
         if (configuration.Agreed.Number == 0) return !votes.AreMostlyWith(mayHaveGranted);

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -25,6 +26,30 @@ public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
 /// <summary>Since which life of the node its machine runs, where a shared disk says which lives are to end.</summary>
 [Wire(15, 32), Since(2)]
 public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife) : Record;
+
+/// <summary>The watchdog that was last armed on this machine. It runs on when its daemon ends.</summary>
+/// <param name="File">Its parameter <c>device</c>; empty for the usual one.</param>
+/// <param name="Disk">Its parameter <c>disk</c>; empty without a poison pill.</param>
+[Wire(15, 33), Since(WatchdogTerms.Level)]
+internal sealed partial record ArmedBoot(
+    [Max(255)] string Boot, WatchdogTerms Terms, [Max(4096)] string File, [Max(4096)] string Disk) : Record
+{
+    private const string FileParameter = "device";
+
+    public static ArmedBoot Of(string boot, FencingDevice? device) =>
+        new(boot, WatchdogTerms.Of(device), ParameterOf(device, FileParameter), ParameterOf(device, "disk"));
+
+    /// <summary>As much of the device as it takes to stop it.</summary>
+    public FencingDevice DeviceOf(NodeId node) => new(
+        0, "watchdog", FencingDevice.WatchdogAgent, NodeSet.Of(node),
+        File == "" ? [] : [KeyValuePair.Create(FileParameter, File)], Terms.Timeout, []);
+
+    private static string ParameterOf(FencingDevice? device, string name) =>
+        device?.Parameters.FirstOrDefault(each => each.Key == name).Value ?? "";
+}
+
+/// <summary>A watchdog of an earlier incarnation would have reset the node by now.</summary>
+internal sealed record ResetOverdue : Alarm;
 
 /// <summary>Time to ask again.</summary>
 public sealed record LeaseDue(ulong Number) : Alarm;

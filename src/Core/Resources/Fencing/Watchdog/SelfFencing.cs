@@ -21,6 +21,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
 
     private readonly NodeId _self;
     private readonly FencingDevice? _watchdog;
+    private readonly OwnWatchdog _device;
     private readonly SharedSentence? _sentence;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
@@ -30,12 +31,11 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private ulong _number;
     private NodeSet _granted;
     private bool _isFed;
-    private long _lastFeed;
+    private bool _wasOpen;
     private bool _isArmed;
     private bool _isHeld;
     private bool _hasLeft;
     private long _lastCall;
-    private string _problem = "";
 
     public SelfFencing(NodeId self, ClusterConfiguration configuration)
     {
@@ -43,6 +43,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _configuration = configuration;
         _votes = VotesOf(configuration);
         _watchdog = configuration.WatchdogOf(self);
+        _device = new OwnWatchdog(self, _watchdog);
         if (_watchdog is { IsPoisonPill: true }) _sentence = new SharedSentence(self, _watchdog);
     }
 
@@ -51,9 +52,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         RunsOnRemoteNodes = true,
         Create = node => new SelfFencing(node.Self, node.Configuration),
         Messages = [LeaseAsked.Wire, LeaseGranted.Wire, ResetYourself.Wire],
-        Records = [WatchedBoot.Wire],
+        Records = [WatchedBoot.Wire, ArmedBoot.Wire],
         Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff), typeof(Reconfigured)],
-        Raises = [typeof(LeaseChanged)],
+        Raises = [typeof(LeaseChanged), typeof(WatchdogOpened)],
 
         // The levels say which watchdog a node has. Votes are kept only beside an earlier release.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
@@ -64,7 +65,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         get
         {
-            if (_problem != "") yield return $"runs no resources, because its watchdog cannot be used: {_problem}";
+            if (_device.Problem != "")
+                yield return $"runs no resources, because its watchdog cannot be used: {_device.Problem}";
             if (_sentence is { Problem: not "" })
                 yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_sentence.Problem}";
         }
@@ -83,13 +85,18 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case Reconfigured changed:
                 _configuration = changed.Next;
                 break;
-            case not (LeaseAsked or LeaseGranted) when _watchdog is null:
+            case Started started:
+                OnStarted(started, effects);
+                break;
+            case Departing departing when !_hasLeft:
+                _hasLeft = true;
+                // Without a watchdog in its configuration a node detaches also where no majority knows of that.
+                if (!departing.KeepsWatchdog && !(departing.Detaches && _watchdog is null)) _device.Stop(effects);
+                break;
+            case not null when _watchdog is null:
                 break;
             case not null when _hasLeft:
                 // Fed once more, the watchdog would reset a machine that has left.
-                break;
-            case Started started:
-                OnStarted(started, effects);
                 break;
             case LeaseGranted granted when granted.View == _decided?.View.Id && !_decided.View.Contains(input.From):
                 effects.Reject(input.From, granted);
@@ -108,23 +115,17 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case LeaseRepeatDue due when due.Number == _number && !_isFed:
                 SendRequest(effects);
                 break;
-            case PowerReply reply when reply.Id == _lastFeed:
-                _problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
-                Hold(reply.Outcome == PowerOutcome.On && _isFed, effects);
+            case PowerReply reply when _device.IsAnsweredBy(reply):
+                Hold(_device.OnReply(reply, _decided?.View.Level ?? 0, effects) && _isFed && _wasOpen, effects);
                 break;
             case PowerReply reply when _sentence?.OnReply(reply) is { } mayGoOn && _isArmed:
                 if (mayGoOn) Feed(effects);
-                else Tell(PowerAction.Off, effects);
+                else _device.LetExpire(effects);
+                if (_sentence.HasJustRecognised) _sentence.Ask(++_lastCall, effects);
                 break;
             case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _life:
-                Tell(PowerAction.Off, effects);
-                break;
-            case DeclaredOff:
-                Tell(PowerAction.Off, effects);
-                break;
-            case Departing departing:
-                _hasLeft = true;
-                if (!departing.KeepsWatchdog) Tell(PowerAction.On, effects);
+            case DeclaredOff or ResetOverdue:
+                _device.Reset(effects);
                 break;
         }
 
@@ -143,10 +144,14 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         Invariant.That(_decided is null);
         _life = started.Incarnation;
+        _device.OnStarted(started);
+        if (_watchdog is null) return;
         effects.Raise(new LeaseChanged(false));
-        _sentence?.OnStarted(started);
+        _sentence?.OnStarted(started, _device.HasChanged);
         // The watchdog has counted on since the last process of the node ended.
-        if (_sentence is { IsSameBoot: true }) Arm(effects);
+        _isArmed = _sentence is { IsSameBoot: true };
+        _device.IsInherited |= _isArmed;
+        if (_isArmed) AskForLease(effects);
         else Register(effects);
     }
 
@@ -164,7 +169,13 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         var isNew = decided.View.Id != _decided?.View.Id || decided.Quorate != _decided.Quorate;
         Invariant.That(decided.View.Contains(_self));
         (_decided, _quorum) = (decided, ViewQuorum.Of(decided.View, _configuration));
-        if (_watchdog is null || !isNew || _hasLeft) return;
+        if (!isNew || _hasLeft) return;
+        if (_watchdog is null)
+        {
+            if (_device.IsInherited && IsKnownToLaterQuorums(decided)) _device.StopFormer(effects);
+            return;
+        }
+
         if (!decided.Quorate)
         {
             Hold(false, effects);
@@ -172,23 +183,31 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         }
 
         _sentence?.OnView(decided.View, effects);
-        Arm(effects);
-    }
+        if (!_device.IsInherited || IsKnownToLaterQuorums(decided))
+        {
+            _sentence?.Trust();
+            if (!_device.IsOpen) _device.Feed(effects);
+        }
 
-    private void Arm(Effects effects)
-    {
-        Invariant.That(_watchdog is not null);
-        if (!_isArmed) Tell(PowerAction.KeepOn, effects);
         _isArmed = true;
         AskForLease(effects);
     }
+
+    /// <summary>
+    /// Then no node takes this one for reset by what an earlier incarnation has armed. Half of a pair that waits for
+    /// all has quorum only when it has met its peer, or knows that the peer is off.
+    /// </summary>
+    private bool IsKnownToLaterQuorums(QuorumDecided decided) => decided is { Quorate: true, View: var view }
+        && (AreEnough(view.Nodes - view.Remotes, view)
+            || (_configuration.Quorum.Waits && !view.Remotes.Contains(_self)));
 
     private void AskForLease(Effects effects)
     {
         Invariant.That(_watchdog is not null && _isArmed);
         _number++;
         _granted = NodeSet.Empty;
-        _isFed = false;
+        // The answer to a question from before the device was opened could be older than the watchdog.
+        (_isFed, _wasOpen) = (false, _device.IsOpen);
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
         _sentence?.Ask(++_lastCall, effects);
         SendRequest(effects);
@@ -233,17 +252,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private void Feed(Effects effects)
     {
         if (_isFed) return;
-        Invariant.That(_isArmed); // Else the answer could be older than the watchdog.
+        Invariant.That(_isArmed);
         _isFed = true;
-        Tell(PowerAction.KeepOn, effects);
-    }
-
-    private void Tell(PowerAction action, Effects effects)
-    {
-        Invariant.That(_watchdog is not null);
-        var fires = WatchdogTimes.Of(_watchdog).Fires;
-        _lastFeed = ++_lastCall;
-        effects.Ask(new PowerCall(_lastFeed, _watchdog, _self, action, fires));
+        _device.Feed(effects);
     }
 
     private void Hold(bool isHeld, Effects effects)

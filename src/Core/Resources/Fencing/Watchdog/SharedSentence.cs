@@ -16,6 +16,8 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     private WatchedBoot? _boot;
     private ulong _firstOfBoot;
     private long _call;
+    private bool _isTrusted;
+    private bool _hasChanged;
 
     /// <summary>What an earlier process of the node began may still run.</summary>
     public bool IsSameBoot { get; private set; }
@@ -26,10 +28,14 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     /// </summary>
     public bool IsRegistered { get; private set; }
 
+    /// <summary>The last question has only shown that this is the disk of an earlier incarnation.</summary>
+    public bool HasJustRecognised { get; private set; }
+
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
-    public void OnStarted(Started started)
+    /// <param name="hasChanged">The watchdog that runs has another timeout or disk.</param>
+    public void OnStarted(Started started, bool hasChanged)
     {
         Invariant.That(_life == 0 && started.Incarnation > 0);
         _life = started.Incarnation;
@@ -38,7 +44,15 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         // On an empty disk nothing says since when the machine runs, so any sentence may concern it.
         _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _life;
         if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
+        (_isTrusted, _hasChanged) = (!IsSameBoot && !hasChanged, hasChanged);
     }
+
+    /// <summary>
+    /// Each later quorum knows this incarnation, and looks for its registration. Until then the others may put a pill
+    /// for an earlier one on the disk that it has read, so no other disk may feed the watchdog
+    /// (a-restart-on-a-replaced-pill-disk-does-not-feed-the-watchdog).
+    /// </summary>
+    public void Trust() => _isTrusted = true;
 
     /// <summary>Before anything is started here, the next process must know since when the machine runs.</summary>
     public void OnView(View view, Effects effects)
@@ -54,7 +68,8 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         Invariant.That(call > _call);
         _call = call;
         var timeout = WatchdogTimes.Of(device).Fires;
-        var life = IsRegistered ? 0 : _life;
+        // The next incarnation would take a registration for the proof that this is the right disk.
+        var life = IsRegistered || !(_isTrusted || _hasChanged) ? 0 : _life;
         effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = life });
     }
 
@@ -62,6 +77,7 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     public bool? OnReply(PowerReply reply)
     {
         IsRegistered |= reply.Reader == _life; // Also by an answer that is too late to feed the watchdog.
+        HasJustRecognised = false;
         if (reply.Id != _call) return null;
         Problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
         if (reply.Outcome != PowerOutcome.On) return null;
@@ -72,6 +88,9 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         }
 
         Invariant.That(_firstOfBoot <= _life);
-        return reply.Life == 0 || reply.Life < _firstOfBoot;
+        if (reply.Life > 0 && reply.Life >= _firstOfBoot) return false;
+        HasJustRecognised = !_isTrusted && !_hasChanged && reply.Reader >= Math.Max(1, _firstOfBoot);
+        _isTrusted |= HasJustRecognised;
+        return _isTrusted ? true : null;
     }
 }

@@ -1,4 +1,5 @@
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
@@ -7,3 +8,7 @@ namespace Ocf.Resources;
 /// node if it were lost now, so it must begin another life at once.
 /// </summary>
 public sealed record DeclaredOff() : LifeOver("lives, although it was declared off");
+
+/// <summary>The watchdog of this node has answered this incarnation for the first time, or has first worked.</summary>
+/// <param name="Armed">The default if the device cannot be used.</param>
+internal sealed record WatchdogOpened(WatchdogTerms Armed) : Event;

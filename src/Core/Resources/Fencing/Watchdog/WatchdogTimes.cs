@@ -4,8 +4,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The times of self-fencing (paper 4.4.3), all parts of the time that the other nodes wait. The last lease may arrive
-/// just before the watchdog fires, and feeds it once more. So a node is reset within half of the wait, and the clock of
-/// the node that waits may be twice as fast as that of a watchdog.
+/// just before the watchdog fires, and feeds it once more. So does the kernel when the daemon dies. So a node is reset
+/// within three quarters of the wait, and the clock of the node that waits may be a third faster than a watchdog.
 /// </summary>
 /// <param name="Wait">How long the others wait after the last of them has ceased to grant leases.</param>
 public readonly record struct WatchdogTimes(TimeSpan Wait)

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-site-renews-a-revoked-ticket-for-ever
-summary: A node that has left is removed and added again, and cannot be fenced. Its site does not know it to be off, and keeps renewing a revoked ticket, so no other site can take over.
-tags: [site-fails-over, ticket, reconfigure]
+name: a-site-gives-up-a-revoked-ticket-after-a-node-was-added-again
+summary: A node that has left is removed and added again, and cannot be fenced. Its site knows it to be off also after a restart, so another site can take over.
+tags: [ticket, reconfigure]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   name: north

@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-restart-on-a-replaced-pill-disk-does-not-feed-the-watchdog
+summary: The isolated n3 gets another pill disk, and its daemon restarts. The pill on the old disk counts, so n3 does not rely on the new one, and is reset.
+tags: [fencing, watchdog]
+seeds: 1..50
+
+cluster:
+  nodes: [n1, n2, n3]
+  properties: {no-quorum-policy: freeze}
+  fencing:
+    - {id: pill, agent: fence_poison_pill, timeout: 30s}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}
+
+steps:
+  - {at: 40s, fail-device: {device: pill, how: unshared, from: n3}, for: 70s}
+  - {at: 40s, id: loss, partition: [[n1, n2], [n3]], for: 70s}
+  - {at: 42s, every: 2s, times: 2, kill: {node: n3, down-for: 100ms}}
+
+expect:
+  always:
+    - {id: one-app, that: "active(app) <= 1"}
+  eventually:
+    - {id: recovered, that: "running(app) and owner(app) != n3", after: loss, within: 42s}

@@ -1,0 +1,161 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Whether a lost node has a watchdog that will reset it, and how long that takes (paper 4.4.3). The cluster file is no
+/// proof: the node may never have read it, or lack the device. So each incarnation reports what it has armed, and all
+/// members store that and pass it on in each view (a-watchdog-that-was-added-while-a-node-is-lost-confirms-nothing).
+/// </summary>
+/// <remarks>
+/// An incarnation may be lost before it reports. If its file has the watchdog, it has started nothing without arming
+/// it, and has not stopped that of its predecessor. So only an incarnation that may have had another file is
+/// <see cref="WatchdogFact.Doubted"/>. A member stores that doubt before it agrees to a view with the incarnation, or
+/// when its own file changes. Each later quorum has such a member.
+/// </remarks>
+internal sealed class ArmedWatchdogs(OffKnowledge off)
+{
+    private const string Remedy = "start Ocf there, or switch it off and run 'ocf fence confirm'";
+
+    private readonly SortedDictionary<int, WatchdogFact> _facts = [];
+    private readonly SortedDictionary<int, WatchdogNotice> _notices = [];
+    private NodeSet _unstored;
+    private ulong _incarnation;
+    private int _level;
+
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            if (off is not { IsQuorate: true, View: { } view, HaveAllNoticed: true }) yield break;
+            foreach (var node in Cluster.AllNodes - view.Nodes - off.KnownOff - off.Detachments.Away.Nodes)
+                if (Cluster.WatchdogOf(node) is { } device && WhyNoProof(node, device) is { } why)
+                    yield return $"cannot fence {Cluster.NameOf(node)} by {device.Id}: {why}";
+        }
+    }
+
+    private ClusterConfiguration Cluster => off.Configuration;
+
+    public void OnStarted(Started started, Effects effects)
+    {
+        (_incarnation, _level) = (started.Incarnation, started.Level);
+        foreach (var record in started.Records.OfType<WatchdogRecord>()) _facts[record.Fact.Node.Index] = record.Fact;
+        CompareFile(started.History?.LastSeen ?? [], effects);
+    }
+
+    public void OnReconfigured(Effects effects)
+    {
+        if (CompareFile(off.View?.LastSeen ?? [], effects)) Notify(effects);
+    }
+
+    public void OnView(View view, Effects effects)
+    {
+        _level = view.Level;
+        Store(effects);
+        Notify(effects);
+    }
+
+    /// <summary>Nodes share a view although the agent or the timeout of a device differs between their files.</summary>
+    public void OnPeerDiffers(PeerDiffers peer, Effects effects)
+    {
+        if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
+        Set(known with { Doubted = peer.Incarnation });
+        Store(effects);
+    }
+
+    public void OnOwnOpened(WatchdogOpened opened, Effects effects)
+    {
+        Set(Of(off.Self) with { Incarnation = _incarnation, Armed = opened.Armed });
+        Store(effects);
+        Notify(effects);
+    }
+
+    public void OnNotice(NodeId from, WatchdogNotice notice, Effects effects)
+    {
+        _notices[from.Index] = notice;
+        foreach (var fact in notice.Facts)
+        {
+            var known = Of(fact.Node);
+            // An incarnation may fail to open the device and succeed later, but never stops it without a further proof.
+            if (fact.Incarnation > known.Incarnation
+                || (fact.Incarnation == known.Incarnation && known.Armed == default))
+                known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
+            Set(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
+        }
+
+        Store(effects);
+    }
+
+    /// <summary>Null if the wait proves a reset. It is valid once all members have sent their notices.</summary>
+    public string? WhyNoProof(NodeId node, FencingDevice device)
+    {
+        if (off.View is not { Level: >= WatchdogTerms.Level } view) return null;
+        var (fact, last) = (Of(node), view.LastLifeOf(node));
+        // No heartbeat shows the file of a remote node. And the node may have had the file of a member that differs.
+        var doubted = Cluster.RemoteNodes.Contains(node) || !DoMembersAgree(view, fact)
+            ? last
+            : Math.Min(last, fact.Doubted);
+        var over = off.Facts.FirstOrDefault(each => each.Node == node).Life;
+        if (over >= doubted && over >= fact.Incarnation) return null;
+        if (fact.Incarnation < doubted) return $"the node has not reported that its watchdog is armed; {Remedy}";
+        if (fact.Armed == default) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
+        return fact.Armed.HasPill == device.IsPoisonPill
+            ? null
+            : $"the node has armed its watchdog {(fact.Armed.HasPill ? "with" : "without")} a poison pill; {Remedy}";
+    }
+
+    /// <summary>The node may have missed a change that has shortened the timeout.</summary>
+    public WatchdogTimes TimesOf(NodeId node, FencingDevice device) =>
+        new(new TimeSpan(Math.Max(WatchdogTerms.Of(device).Timeout.Ticks, Of(node).Armed.Timeout.Ticks)));
+
+    private bool DoMembersAgree(View view, WatchdogFact fact)
+    {
+        foreach (var member in view.Nodes - view.Remotes - off.Self)
+            if (!_notices.TryGetValue(member.Index, out var notice) || notice.View.CompareTo(view.Id) < 0
+                || !notice.Facts.Any(each => each.Node == fact.Node && each.Configured == fact.Configured))
+                return false;
+        return true;
+    }
+
+    /// <returns>True if the watchdog of some node has changed.</returns>
+    private bool CompareFile(IReadOnlyList<ulong> lastSeen, Effects effects)
+    {
+        var hasChanged = false;
+        foreach (var node in _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node))
+        {
+            var (known, terms) = (Of(node), WatchdogTerms.Of(Cluster.WatchdogOf(node)));
+            if (known.Configured == terms) continue;
+            var doubted = Math.Max(known.Doubted, lastSeen.ElementAtOrDefault(node.Index));
+            Set(known with { Configured = terms, Doubted = doubted });
+            hasChanged = true;
+        }
+
+        Store(effects);
+        return hasChanged;
+    }
+
+    private WatchdogFact Of(NodeId node) =>
+        _facts.TryGetValue(node.Index, out var fact) ? fact : new WatchdogFact(node, default, 0, 0, default);
+
+    private void Set(WatchdogFact fact)
+    {
+        if (fact == Of(fact.Node)) return;
+        _facts[fact.Node.Index] = fact;
+        _unstored += fact.Node;
+    }
+
+    private void Store(Effects effects)
+    {
+        if (_level < WatchdogTerms.Level) return;
+        foreach (var node in _unstored) effects.Write(new WatchdogRecord(Of(node)));
+        _unstored = NodeSet.Empty;
+    }
+
+    private void Notify(Effects effects)
+    {
+        if (_facts.Count > 0 && off.View is { Level: >= WatchdogTerms.Level } view)
+            effects.Send(view.Nodes - off.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
+    }
+}

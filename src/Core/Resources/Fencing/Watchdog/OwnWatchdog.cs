@@ -1,0 +1,108 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The watchdog device of this machine (paper 4.4.3). It outlives the daemon, and opening or closing it feeds it. So an
+/// incarnation that inherits it leaves it alone until it has a reason to feed it
+/// (a-daemon-that-keeps-restarting-does-not-outlive-its-pill).
+/// </summary>
+/// <param name="device">Null if the configuration has none; an earlier one may have had one.</param>
+internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
+{
+    private ArmedBoot _own = ArmedBoot.Of("", device);
+    private ArmedBoot? _stored;
+    private WatchdogTerms? _reported;
+
+    // Negative, so that they differ from those for the shared disk.
+    private long _lastId;
+    private long _awaited;
+
+    /// <summary>An earlier incarnation has armed it since the machine booted.</summary>
+    public bool IsInherited { get; set; }
+
+    /// <summary>That was with other settings, by which the other nodes may still wait.</summary>
+    public bool HasChanged => _stored is not null && (_stored.Terms, _stored.Disk) != (_own.Terms, _own.Disk);
+
+    /// <summary>This incarnation has opened it, or has tried to.</summary>
+    public bool IsOpen { get; private set; }
+
+    /// <summary>The node is to be reset, so nothing feeds it any more.</summary>
+    public bool IsResetting { get; private set; }
+
+    /// <summary>Why it cannot be used; empty if it can.</summary>
+    public string Problem { get; private set; } = "";
+
+    public void OnStarted(Started started)
+    {
+        _own = _own with { Boot = started.Boot };
+        _stored = started.Records.OfType<ArmedBoot>().SingleOrDefault(each => each.Boot == started.Boot);
+        IsInherited = _stored is not null;
+    }
+
+    public void Feed(Effects effects)
+    {
+        if (!IsResetting) Ask(PowerAction.KeepOn, effects);
+    }
+
+    public void Reset(Effects effects)
+    {
+        IsResetting = true;
+        Ask(PowerAction.Off, effects);
+    }
+
+    /// <summary>Resets the node without opening the device, which each restart of the daemon would do again.</summary>
+    public void LetExpire(Effects effects)
+    {
+        Invariant.That(device is not null);
+        if (IsResetting) return;
+        if (IsOpen || !IsInherited) Reset(effects);
+        else effects.After(new TimeSpan(device.Timeout.Ticks / 2), new ResetOverdue()); // A detach may have stopped it.
+        IsResetting = true;
+    }
+
+    public void Stop(Effects effects)
+    {
+        if (IsResetting) return;
+        // With 'nowayout' a device that was never armed would start for that, and reset the machine.
+        if (device is not null && (IsOpen || IsInherited)) Ask(PowerAction.On, effects);
+        StopFormer(effects);
+    }
+
+    /// <summary>Stops a watchdog that the configuration no longer has. No other node may rely on it any more.</summary>
+    public void StopFormer(Effects effects)
+    {
+        if (_stored is not { } former || (device is not null && former.File == _own.File)) return;
+        var stopped = former.DeviceOf(self);
+        effects.Ask(new PowerCall(--_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
+        _stored = null;
+        if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, 0, 0));
+    }
+
+    public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
+
+    /// <returns>True if the watchdog has been fed.</returns>
+    public bool OnReply(PowerReply reply, int level, Effects effects)
+    {
+        var isFed = reply.Outcome == PowerOutcome.On;
+        Problem = isFed ? "" : reply.Reason;
+        if (IsResetting) return false;
+        // An armed watchdog counts on when a later call fails.
+        if (isFed ? _reported != _own.Terms : _reported is null)
+            effects.Raise(new WatchdogOpened((_reported = isFed ? _own.Terms : default).Value));
+        if (!isFed || _stored == _own || level < WatchdogTerms.Level) return isFed;
+        StopFormer(effects);
+        effects.Write(_stored = _own);
+        return true;
+    }
+
+    private void Ask(PowerAction action, Effects effects)
+    {
+        Invariant.That(device is not null);
+        (IsOpen, _awaited) = (true, --_lastId);
+        effects.Ask(
+            new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
+    }
+}

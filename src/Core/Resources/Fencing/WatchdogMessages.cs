@@ -1,0 +1,33 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>What one node knows of the watchdog of another, or of its own.</summary>
+/// <param name="Configured">What the cluster file of the knowing node says.</param>
+/// <param name="Doubted">The last incarnation that may have run with another watchdog than that, or with none.</param>
+/// <param name="Incarnation">The last one that has reported its watchdog; zero if none has.</param>
+/// <param name="Armed">What it has reported; the default if it could not open the device.</param>
+[Wire]
+internal readonly partial record struct WatchdogFact(
+    NodeId Node, WatchdogTerms Configured, ulong Doubted, ulong Incarnation, WatchdogTerms Armed);
+
+/// <summary>
+/// Sent to all nodes of a new view before the <see cref="OffNotice"/>, and when the sender has armed its watchdog.
+/// A cluster that has never had a watchdog sends none.
+/// </summary>
+[Wire(5, 12), Since(WatchdogTerms.Level)]
+internal sealed partial record WatchdogNotice(
+    ViewId View, [Max(NodeSet.Capacity)] IReadOnlyList<WatchdogFact> Facts) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Facts.All(each => each.Armed.Timeout.Ticks is >= 0 and < long.MaxValue / 4);
+}
+
+/// <summary>One record for each node that has, or has had, a watchdog.</summary>
+[Wire(5, 41), Since(WatchdogTerms.Level)]
+internal sealed partial record WatchdogRecord(WatchdogFact Fact) : Record
+{
+    public override ulong Key => Fact.Node.Index;
+}

@@ -1,0 +1,55 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>The nodes that this node has seen. Written only by a node that has run without startup fencing.</summary>
+/// <param name="Lost">Those of them that its last view lacked.</param>
+[Wire(7, 36), Since(RememberedNodes.Level)]
+internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, NodeSet Lost) : Record;
+
+/// <summary>
+/// The nodes that may run resources, as far as earlier incarnations of this node know (paper 4.4.3). Without startup
+/// fencing no others are fenced, so a restart must not forget them
+/// (a-lost-node-stays-seen-when-the-other-daemons-restart).
+/// </summary>
+/// <remarks>
+/// A reboot forgets the members of the last view. That is the risk which the operator has chosen: after a power failure
+/// of the whole cluster an absent node counts as off (without-startup-fencing-an-absent-node-delays-nothing).
+/// </remarks>
+internal sealed class RememberedNodes(ManagerView view)
+{
+    /// <summary>Since that protocol level members store and report them.</summary>
+    public const int Level = 4;
+
+    private SeenRecord? _stored;
+    private string _boot = "";
+
+    public NodeSet Nodes { get; private set; }
+
+    /// <summary>The nodes that have ever been in a view, where nothing tells a reboot from a restart.</summary>
+    public static NodeSet In(IReadOnlyList<ulong> lastSeen)
+    {
+        var nodes = NodeSet.Empty;
+        for (var i = 0; i < lastSeen.Count; i++)
+            if (lastSeen[i] > 0)
+                nodes += new NodeId((byte)i);
+        return nodes;
+    }
+
+    public void OnStarted(Started started)
+    {
+        (_boot, _stored) = (started.Boot, started.Records.OfType<SeenRecord>().SingleOrDefault());
+        Nodes = _stored is null ? In(started.History?.LastSeen ?? [])
+            : _stored.Boot == _boot ? _stored.Seen
+            : _stored.Lost;
+    }
+
+    /// <summary>Before this node reports to the coordinator, which starts nothing without that report.</summary>
+    public void Store(View current, NodeSet seen, Effects effects)
+    {
+        if (current.Level < Level || (_stored is null && view.Configuration.Properties.StartupFencing)) return;
+        var record = new SeenRecord(_boot, Nodes | seen, (Nodes | seen) - current.Nodes);
+        if (record != _stored) effects.Write(_stored = record);
+    }
+}
