@@ -96,8 +96,9 @@ internal sealed class LogLeader
         Invariant.That(previous < caller.Number, caller, previous);
         if (caller.Life < last.Life)
         {
-            // The store of that node has gone back. The end of its later incarnation would cover this one too.
-            effects.Reject(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previous));
+            // The end of that later incarnation would cover this one too. The store of the node has gone back, or a
+            // faulty leader has put a wrong number into this log.
+            effects.Dispute(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previous));
             return;
         }
 

@@ -76,7 +76,7 @@ public sealed class LateNewsTests
     [Fact]
     public void A_deadline_that_has_grown_gets_an_alarm_of_its_own()
     {
-        var (bench, view) = (Promised(), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4], Level = 2 });
+        var (bench, view) = (Promised(2), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4], Level = 2 });
         var picture = Of(2, "2", "", "0", "").With((said, _) => said with { Beacon = view.Id.Packed });
         bench.Tell(Founder, new Install(view)).Tell(new ConnectivityChanged(picture));
         bench.Tell(new ConnectivityChanged(picture.With((said, node) => said with { Doubts = Set($"{node}") })));
@@ -89,11 +89,11 @@ public sealed class LateNewsTests
         Assert.Equal(Set("0"), bench.Tell(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
     }
 
-    private static ComponentBench Promised()
+    private static ComponentBench Promised(int level = 1)
     {
         var bench = new ComponentBench(new Membership(Self, TestResources.Cluster(4)), Self);
         bench.Tell(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Tell(ListenDue.Instance);
-        bench.Tell(new ConnectivityChanged(Picture)).Tell(Founder, new Propose(1, Set("023"), [1, 0, 1, 1]));
+        bench.Tell(new ConnectivityChanged(Picture)).Tell(Founder, new Propose(1, Set("023"), [1, 0, 1, 1], level));
         bench.Forget();
         return bench;
     }
