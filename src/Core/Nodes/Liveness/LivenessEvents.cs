@@ -98,8 +98,9 @@ public sealed partial record Heartbeat(
         Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow
         && HasStalled == other.HasStalled;
 
-    internal override bool IsPlausible => Incarnations.IsPlausible(Incarnation)
-        && ViewId.FromPacked(Math.Max(Beacon, Generation?.Number ?? 0)).Epoch < ViewId.EpochLimit;
+    /// <summary>The beacon and the generation are ids of views, which have 32 bits.</summary>
+    internal override bool IsPlausible =>
+        Incarnations.IsPlausible(Incarnation) && Math.Max(Beacon, Generation?.Number ?? 0) <= uint.MaxValue;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>
