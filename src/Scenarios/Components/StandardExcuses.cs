@@ -85,6 +85,15 @@ internal static class StandardExcuses
             When = (_, quorums) => quorums.HasUnnoticedRollback,
         },
         new(
+            "An operator has declared nodes lost, and starts them with their data where they reach no survivor. They "
+            + "form their old quorum.",
+            verb => verb is Recover,
+            promise => promise != ResourcesTestbed.Converges)
+        {
+            Name = "lost-nodes-serve",
+            When = (_, quorums) => quorums.HaveLostNodesServed,
+        },
+        new(
             "A quorum rule or their zones have let some nodes commit by themselves, and all of their disks are "
             + "replaced before the others have caught up.",
             verb => verb is DiskFault { ChangesDisk: true },

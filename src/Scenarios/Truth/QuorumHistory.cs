@@ -12,6 +12,9 @@ internal sealed class QuorumHistory
     private NodeSet _survivors;
     private NodeSet _rolledBack;
 
+    // By the last recovery, and still on the disks of that time.
+    private NodeSet _lost;
+
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
 
@@ -39,8 +42,13 @@ internal sealed class QuorumHistory
     /// <summary>A node has left the cluster while it ran an instance of a deleted resource.</summary>
     public bool HasLeftWithDeleted { get; set; }
 
-    /// <summary>An operator has recovered or restored the cluster.</summary>
-    public bool IsRevived { get; set; }
+    /// <summary>How often an operator has recovered the cluster, or restored a node.</summary>
+    public int Revivals { get; set; }
+
+    public bool IsRevived => Revivals > 0;
+
+    /// <summary>Nodes that a recovery has declared lost have had quorum since, out of reach of the others.</summary>
+    public bool HaveLostNodesServed { get; private set; }
 
     /// <summary>An operator has confirmed as off a node that has worked alone since it last met another.</summary>
     public bool IsSurvivorGivenUp { get; private set; }
@@ -55,8 +63,15 @@ internal sealed class QuorumHistory
 
     public void OnConfirmedOff(NodeId node) => IsSurvivorGivenUp |= _survivors.Contains(node);
 
+    public void OnRecovered(NodeSet lost)
+    {
+        Winners?.OnRecovered(lost);
+        IsSurvivorGivenUp |= _survivors.Overlaps(lost);
+        _lost = lost;
+    }
+
     public void OnNewDisk(NodeId node, bool isRolledBack) =>
-        _rolledBack = isRolledBack ? _rolledBack + node : _rolledBack - node;
+        (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
 
     public void Look(ITruth truth, Aspect changed)
     {
@@ -76,6 +91,8 @@ internal sealed class QuorumHistory
             if (view.Nodes.Count == 1) WereAlone += node;
             else _survivors -= node;
             LookAtDisks(truth, view);
+            HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
+                .Those(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
         }
 
         if (quorate.Count == 1) _survivors |= quorate;

@@ -41,7 +41,7 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
     /// <summary>A recovery or a restore has made that file of an earlier revision.</summary>
     public void AddRevived(ClusterConfiguration next, ulong earlier)
     {
-        world.Exemptions.Quorums.IsRevived = true;
+        world.Exemptions.Quorums.Revivals++;
         Add(next, world.Edited[(int)earlier], _last);
     }
 

@@ -25,7 +25,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             }
 
             foreach (var each in lost) world.Truth.Fencing.Confirm(each);
-            world.Exemptions.Quorums.Winners?.OnRecovered(lost);
+            world.Exemptions.Quorums.OnRecovered(lost);
             world.Truth.Changed |= Aspect.Fencing;
             var running = world.Nodes[node.Index].Program.File;
             var file = world.Drafts.Add(

@@ -36,6 +36,9 @@ internal static class ExemptionRuns
         ["majority-disks-lost"] = Text(Trio,
             "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
             + "{at: 16s, disk: {node: [n2, n3], how: replaced}}, {at: 20s, power-on: n1}, {at: 40s, standby: n2}"),
+        ["lost-nodes-serve"] = Text(Trio,
+            "{at: 5s, power-off: [n2, n3]}, {at: 15s, recover: n1}, {at: 30s, partition: [n1, [n2, n3]]}, "
+            + "{at: 31s, power-on: all}, " + Later),
         ["unnoticed-rollback"] = Text(Trio,
             "{at: 3s, power-off: n3}, {at: 10s, disk: {node: n2, how: snapshot}}, {at: 12s, config: {disable: app}}, "
             + "{at: 15s, power-off: n1}, {at: 15s, disk: {node: n2, how: rolled-back}}, {at: 16s, power-on: n3}, "

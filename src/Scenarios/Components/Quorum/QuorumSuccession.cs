@@ -14,6 +14,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     private const int MaxViews = 10_000;
 
     private readonly List<View> _views = [];
+    private readonly Dictionary<ViewId, int> _revivalsBefore = [];
     private readonly View?[] _last = new View?[truth.Cluster.Nodes.Count];
 
     // The cluster had quorum below level 4, or its founders lose by the zones.
@@ -77,6 +78,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     {
         if (PlaceOf(view) >= 0) return null;
         if (_views.Count == MaxViews) _views.RemoveAt(0);
+        if (History.IsRevived) _revivalsBefore[view.Id] = History.Revivals;
 
         // Ids begin anew below a view that no remaining disk remembers.
         _views.RemoveAll(each => each.Id.Packed >= view.Id.Packed
@@ -94,8 +96,10 @@ internal sealed class QuorumSuccession(ITruth truth)
         var (earlier, later) = (_views[place], _views[place + 1]);
         if (earlier.Nodes.Overlaps(later.Nodes)) return null;
 
-        // A recovery begins another history, and skips epochs from a view that need not be the last.
-        if (History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2
+        // A recovery begins another history. It skips epochs from a view that need not be the last, so the views of two
+        // recoveries may be close.
+        var isSkipped = History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2;
+        if ((isSkipped || _revivalsBefore.GetValueOrDefault(earlier.Id) < _revivalsBefore.GetValueOrDefault(later.Id))
             && truth.Exemptions.Grant(Recovered)) return null;
         var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.Winners is { MayBePair: true };
         return isPair && truth.Exemptions.Grant(DisjointPartitions.SplitPair)

@@ -24,6 +24,7 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
     private Exemption? FindExemption(DataPromotion promotion) =>
         promotion.Kept >= promotion.Protected ? ServiceExemptions.AsynchronousLag
         : truth.MayHaveLostState ? ServiceExemptions.StateLost
-        : truth.Cluster.Quorum.TwoNode && truth.Exemptions.Quorums.IsSurvivorGivenUp ? ServiceExemptions.SurvivorGivenUp
+        : truth.Exemptions.Quorums is { IsSurvivorGivenUp: true } quorums
+            && (truth.Cluster.Quorum.TwoNode || quorums.IsRevived) ? ServiceExemptions.SurvivorGivenUp
         : null;
 }

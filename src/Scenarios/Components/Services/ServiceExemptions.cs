@@ -16,8 +16,8 @@ internal static class ServiceExemptions
 
     public static Exemption SurvivorGivenUp { get; } = new(
         "survivor-given-up",
-        "One node of a pair has worked alone, and an operator confirms to its peer that it is off. The peer then "
-        + "promotes a replica without the writes of that time.");
+        "One node has worked alone, and an operator confirms to its peer in a pair that it is off, or recovers the "
+        + "cluster without it. The others then promote a replica without the writes of that time.");
 
     public static Exemption CommandGivenUp { get; } = new(
         "command-given-up",

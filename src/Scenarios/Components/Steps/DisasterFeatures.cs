@@ -67,9 +67,11 @@ internal static class DisasterFeatures
     {
         var survivor = draft.OneOf(draft.Members);
         var lost = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1).ToArray();
+        var how = draft.OneOf("replaced", "reinstalled");
+        if (how == "reinstalled") draft.AddStep("at: 145s, edit: property set initial-cluster-state=existing");
         draft.AddStep($"at: 160s, power-off: {ListOf(lost)}");
         draft.AddStep($"at: 160s, for: 50s, partition: [{ListOf(lost)}, {ListOf(draft.Nodes.Except(lost))}]");
-        draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: replaced}}");
+        draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: {how}}}");
     }
 
     /// <summary>The second survivor knows nothing of the first, which returns. A restore ends the dispute.</summary>
