@@ -12,6 +12,7 @@ internal sealed class LocalTickets(KnownResources resources)
     private TicketBinding[] _bindings = [.. TicketBinding.Of(resources.Configuration)];
     private string[] _idle = [];
     private string[] _running = [];
+    private string[] _stopped = [];
 
     /// <summary>The time of the present step. After a pause an action may arrive before the timer of a lease.</summary>
     public Instant Now { get; set; }
@@ -48,20 +49,23 @@ internal sealed class LocalTickets(KnownResources resources)
                 yield return (resource, binding.IsPromotedOnly);
     }
 
-    public void AfterStep(Effects effects)
+    public void AfterStep(bool isLeaving, Effects effects)
     {
         foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(Find).OfType<LocalResource>())
             if (resource.State is ResourceState.Stopped or ResourceState.Started)
                 _mayBePromoted.Remove(resource.Number);
             else if (resource.State is ResourceState.Unknown or ResourceState.Promoting or ResourceState.Promoted
                 or ResourceState.Demoting) _mayBePromoted.Add(resource.Number);
-        var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
-            .Where(ticket => _bindings.All(each => each.Ticket != ticket || FindActive(each) is null));
+        var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket).Where(IsStopped);
+        var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(IsStopped) : [];
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
             .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
-        if (!idle.SequenceEqual(_idle) || !running.SequenceEqual(_running))
-            effects.Raise(new TicketsIdle(_idle = [.. idle]) { Running = _running = [.. running] });
+        if (idle.SequenceEqual(_idle) && running.SequenceEqual(_running) && stopped.SequenceEqual(_stopped)) return;
+        (_idle, _running, _stopped) = ([.. idle], [.. running], [.. stopped]);
+        effects.Raise(new TicketsIdle(_idle) { Running = _running, Stopped = _stopped });
     }
+
+    private bool IsStopped(string ticket) => _bindings.All(each => each.Ticket != ticket || FindActive(each) is null);
 
     private bool IsRunning(TicketBinding binding) => Find(binding)?.State is { } state
         && (state == ResourceState.Promoted || (state == ResourceState.Started && !binding.IsPromotedOnly));

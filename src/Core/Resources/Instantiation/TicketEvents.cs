@@ -30,4 +30,7 @@ internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event
 {
     /// <summary>The pending tickets of which a resource runs on this node, in the role that needs them.</summary>
     public IReadOnlyList<string> Running { get; init; } = [];
+
+    /// <summary>While this node leaves: the tickets of which no resource is active on it, held or not.</summary>
+    public IReadOnlyList<string> Stopped { get; init; } = [];
 }

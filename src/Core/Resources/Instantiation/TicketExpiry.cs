@@ -25,7 +25,7 @@ internal sealed class TicketExpiry(LocalResources resources, AgentCalls calls)
     {
         _due.Clear();
         if (!resources.Tickets.AreConfigured) return;
-        resources.Tickets.AfterStep(effects);
+        resources.Tickets.AfterStep(resources.IsLeaving, effects);
         var awaitsProbe = false;
         foreach (var (resource, isPromotedOnly) in resources.Tickets.FindExpired(resources.IsLeaving))
             if (resource.State == ResourceState.Unknown) awaitsProbe = true;

@@ -83,6 +83,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     /// </summary>
     private bool IsFreeFor(Instant now, string site, TicketRequest request) =>
         Record.Holder == "" || IsHeldBy(site, request)
+        || (Record.Holder == site && request.Predecessor != 0 && request.Predecessor == Record.Lessee)
         || (Record.Holder == site && request.Stance == TicketStance.Inherits && now - _heardAt >= request.Silence);
 
     /// <summary>The site that an operator chose has one reservation time to take it, before any other may.</summary>

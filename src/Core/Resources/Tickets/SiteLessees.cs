@@ -3,7 +3,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// The random numbers under which this site may hold a ticket. A clone or a restored backup has the site's name and
 /// all that it has stored, so a reservation names a lessee too. Each incarnation brings one, and nodes learn those of
-/// the others in their views. None is ever stored, so no copy of a disk has them.
+/// the others in their views. None is stored while it is in use, so no copy of a disk has it.
 /// </summary>
 /// <param name="own">That of this incarnation.</param>
 internal sealed class SiteLessees(ulong own)
@@ -20,6 +20,9 @@ internal sealed class SiteLessees(ulong own)
 
     /// <summary>As which this node asks.</summary>
     public ulong Present => AreUsed ? _present : 0;
+
+    /// <summary>See <see cref="EndedLessee"/>; zero for none.</summary>
+    public ulong Predecessor { get; set; }
 
     public bool Contains(ulong lessee) => lessee == _present || _known.Contains(lessee);
 

@@ -35,8 +35,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     // Whether a reservation without a lessee is this site's: an arbiter of release 0.2.0 keeps none.
     private bool _hasReserved;
+    private bool _hasEnded;
 
-    public SiteLessees Lessees { get; } = new(lessee);
+    public SiteLessees Lessees { get; private set; } = new(lessee);
 
     /// <summary>See <see cref="TicketStance.Inherits"/>.</summary>
     public bool Inherits { get; set; }
@@ -75,6 +76,15 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public TicketTerm Propose(bool isGrant) => Newest = new TicketTerm(Newest.Number + 1, isGrant ? site : "");
 
+    /// <summary>Gives the lease up, and returns its lessee, which this node never uses or shares again.</summary>
+    public ulong EndLessee()
+    {
+        var ended = Lessees.Present;
+        (Lease, Lessees, _round, _hasReserved) = ((Lease.Term, default), new SiteLessees(~lessee), null, false);
+        _hasEnded = true;
+        return ended;
+    }
+
     public void PollSoon() => NextPoll = default;
 
     public SharedTicket Share(Instant now, bool isIdle, bool inherits) => new(
@@ -104,7 +114,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var request = new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
             Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance,
-            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2));
+            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2), Lessees.Predecessor);
         _hasReserved |= action == TicketAction.Acquire;
 
         // A renewal that a quarantined arbiter accepts proves nothing once the lease has had a gap. And a longer
@@ -144,8 +154,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // The lease was released, or a clock has stood still. In the second case this limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.FormerEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
-        _vacantRounds = IsMajority(
-            each => each.IsAvailable && each.Term == Term && (each.Holder != site || IsOurs(each) || Inherits))
+        _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
             ? Math.Min(_vacantRounds + 1, 4 * ArbitratedTicket.MaxSites)
             : 0;
     }
@@ -154,6 +163,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     private bool IsOurs(TicketAnswer answer) => answer.Holder == site
         && (answer.Lessee == 0 ? Lessees.Present == 0 || _hasReserved : Lessees.Contains(answer.Lessee));
+
+    /// <summary>An arbiter of release 0.2.0 offers a reserved ticket to any cluster with the holder's name.</summary>
+    private bool MayAcquire(TicketAnswer answer) =>
+        answer.IsAvailable && (answer.Holder != site || answer.Lessee != 0 || IsOurs(answer) || Inherits);
 
     /// <summary>A coordinator may have ended before it shared the lease that it had acquired.</summary>
     private void ResumeLessee(Instant now)
@@ -168,7 +181,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     private TicketAction Choose(Instant now, TicketDuty duty)
     {
-        if (duty == TicketDuty.Watch) return TicketAction.Query;
+        if (duty == TicketDuty.Watch || _hasEnded) return TicketAction.Query;
         var state = StateAt(now);
         var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;

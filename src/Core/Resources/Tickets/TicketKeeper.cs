@@ -37,7 +37,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
             TicketRequest.Wire, TicketAnswer.Wire, TicketRefused.Wire, TicketsShared.Wire, ChangeTicket.Wire,
             ListTickets.Wire, TicketsListed.Wire,
         ],
-        Records = [TicketRecord.Wire],
+        Records = [TicketRecord.Wire, EndedLesseesRecord.Wire],
         Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(TicketsIdle), typeof(Reconfigured)],
         Raises = [typeof(TicketLeasesChanged)],
     };
@@ -77,9 +77,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         switch (input.Event)
         {
             case Started started:
-                _lessee = started.Entropy;
-                foreach (var each in cluster.ArbitratedTickets)
-                    _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing), _lessee));
+                OnStarted(started);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided.WithRemotes());
@@ -89,6 +87,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
                 break;
             case TicketsIdle idle:
                 (_idle, _running) = (idle.Tickets, idle.Running);
+                if (_tickets.TrueForAll(each => idle.Stopped.Contains(each.Id))) EndLessees(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -114,6 +113,27 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     }
 
     private SiteTicket? Find(string id) => _tickets.Find(each => each.Id == id);
+
+    private void OnStarted(Started started)
+    {
+        _lessee = started.Entropy;
+        foreach (var each in cluster.ArbitratedTickets)
+            _tickets.Add(new SiteTicket(cluster.Name, each, _now + each.RestartGrace(cluster.Timing), _lessee));
+        foreach (var ended in started.Records.OfType<EndedLesseesRecord>().SelectMany(each => each.Lessees))
+            Find(ended.Ticket)?.Client.Lessees.Predecessor = ended.Lessee;
+    }
+
+    /// <summary>As for a planned move, each other node is off. This one leaves, and has stopped.</summary>
+    private void EndLessees(Effects effects)
+    {
+        if (_decided?.View is not { Level: >= SiteLessees.Level } view) return;
+        var others = cluster.AllNodes - self;
+        var off = _fencing is { } fencing && fencing.View == view.Id ? fencing.KnownOff : NodeSet.Empty;
+        if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
+        var ended = _tickets.Where(each => _now < each.Client.Lease.Until)
+            .Select(each => new EndedLessee(each.Id, each.Client.EndLessee())).ToArray();
+        if (ended.Length > 0) effects.Write(new EndedLesseesRecord(ended));
+    }
 
     private void OnQuorumDecided(QuorumDecided decided)
     {

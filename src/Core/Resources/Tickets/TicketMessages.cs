@@ -57,6 +57,7 @@ internal enum TicketStance
 /// <param name="Term">The term of the action.</param>
 /// <param name="Lessee">See <see cref="SiteLessees"/>; zero below protocol level 4.</param>
 /// <param name="Silence">After so long without a request, a lessee is taken to have ended.</param>
+/// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
 [Wire(42, 0), Since(ArbitratedTicket.Level)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -68,7 +69,8 @@ internal sealed partial record TicketRequest(
     TicketTerm Term,
     [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
     [Since(SiteLessees.Level)] TicketStance Stance = TicketStance.Watches,
-    [Since(SiteLessees.Level)] TimeSpan Silence = default) : Message
+    [Since(SiteLessees.Level)] TimeSpan Silence = default,
+    [Since(SiteLessees.Level), Fixed64] ulong Predecessor = 0) : Message
 {
     internal override bool IsPlausible => Newest.IsPlausible && Term.IsPlausible;
 }
@@ -158,6 +160,19 @@ internal sealed partial record TicketRecord(
 {
     public override ulong Key => Slot;
 }
+
+/// <summary>
+/// A lessee that no daemon knows any more, and whose resources are stopped. It may be stored, because only the first
+/// successor that names it gets its reservation.
+/// </summary>
+[Wire, Since(SiteLessees.Level)]
+internal readonly partial record struct EndedLessee(
+    [Max(ArbitratedTicket.MaxName)] string Ticket, [Fixed64] ulong Lessee);
+
+/// <summary>The last node of a site writes it as it leaves, so that it need not wait for the reservation.</summary>
+[Wire(42, 33), Since(SiteLessees.Level)]
+internal sealed partial record EndedLesseesRecord(
+    [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<EndedLessee> Lessees) : Record;
 
 /// <summary>A poll, or the end of a lease, is due.</summary>
 internal sealed record TicketTimer(Instant Due) : Alarm;

@@ -86,6 +86,17 @@ public sealed class TicketLeaseTests
         Assert.Equal(LeaseState.Held, StateOf("north heir"));
     }
 
+    [Fact]
+    public void Only_the_first_successor_of_an_ended_lessee_gets_its_reservation()
+    {
+        _sites["north"] = new TicketClient("north", Geo, 1);
+        GrantToNorth();
+        _sites["north"] = new TicketClient("north", Geo, 2) { Lessees = { Predecessor = 1 } };
+        _sites["north copy"] = new TicketClient("north", Geo, 3) { Lessees = { Predecessor = 1 } };
+        Run(5, "north", "north copy");
+        Assert.Equal((LeaseState.Held, LeaseState.None), (StateOf("north"), StateOf("north copy")));
+    }
+
     [Theory]
     [InlineData("west", "north south", "is no site"), InlineData("west", "north west", "is no site")]
     [InlineData("south", "south west", "other 'sites'")]
