@@ -12,7 +12,7 @@ cluster:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 500ms}
 
 steps:
-  - {at: 3s, id: slow, link: {bandwidth: 12kbit}, for: 45s}
+  - {at: 3s, id: slow, link: {bandwidth: 15kbit}, for: 45s}
 
 expect:
   never:

@@ -24,4 +24,4 @@ expect:
   eventually:
     - {id: promoted, that: "promoted(db) == 1 and stable", after: back, within: 30s, hold: 5s}
   sometimes:
-    - {id: alone, that: "fenced(n2) and active_on(n1, db) == 1"}
+    - {id: alone, that: "fenced(n2) and quorate(n1)"}

@@ -75,7 +75,7 @@ public sealed class PlantedBugTests
     public void A_node_that_votes_on_an_empty_disk_is_caught_by_fence_first()
     {
         const string Name = "a-node-on-an-empty-disk-has-no-vote-until-it-is-told.yaml";
-        var forgetful = Planting.Does<Accept>("membership", accept => accept with { IsNew = false });
+        var forgetful = Planting.Does<Accept>("membership", accept => accept with { IsNew = false, Memory = null });
         // A claim or another invariant that fails ends the run before the promise is broken.
         var lines = File.ReadAllLines(Path.Combine(MuseumSwarm.Root, "scenarios", "hosting", Name));
         var text = string.Join('\n', lines.Where(line => !line.Contains("never:") && !line.Contains("two-decide")));

@@ -87,13 +87,14 @@ public sealed class ServiceBugTests
         Overlooks(each => each is { Name.Scope: "promotion-ban", Value: null }), "L1");
 
     [Fact]
-    public void A_survivor_that_has_just_returned_is_exempt_from_a_disable_that_it_missed()
+    public void A_survivor_that_starts_what_was_disabled_in_its_absence_is_caught()
     {
         const string steps = """
             {at: 5s, id: away, restart: {node: n2, down-for: 10s}}, {at: 10s, config: {disable: app}},
                 {when: "done(away) and members == all", power-off: n1}
             """;
-        Assert.Equal(["survivor-just-returned"], ResultOf("S15", Pair(Application, steps)).Exemptions);
+        PlantedBugTests.AssertCaught(
+            Pair(Application, steps), Planting.Hears<StateBehind>("manager", _ => null), "S15");
     }
 
     [Fact]
@@ -155,7 +156,7 @@ public sealed class ServiceBugTests
         var hasRestarted = false;
         return Planting.Deaf<Event>(site.Sound, heard =>
         {
-            hasRestarted |= heard is Started { Incarnation: > 1 };
+            hasRestarted |= heard is Started { History: not null };
             return hasRestarted && heard is T known ? change(known) : heard;
         });
     });

@@ -25,7 +25,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None, _view);
-        _disk = started.Store;
+        _disk = Math.Max(started.Store, started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0);
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
@@ -48,7 +48,11 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     {
         Invariant.That(view.Contains(self) && !_unheard.Contains(self), view, self, _unheard);
         _view = view.Id;
-        var isNewcomer = !_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
+
+        // Under its old number a store that has gone back would deny the attempts that it has lost.
+        var wentBack = view.WentBack.Contains(self);
+        if (wentBack) effects.Write(new RenamedDiskRecord(_disk = Math.Max(_disk, view.IncarnationOf(self) - 1)));
+        var isNewcomer = wentBack || (!_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes);
         _hadEmptyDisk |= isNewcomer;
         if (isNewcomer || _voters != configured)
         {

@@ -48,7 +48,7 @@ public sealed class GroupQuorum : IComponent
         [
             PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire, FirstPrimaryFormed.Wire,
         ],
-        Records = [PrimaryRecord.Wire, UnheardRecord.Wire, VotersRecord.Wire],
+        Records = [PrimaryRecord.Wire, UnheardRecord.Wire, RenamedDiskRecord.Wire, VotersRecord.Wire],
         Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
         Tells = [typeof(GroupPrimaryTried), typeof(GroupPrimaryFormed)],

@@ -88,6 +88,10 @@ public sealed partial record GroupNamesTold(
 [Wire(19, 33), Since(2)]
 public sealed partial record UnheardRecord(NodeSet Nodes, bool HadEmptyDisk) : Record;
 
+/// <summary>The store has gone back. This takes the place of its <see cref="Started.Store"/>.</summary>
+[Wire(19, 40), Since(ClusterIdentity.Level)]
+internal sealed partial record RenamedDiskRecord(ulong Disk) : Record;
+
 /// <summary>The configured members by which this node has counted since they last changed.</summary>
 [Wire(19, 34), Since(2)]
 public sealed partial record VotersRecord(NodeSet Nodes) : Record;

@@ -52,14 +52,15 @@ internal static class DisasterFeatures
             draft.AddStep($"at: 160s..170s, kill: {{node: {ListOf(draft.Members.Except([node]))}, down-for: 1s}}");
     }
 
-    /// <summary>The crash brings views that the snapshot lacks.</summary>
+    /// <summary>The restart brings views that the snapshot lacks.</summary>
     private static void AddRollback(Draft draft)
     {
         var node = draft.OneOf(draft.Members);
-        draft.AddStep($"at: 2s..140s, disk: {{node: {node}, how: snapshot}}");
-        draft.AddStep($"at: 141s, crash: {{node: {draft.OneOf(draft.Members)}, down-for: 1s}}");
-        draft.AddStep($"at: 180s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
-        draft.AddStep($"at: 180s..190s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
+        var (crash, back) = draft.OneOf("while clients work", "later") == "later" ? (141, 180) : (6, 25);
+        draft.AddStep($"at: 2s..{crash - 1}s, disk: {{node: {node}, how: snapshot}}");
+        draft.AddStep($"at: {crash}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 100ms}}");
+        draft.AddStep($"at: {back}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
+        draft.AddStep($"at: {back}s..{back + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
     }
 
     /// <summary>The new machines start before their uplink works.</summary>

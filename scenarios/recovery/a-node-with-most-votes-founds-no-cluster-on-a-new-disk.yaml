@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: after-a-node-founds-anew-no-primary-is-promoted
-summary: A node with most votes gets an empty disk and founds a cluster alone. After its peer has joined, the replicated state never becomes current, and the database has no primary.
-tags: [converges, zones, disk]
+name: a-node-with-most-votes-founds-no-cluster-on-a-new-disk
+summary: A node with most votes gets an empty disk, and the watchdog resets its peer. It founds no cluster alone, and the database has a primary once all nodes are there.
+tags: [zones, disk]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {votes: 3, zone: east}, n2: {zone: north}, n3: {zone: west}}
@@ -18,11 +17,13 @@ cluster:
 steps:
   - {at: 1s, leave: n3}
   - {at: 3s, id: loss, disk: {node: n1, how: replaced, takes: 5s}}
+  - {at: 90s, id: back, power-on: all}
+  - {at: 90s, restart: n3}
 
 expect:
   always:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
-    - {id: starts, that: "promoted(db) == 1", within: 10s}
-  sometimes:
-    - {id: founded-alone, that: "quorate(n1) and down(n2)", from: loss}
+    - {id: starts, that: "promoted(db) == 1", after: back, within: 90s}
+  never:
+    - {id: founded-alone, that: "quorate(n1) and members(n1) == [n1]", from: loss}
