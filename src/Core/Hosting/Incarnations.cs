@@ -10,7 +10,7 @@ internal static class Incarnations
     /// <summary>The highest number that a peer may report. A quorum disk shifts it by 24 bits.</summary>
     public const long Max = 1L << 39;
 
-    /// <summary>With seconds, a node that was back on an empty store at once had the number of its last start.</summary>
+    /// <summary>In seconds, a node that is back on an empty store at once would repeat its last number.</summary>
     public static readonly TimeSpan Unit = TimeSpan.FromMilliseconds(10);
 
     private const long Year2020 = 1_577_836_800_000;

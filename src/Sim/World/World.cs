@@ -205,7 +205,8 @@ internal sealed class World : IHostObserver
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
-        else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why, (over as IncarnationRefused)?.Last ?? 0);
+        else if (raised is LifeOver over)
+            Nodes[node.Index].BeginAnew(over.Why, (over as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         if (raised is NodeDeparted or LeftCluster && ((raised as NodeDeparted)?.Node ?? node) is var gone)

@@ -33,7 +33,7 @@ public sealed partial record LogEntry(
     [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null)
 {
     /// <summary>With the fields of protocol level 3.</summary>
-    public LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command, int Level = 2)
+    public LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command, int Level)
         : this(At, Caller, Command, Level, null)
     {
     }

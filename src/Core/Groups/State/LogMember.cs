@@ -60,8 +60,8 @@ internal sealed class LogMember(
         {
             // Of two nodes the other one was lost after this one came back, and before it had caught up.
             if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1)
-                yield return "may lack changes that only the other node has, and starts nothing: start that node, or go "
-                    + "on without it by 'ocf cluster recover'";
+                yield return "may lack changes that only the other node has, and starts nothing: start that node, or "
+                    + "go on without it by 'ocf cluster recover'";
             if (View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null))
                 yield return "may lack changes that only the absent nodes have, because a member with a new data "

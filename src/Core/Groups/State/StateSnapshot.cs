@@ -12,7 +12,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     /// <summary>Whether a state can be made of it, and has its digest. Checked before it is stored.</summary>
     public bool IsSound()
     {
-        var (keys, digest) = (new HashSet<string>(StringComparer.Ordinal), 0UL);
+        var (keys, digest) = (new SortedSet<string>(StringComparer.Ordinal), 0UL);
         foreach (var entry in Pieces.SelectMany(piece => piece.Entries))
         {
             if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;

@@ -272,7 +272,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     {
         Invariant.That(view.Nodes.Contains(view.Newcomers), view.Nodes, view.Newcomers);
         var remembering = view.Nodes - view.Newcomers;
-        return (remembering.IsEmpty && _started?.Generation is null) || view.Nodes == _configured ? view.Nodes : remembering;
+        var mayFound = remembering.IsEmpty && _started?.Generation is null;
+        return mayFound || view.Nodes == _configured ? view.Nodes : remembering;
     }
 
     private void Announce(Effects effects)

@@ -21,7 +21,8 @@ internal sealed class StalePolicy
     public StalePolicy(ClusterConfiguration configuration, bool startsNothing = false)
     {
         (_configuration, _isConfined) = (configuration, new bool[configuration.Groups.Count]);
-        Array.Fill(_isConfined, startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
+        Array.Fill(
+            _isConfined, startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
         foreach (var location in configuration.Locations.Where(each => Reads(each) && MayForbidStart(each)))
         foreach (var id in location.Resources)
             Confine(id);
