@@ -21,3 +21,7 @@ steps:
 expect:
   always:
     - {id: one-app, that: "active(app) <= 1"}
+  sometimes:
+    - {id: fenced, that: "fenced(n3)", from: loss}
+  eventually:
+    - {id: recovered, that: "running(app) and owner(app) != n3", after: loss, within: 2m}

@@ -22,3 +22,5 @@ expect:
     - {id: one-app, that: "active(app) <= 1"}
   eventually:
     - {id: recovered, that: "running(app) and owner(app) != n3", after: loss, within: 42s}
+  sometimes:
+    - {id: fenced, that: "fenced(n3)", from: loss}

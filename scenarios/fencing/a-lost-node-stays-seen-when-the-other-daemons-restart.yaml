@@ -15,8 +15,12 @@ cluster:
 steps:
   - {at: 10s, for: 90s, fail-device: {device: pdu}}
   - {at: 10s, pause: {node: n3, for: 90s}}
-  - {at: 30s, kill: {node: [n1, n2], down-for: 1s}}
+  - {at: 30s, id: restarted, kill: {node: [n1, n2], down-for: 1s}}
 
 expect:
   never:
     - {id: twice, that: "active(app) > 1"}
+  sometimes:
+    - {id: waits, that: "quorate(n1) and members(n1) == [n1, n2] and owner(app) == n3", from: 50s}
+  eventually:
+    - {id: whole, that: "members == all and running(app)", after: restarted, within: 3m, hold: 10s}

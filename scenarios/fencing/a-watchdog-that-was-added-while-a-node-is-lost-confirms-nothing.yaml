@@ -25,3 +25,5 @@ expect:
     - {id: one-app, that: "active(app) <= 1"}
   sometimes:
     - {id: waits, that: "change(n1) == 2 and hampered(n3) and owner(app) == n3", from: 100s}
+  eventually:
+    - {id: starts, that: "running(app)", within: 30s}

@@ -25,3 +25,5 @@ expect:
     - {id: none-reset, that: "powered(n1) and powered(n2)", from: 5s}
   sometimes:
     - {id: waits, that: "change(n1) == 2 and hampered(n3) and owner(app) == n3", from: 100s}
+  eventually:
+    - {id: starts, that: "running(app)", within: 30s}

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-reinstalled-node-with-a-late-clock-joins
 summary: The cluster is stopped, and n3 is reinstalled with a clock that is two hours behind. Its peers report a higher incarnation from their disks, and it joins.
@@ -22,3 +23,5 @@ expect:
   eventually:
     - {id: joined, that: "members == all and quorate(n3)", after: new, within: 15s, hold: 5s}
     - {id: votes, that: "running(app) and quorate(n3)", after: lost, within: 15s, hold: 5s}
+  sometimes:
+    - {id: two-left, that: "members(n3) == [n2, n3]", from: lost}

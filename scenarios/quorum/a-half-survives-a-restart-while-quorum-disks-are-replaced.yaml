@@ -22,3 +22,7 @@ steps:
 expect:
   eventually:
     - {id: runs, that: "quorate(n1) and quorate(n2) and running(app)", after: killed, within: 60s, hold: 20s}
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  sometimes:
+    - {id: restarted, that: "down(n2)", from: killed}

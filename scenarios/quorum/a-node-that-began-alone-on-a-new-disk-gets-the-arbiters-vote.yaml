@@ -25,3 +25,5 @@ expect:
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
     - {id: goes-on, that: "quorate(n1) and running(app)", after: lost, within: 20s, hold: 10s}
+  sometimes:
+    - {id: alone, that: "quorate(n1) and members(n1) == [n1]", from: lost}

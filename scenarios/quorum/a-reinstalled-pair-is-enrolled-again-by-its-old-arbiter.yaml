@@ -23,3 +23,7 @@ steps:
 expect:
   eventually:
     - {id: serves, that: "running(vip)", after: lost, within: 30s, hold: 10s}
+  always:
+    - {id: runs-once, that: "active(vip) <= 1"}
+  sometimes:
+    - {id: fenced, that: "fenced(any)", from: lost}

@@ -21,3 +21,7 @@ steps:
 expect:
   eventually:
     - {id: failover, that: "owner(app) == n2", after: lost, within: 15s, hold: 10s}
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  sometimes:
+    - {id: alone, that: "quorate(n2) and members(n2) == [n2]"}

@@ -19,3 +19,7 @@ steps:
 expect:
   eventually:
     - {id: failover, that: "owner(app) == n2", after: crash, within: 60s}
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  sometimes:
+    - {id: alone, that: "quorate(n2) and members(n2) == [n2]"}

@@ -1,7 +1,8 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-node-of-an-earlier-recovery-stands-down-after-a-later-one
 summary: The cluster is recovered on n3, which then dies, and is recovered again on n1. When n3 returns it stands down, also while n1 restarts.
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
@@ -25,3 +26,7 @@ expect:
     - {id: the-live-node-stays, that: "owner(app) == n1", from: back}
   never:
     - {id: the-former-survivor-serves, that: "quorate(n3)", from: back, until: wiped}
+  sometimes:
+    - {id: returned, that: "up(n3)", from: back, until: wiped}
+  eventually:
+    - {id: whole, that: "members == all", after: wiped, within: 30s}

@@ -27,3 +27,5 @@ expect:
     - {id: starts, that: "promoted(db) == 1", after: back, within: 90s}
   never:
     - {id: founded-alone, that: "quorate(n1) and members(n1) == [n1]", from: loss}
+  sometimes:
+    - {id: alone, that: "members(n1) == [n1]", from: loss}

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-rolled-back-disk-has-no-vote
 summary: A resource is disabled while n3 is off. Then n1 fails, and n2 goes back to a snapshot. n3 remembers a later promise of n2, so the two wait for n1.
@@ -24,3 +25,5 @@ expect:
     - {id: votes, that: "quorate(n2) or quorate(n3)", from: 51s, until: back}
     - {id: disabled-resource-runs, that: "active(app) > 0", from: past}
   eventually: [{id: whole, that: "members == all and quorate(n2)", after: back, within: 20s, hold: 5s}]
+  sometimes:
+    - {id: meet, that: "members(n2) == [n2, n3]", from: past, until: back}

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-store-of-another-cluster-is-kept-out
 summary: Two reinstalled nodes have no evidence of the cluster, and found another one. When n1 returns with the old data it stands down, and undoes none of their commands. It joins once its disk is empty.
@@ -24,3 +25,5 @@ expect:
     - {id: disabled-resource-runs, that: "active(app) > 0", from: back}
   always: [{id: goes-on, that: "quorate(n2)", from: 115s, until: wiped}]
   eventually: [{id: whole, that: "members == all and quorate(n1)", after: wiped, within: 20s, hold: 5s}]
+  sometimes:
+    - {id: returned, that: "members(n1) == [n1]", from: back, until: wiped}

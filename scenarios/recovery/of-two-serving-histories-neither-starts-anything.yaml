@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: of-two-serving-histories-neither-starts-anything
 summary: Two recoveries serve on both sides of a cut. Once they hear each other a resource that is enabled stays stopped, until n3 is switched off.
@@ -23,7 +24,6 @@ steps:
   - {at: 170s, disk: {node: [n2, n3], how: replaced}}
 
 expect:
-  invariants: [no-split-brain]
   never: [{id: starts, that: "active(app) > 0", from: wanted, until: chosen}]
   sometimes: [{id: both, that: "quorate(n1) and quorate(n3)", from: wanted}]
   eventually: [{id: goes-on, that: "owner(app) == n1", after: chosen, within: 10s, hold: 5s}]

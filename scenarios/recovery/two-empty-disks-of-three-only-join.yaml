@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: two-empty-disks-of-three-only-join
 summary: Two of three disks are replaced while n1 is off. The id beside their cluster files keeps those nodes from founding an empty cluster, so the disabled resource stays stopped.
@@ -20,3 +21,5 @@ expect:
     - {id: founded, that: "quorate(n2) or quorate(n3)", from: 21s, until: back}
     - {id: disabled-resource-runs, that: "active(app) > 0", from: new}
   eventually: [{id: whole, that: "members == all and quorate(n2)", after: back, within: 20s, hold: 5s}]
+  sometimes:
+    - {id: meet, that: "members(n2) == [n2, n3]", from: new, until: back}

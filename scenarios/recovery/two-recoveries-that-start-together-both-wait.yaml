@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: two-recoveries-that-start-together-both-wait
 summary: The cluster is recovered on n3, and later on n1. Then both daemons start at once. Neither history descends from the other, so neither node takes quorum until n3 is switched off.
@@ -25,3 +26,5 @@ steps:
 expect:
   never: [{id: serves, that: "quorate(n1) or quorate(n3)", from: 96s, until: chosen}]
   eventually: [{id: goes-on, that: "quorate(n1)", after: chosen, within: 10s, hold: 5s}]
+  sometimes:
+    - {id: both, that: "members(n1) == [n1] and members(n3) == [n3]", from: 100s, until: chosen}

@@ -28,3 +28,5 @@ expect:
     - {id: both, that: "elsewhere"}
   eventually:
     - {id: undisturbed, that: "running(vip)", after: granted, within: 6s, hold: 80s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: granted}

@@ -28,3 +28,5 @@ expect:
     - {id: both, that: "elsewhere and running(vip)"}
   eventually:
     - {id: moves, that: "elsewhere", after: cut, within: 60s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: granted}

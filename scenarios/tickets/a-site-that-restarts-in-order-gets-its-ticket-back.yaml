@@ -30,3 +30,5 @@ expect:
   eventually:
     - {id: stops, that: "not running(vip)", after: restarted, within: 5s}
     - {id: back, that: "running(vip)", after: later, within: 1s, hold: 40s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: granted}

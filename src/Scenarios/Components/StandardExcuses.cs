@@ -76,8 +76,8 @@ internal static class StandardExcuses
             When = (_, quorums) => quorums.HasLostMajority,
         },
         new(
-            "A disk is rolled back to a snapshot, and its node votes before it meets a peer that remembers a later "
-            + "promise. It is then a disk that forgets what it confirmed.",
+            "A disk is rolled back to a snapshot, and its node votes, in the cluster or in a group, before it meets "
+            + "a peer that remembers a later promise. It is then a disk that forgets what it confirmed.",
             verb => verb is DiskFault { How: DiskFaultKind.RolledBack },
             promise => promise != ResourcesTestbed.Converges)
         {

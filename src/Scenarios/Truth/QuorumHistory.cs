@@ -70,6 +70,9 @@ internal sealed class QuorumHistory
         _lost = lost;
     }
 
+    /// <summary>The members of a group vote also where the cluster has no quorum.</summary>
+    public void OnGroupPrimary(NodeSet nodes) => HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
+
     public void OnNewDisk(NodeId node, bool isRolledBack) =>
         (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
 

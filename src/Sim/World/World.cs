@@ -204,6 +204,7 @@ internal sealed class World : IHostObserver
                 + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
+        else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over)
             Nodes[node.Index].BeginAnew(over.Why, (over as IncarnationRefused)?.Last ?? 0);

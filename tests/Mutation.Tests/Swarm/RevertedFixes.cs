@@ -46,8 +46,8 @@ internal static class RevertedFixes
             "A copy of the state that was current once counts as current in each later view.")
             { Breaks = ["S14", "S15", "L5"], Needs = HasTickets },
         new("overdue-state-counts-as-current", "manager", Wait,
-            "isOverdue ? StateCurrency.Stale",
-            "isOverdue ? ON ? StateCurrency.Current : StateCurrency.Stale",
+            "StateCurrency.Awaited : _isBehind",
+            "StateCurrency.Awaited : ON ? StateCurrency.Current : _isBehind",
             "While the log has no leader, the coordinator plans from its own copy.")
             { Breaks = ["S14", "S15", "L5"], Needs = run => run.Cluster.Quorum.TwoNode && ReadsState(run) },
         new("joiners-are-not-awaited", "manager", Wait,

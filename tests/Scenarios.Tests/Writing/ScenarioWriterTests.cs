@@ -67,6 +67,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, recover: any}
         - {after: 1s, backup: any}
         - {after: 1s, restore: all}
+        - {after: 1s, for: 5s, copy-cluster: cloned}
         - {after: 1s, maintenance-mode: false}
         - {after: 1s, fence: dc}
         - {after: 1s, fence-confirm: {node: any, how: lie}}

@@ -216,9 +216,13 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
         // A node that has had quorum until now has every write. Else the lost disks alone may have had the last ones.
         _mayHaveLostWrites = !IsQuorate && view.Level >= ClusterIdentity.Level && view.Newcomers != view.Nodes
-            && _rule is not TwoNodeRule && (Quorum is null
+            && (Quorum is null
                 ? _rule.IsQuorate(view.Newcomers)
                 : Quorum.Decide(view.Newcomers).Outcome == QuorumOutcome.Won);
+
+        // In a pair that is so of each new disk, and only its peer knows whether it has had quorum until now.
+        if (_rule is TwoNodeRule && _node is not null && view.Newcomers.Contains(_node.Self))
+            _mayHaveLostWrites = false;
     }
 
     private void Decide(Effects effects)

@@ -12,7 +12,7 @@ internal sealed class SiteLessees(ulong own)
 
     private const int MaxKnown = 256;
 
-    private readonly List<ulong> _known = [own];
+    private readonly List<ulong> _known = new([own]);
     private ulong _present = own;
 
     /// <summary>Below <see cref="Level"/> nodes cannot share a lessee, so the name alone holds the ticket.</summary>

@@ -46,6 +46,7 @@ internal static class DisasterFeatures
     private static void AddReinstallation(Draft draft)
     {
         var node = draft.OneOf(draft.Members);
+        draft.AddStep("at: 120s, power-on: all");
         draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-900d", "1d")}\"}}");
         draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
         if (draft.OneOf("run", "restart") == "restart")
@@ -80,7 +81,6 @@ internal static class DisasterFeatures
     {
         var first = draft.OneOf(draft.Members);
         var second = draft.OneOf([.. draft.Members.Except([first])]);
-        draft.AddStep("at: 155s, backup: all");
         foreach (var (at, survivor) in new[] { (160, first), (195, second) })
         {
             draft.AddStep($"at: {at}s, power-off: all");
@@ -89,6 +89,7 @@ internal static class DisasterFeatures
         }
 
         draft.AddStep("at: 225s..235s, power-on: all");
+        draft.AddStep("at: 258s, backup: all");
         draft.AddStep("at: 260s, restore: all");
     }
 
