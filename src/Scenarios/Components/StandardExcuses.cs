@@ -59,9 +59,11 @@ internal static class StandardExcuses
         },
         new(
             "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no "
-            + "contact with a node that has data: it cannot tell that from a first start, and founds an empty cluster.",
+            + "contact with a node that has data: it cannot tell that from a first start, and founds an empty cluster. "
+            + "That one keeps the nodes with data out, and fences them.",
             verb => verb is DiskFault { ChangesDisk: true },
-            RestsOnState)
+            promise => RestsOnState(promise) || promise == ResourcesTestbed.Converges
+                || promise == FencingTestbed.Thrifty)
         {
             Name = "founded-anew",
             When = (_, quorums) => quorums.IsFoundedAnew,

@@ -35,8 +35,10 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
         {
             Readers += session.Requester.Id;
             if (call.Life > 0 && how is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
-            if (call.Life > 0)
-                Unregistered = ReaderFor(session, how: null) == call.Life
+
+            // A restarted daemon registers only after a read has shown it the disk of its last incarnation.
+            if (call.Life > 0 || how is not null)
+                Unregistered = ReaderFor(session, how: null) == session.Requester.Incarnation
                     ? Unregistered - call.Target
                     : Unregistered + call.Target;
             reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : slot.Sentence, Reader = slot.Reader };

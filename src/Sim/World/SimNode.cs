@@ -72,6 +72,9 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsRunning => _host is not null;
 
+    /// <summary>Zero while its daemon does not run.</summary>
+    public ulong Incarnation => _host?.Incarnation ?? 0;
+
     /// <summary>It has power and its boot is over, whatever became of the daemon.</summary>
     public bool HasBooted { get; private set; }
 

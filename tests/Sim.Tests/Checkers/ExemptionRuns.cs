@@ -111,8 +111,8 @@ internal static class ExemptionRuns
             "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch', action: reboot}]",
             "{at: 5s, link: {from: n3, loss: 35%}}, " + Later),
         ["numbering-before-level-3"] = Text(Pair,
-            "{at: 4s, disk: {node: n1, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
-            workload: "{id: w, kind: quorum-members, clients: 3, keys: 4, think: exp(500ms), until: 30s}")
+            "{at: 3s, every: 4s, times: 6, disk: {node: all, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
+            workload: "{id: w, kind: quorum-members, clients: 8, keys: 8, think: exp(500ms), until: 30s}")
             + "\nprotocol-levels: {from: 2}",
         ["reboot-before-level-3"] = Text(
             $"{Pair}, constraints: [{{location: app if not_defined ready, score: -INFINITY}}]",

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-node-never-seen-counts-as-off
-summary: All daemons end, and that of the owner stays down while its resource runs on. The others have not seen it since their start, and must fence it.
+summary: The owner's daemon ends while its resource runs on, and the others reboot. They have not seen it since, and must fence it.
 seeds: 1..20
 limit: 2m
 cluster:
@@ -10,6 +10,6 @@ cluster:
   resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
 steps:
   - {at: 5s, kill: {node: n3, down-for: 40s}}
-  - {at: 5s, kill: {node: [n1, n2], down-for: 1s}}
+  - {at: 5s, crash: {node: [n1, n2], down-for: 1s}}
 expect:
   invariants: [no-split-brain, fence-before-takeover]
