@@ -12,8 +12,9 @@ cluster:
 
 steps:
   - {at: 10s, disk: {node: n2, how: snapshot}}
-  - {at: 12s, restart: {node: n2, down-for: 1s}}
-  - {at: 30s, power-off: n3}
+  - {at: 12s, id: again, restart: {node: n2, down-for: 1s}}
+  - {after: 0s, wait: {until: "done(again) and members == all", for: 100ms}}
+  - {after: 0s, power-off: n3}
   - {at: 40s, config: {disable: app}}
   - {at: 50s, power-off: n1}
   - {at: 50s, id: past, disk: {node: n2, how: rolled-back, takes: 1s}}

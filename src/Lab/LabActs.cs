@@ -60,7 +60,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         if (lab[node].Daemon != 0) Kill(node, "is stopped for a new disk");
         lab[node].ReplaceDisk();
-        if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.FileOf(lab[node])).WriteClusterId(0);
+        if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.FileOf(lab[node])).Write(default);
         lab.Truth.DiskReplaced(node);
         lab.Tell(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
         done();

@@ -20,6 +20,14 @@ internal static class NumberOption
         string name, string unit, string description, int least = 1, int most = int.MaxValue)
     {
         var option = new Option<int?>(name) { Description = description };
+
+        // The parser's own message would name a .NET type.
+        option.CustomParser = result =>
+        {
+            if (int.TryParse(result.Tokens[0].Value, out var number)) return number;
+            result.AddError($"{name} needs a whole number, not '{result.Tokens[0].Value}'");
+            return null;
+        };
         Bound(option, unit, least, most);
         return option;
     }

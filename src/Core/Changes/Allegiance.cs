@@ -14,6 +14,7 @@ internal sealed class Allegiance(ChangeContext context)
     private RivalsChanged _rivals = RivalsChanged.None;
     private bool _hasHistory;
     private bool _isServing;
+    private bool _hasDroppedRevision;
     private long _timer;
     private string? _ending;
 
@@ -35,10 +36,18 @@ internal sealed class Allegiance(ChangeContext context)
                 return;
             case Started started:
                 (_started, _hasHistory) = (started with { Records = [] }, started.History is { IsNew: false });
-                if (started.Cluster is { } stored) KeepEvidence(stored, effects);
+                if (started is { Cluster: { } stored, HasStoodDown: false }) KeepEvidence(stored, effects);
                 return;
             case ClusterIdentified identified:
                 KeepEvidence(identified.Cluster, effects);
+                return;
+            case PeerDiffers { Cluster: not 0 } peer when HasForeignRevision(peer.Cluster):
+                _hasDroppedRevision = true;
+                effects.Raise(new RevisionProgress(
+                    $"change {context.Revision} in the cluster file is of another history than that of "
+                    + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
+                var evidence = new Evidence(peer.Cluster, Generation?.Number ?? 0);
+                effects.Ask(new KeepEvidence(context.NextId(), evidence) { DropsRevision = true });
                 return;
             case EvidenceKept { Error: not "" } failed:
                 effects.Raise(new RevisionProgress(
@@ -72,13 +81,19 @@ internal sealed class Allegiance(ChangeContext context)
             effects.After(context.Configuration.Timing.Token, new ChangeTimer(_timer = context.NextId()));
     }
 
+    /// <summary>With that number the node would not take the cluster's revision, which may be lower.</summary>
+    private bool HasForeignRevision(ulong cluster) =>
+        !_hasDroppedRevision && context is { Cluster: null, Revision: > 0 }
+        && _started.HasLeftoverFile && _started.IsEvidenceForeignTo(cluster);
+
     private void KeepEvidence(ClusterIdentity cluster, Effects effects)
     {
-        if (cluster.Id == _started.Evidence) return;
-        effects.Ask(new KeepEvidence(context.NextId(), cluster.Id));
-        if (cluster.IsOriginal && _started.Evidence != 0)
+        var (former, evidence) = (_started.Evidence.Cluster, new Evidence(cluster.Id, Generation?.Number ?? 0));
+        if (evidence == _started.Evidence) return;
+        effects.Ask(new KeepEvidence(context.NextId(), evidence));
+        if (cluster.IsOriginal && former != 0 && former != cluster.Id)
             effects.Raise(new RevisionProgress(
-                $"this node was in cluster {ClusterIdentity.TextOf(_started.Evidence)}, and is now in cluster "
+                $"this node was in cluster {ClusterIdentity.TextOf(former)}, and is now in cluster "
                 + $"{ClusterIdentity.TextOf(cluster.Id)}, which was founded on empty data directories; 'ocf cluster "
                 + "restore' brings back a backup of the former", IsError: true));
     }

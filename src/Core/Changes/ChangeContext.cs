@@ -95,4 +95,6 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     /// <summary>A number for a call or a timer.</summary>
     public long NextId() => ++_lastId;
+
+    public string LastNameOf(NodeId peer) => node.LastNameOf(peer);
 }

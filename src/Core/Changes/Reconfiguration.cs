@@ -59,7 +59,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
             typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
-            typeof(RivalsGone),
+            typeof(RivalsGone), typeof(PeerDiffers),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
@@ -84,6 +84,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
                 _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
                 _attempt.OnCommandDone(done, effects);
                 break;
+            case PeerDiffers:
             case DefinitionsStored: // Received only for its cause.
                 return;
             case QuorumDecided decided:

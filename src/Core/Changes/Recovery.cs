@@ -19,6 +19,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     private ClusterGeneration? _next;
     private bool _isSpoken;
     private ViewId _currentIn;
+    private NodeSet _serving;
     private RecoverCluster? _request;
     private long _parsing;
     private FileParsed? _parsed;
@@ -42,6 +43,9 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         {
             case Started started:
                 _isSpoken = started.Speaks.Contains(ClusterGeneration.Level);
+                break;
+            case RivalsChanged rivals:
+                _serving = rivals.Serving;
                 break;
             case StateCurrent current:
                 _currentIn = current.View;
@@ -84,6 +88,9 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (context.IsRemote) return new("a remote node only runs resources: ask on a member");
         if (context.View is not { } view) return new("this node has just started; try again in a moment");
         if (view.Nodes.Contains(cluster.MemberNodes)) return new("no member is absent");
+        if ((_serving & cluster.AllNodes) is { IsEmpty: false } serving)
+            return new($"the cluster runs on {NamesOf(serving)} with another history, so nothing is lost; if this node "
+                + "has the right data, switch that side off first");
         if (context.IsQuorate && (_currentIn == view.Id || view.Level == 1))
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
         if (!_isSpoken || (view.Level < ClusterGeneration.Level && view.Members.Count > 1))

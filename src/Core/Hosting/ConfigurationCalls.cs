@@ -60,6 +60,10 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
 /// <summary>Notes beside the cluster file that this cluster exists; see <see cref="Started.Evidence"/>.</summary>
-internal sealed record KeepEvidence(long Id, ulong Cluster) : ConfigurationCall(Id);
+internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationCall(Id)
+{
+    /// <summary>First the cluster file stops being a revision, and then the world starts a new incarnation.</summary>
+    public bool DropsRevision { get; init; }
+}
 
 internal sealed record EvidenceKept(long Id, string Error = "") : Reply(Id);

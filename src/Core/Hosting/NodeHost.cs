@@ -65,7 +65,7 @@ public sealed class NodeHost
     internal ulong Entropy { get; init; }
 
     /// <inheritdoc cref="Started.Evidence"/>
-    internal ulong Evidence { get; init; }
+    internal Evidence Evidence { get; init; }
 
     /// <summary>The <see cref="IncarnationRefused.Last"/> that has ended the last incarnation; else zero.</summary>
     internal ulong RefusedUpTo { get; init; }

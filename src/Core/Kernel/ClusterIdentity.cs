@@ -20,3 +20,11 @@ public sealed partial record ClusterIdentity([Fixed64] ulong Id, long Date, bool
 
 /// <summary>The store of this node has learnt which cluster it belongs to.</summary>
 internal sealed record ClusterIdentified(ClusterIdentity Cluster) : Event;
+
+/// <summary>
+/// The history that a machine has noted outside its data directory, and to which its cluster file belongs. The default
+/// stands for none.
+/// </summary>
+/// <param name="Cluster">See <see cref="ClusterIdentity.Id"/>.</param>
+/// <param name="Generation">See <see cref="ClusterGeneration.Number"/>.</param>
+internal readonly record struct Evidence(ulong Cluster, ulong Generation = 0);

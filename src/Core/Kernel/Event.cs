@@ -134,11 +134,19 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>Null until the store has learnt it.</summary>
     internal ClusterIdentity? Cluster { get; init; }
 
-    /// <summary>The id of the cluster that is noted outside the data directory; zero if none is.</summary>
-    internal ulong Evidence { get; init; }
+    internal Evidence Evidence { get; init; }
+
+    /// <summary>The store is empty, and the cluster file is from a history that the peers may not share.</summary>
+    internal bool HasLeftoverFile =>
+        Cluster is null && Evidence.Cluster != 0 && Generation?.Role != GenerationRole.Founder;
 
     /// <summary>The nodes that served an unrelated history, for which this one has stood down.</summary>
     internal NodeSet YieldsTo { get; init; }
+
+    /// <summary>Whether the evidence is of neither this generation of that cluster nor an ancestor.</summary>
+    internal bool IsEvidenceForeignTo(ulong cluster) => cluster != Evidence.Cluster
+        || (Evidence.Generation != (Generation?.Number ?? 0)
+            && Generation?.Ancestors.Contains(Evidence.Generation) != true);
 
     /// <summary>Other nodes run the resources, so this one has no peers and no quorum.</summary>
     internal bool HasStoodDown => Generation?.Role == GenerationRole.StoodDown || !YieldsTo.IsEmpty;

@@ -35,7 +35,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <inheritdoc cref="NodeHost.Evidence"/>
-    public ulong Evidence { get; init; }
+    public Evidence Evidence { get; init; }
 
     /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
     public ulong RefusedUpTo { get; init; }

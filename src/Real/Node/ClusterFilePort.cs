@@ -146,8 +146,12 @@ internal sealed class ClusterFilePort(
         switch (call)
         {
             case KeepEvidence evidence:
-                new RevisionFile(options.ConfigPath).WriteClusterId(evidence.Cluster);
-                return new EvidenceKept(call.Id);
+                if (evidence.DropsRevision) log.Notice("config", $"that file is in {files.DropRevision(Running.File)}");
+                new RevisionFile(options.ConfigPath).Write(evidence.Evidence);
+                if (!evidence.DropsRevision) return new EvidenceKept(call.Id);
+                _isStopped = true;
+                RestartDue?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
+                return null;
             case PrepareRevision { File: Parsed file } prepare:
                 var key = options.LoadKey(file.Settings, file.Cluster);
                 hosts.Inherit(_installed, file.Cluster);

@@ -57,6 +57,18 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         return path;
     }
 
+    /// <summary>The cluster file becomes one that was written by hand. The next revision will replace it.</summary>
+    /// <returns>The path of a copy of it.</returns>
+    public string DropRevision(byte[] content)
+    {
+        var path = Path.Combine(dataDirectory, "replaced-cluster.yaml");
+        DurableFile.Replace(path, content);
+        DurableFile.Delete(_agreed);
+        DurableFile.Delete(_outdated);
+        _copy.WriteRevision("");
+        return path;
+    }
+
     /// <summary>Makes a revision the configuration of this node.</summary>
     /// <returns>
     /// Why the cluster file could not be written; null if it was. A container often has it as a mount that nobody can

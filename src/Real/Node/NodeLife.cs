@@ -94,7 +94,7 @@ internal sealed class NodeLife(
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
             Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
-            Evidence = new RevisionFile(options.ConfigPath).ClusterId,
+            Evidence = new RevisionFile(options.ConfigPath).Evidence,
             RefusedUpTo = RefusedUpTo,
         };
 

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
@@ -32,12 +33,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Life == node.Life && occurrence.Content is KeepEvidence evidence)
-        {
-            node.Program.Evidence = evidence.Cluster;
-            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(evidence.Id));
-        }
-
+        if (occurrence.Life == node.Life && occurrence.Content is KeepEvidence evidence) Keep(evidence, occurrence);
         if (occurrence.Life != node.Life || occurrence.Content is not InstallRevision install) return;
         var (id, next) = (install.Id, install.Next);
         if (node.StandsStill)
@@ -64,6 +60,26 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         node.Program.File = kept;
+    }
+
+    private void Keep(KeepEvidence call, in Occurrence occurrence)
+    {
+        if (node.StandsStill)
+        {
+            world.Simulation.Schedule(EvidenceTakes.Ticks, occurrence);
+            return;
+        }
+
+        node.Program.Evidence = call.Evidence;
+        if (!call.DropsRevision)
+        {
+            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(call.Id));
+            return;
+        }
+
+        node.Program.File = node.Program.File with { Agreed = AgreedText.None };
+        node.StopDaemon("drops the revision of another history, and starts again");
+        node.StartDaemon();
     }
 
     private Reply Answer(ConfigurationCall call) => call switch

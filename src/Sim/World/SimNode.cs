@@ -217,7 +217,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var isRolledBack = how == DiskFaultKind.RolledBack && Disk.HasSnapshot;
         Disk.Replace(isRolledBack);
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
-        if (how == DiskFaultKind.Reinstalled) Program.Evidence = 0;
+        if (how == DiskFaultKind.Reinstalled) Program.Evidence = default;
         _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
         _world.Tell(Id, new PartChanged(

@@ -11,7 +11,7 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     public ClusterConfiguration File { get; set; } = world.Configuration;
 
     /// <summary>See <see cref="Started.Evidence"/>. It lies beside the cluster file.</summary>
-    public ulong Evidence { get; set; }
+    public Evidence Evidence { get; set; }
 
     /// <summary>The protocol levels of the installed program: the next start of the daemon runs it.</summary>
     public LevelRange Installed { get; set; } = world.Options.Speaks;

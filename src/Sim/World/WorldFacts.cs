@@ -131,7 +131,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.NumberIn(incarnation);
 
     public bool HasEvidence(NodeId node) =>
-        world.Nodes[node.Index].Program is { Evidence: not 0 } or { File.Properties.IsFounded: true };
+        world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
 
     public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.Speaks.Newest;
 

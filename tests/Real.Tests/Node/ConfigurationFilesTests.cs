@@ -30,14 +30,14 @@ public sealed class ConfigurationFilesTests
         var (path, data) = (folder.At("cluster.yaml"), Directory.CreateDirectory(folder.At("data")).FullName);
         File.WriteAllText(path, "first");
         var change = new ConfigurationChange(DateTimeOffset.UnixEpoch, "root", [.. "second"u8]);
-        Assert.Equal(0UL, new RevisionFile(path).ClusterId);
+        Assert.Equal(0UL, new RevisionFile(path).Evidence.Cluster);
 
-        new RevisionFile(path).WriteClusterId(7);
+        new RevisionFile(path).Write(new(7));
         new ConfigurationFiles(path, data).Write(5, change.ToString(), change.File);
-        Assert.Equal(7UL, new RevisionFile(path).ClusterId);
-        new RevisionFile(path).WriteClusterId(8);
+        Assert.Equal(7UL, new RevisionFile(path).Evidence.Cluster);
+        new RevisionFile(path).Write(new(8, 0x2711));
 
-        Assert.Equal(8UL, new RevisionFile(path).ClusterId);
+        Assert.Equal(new(8, 0x2711), new RevisionFile(path).Evidence);
         Assert.Equal(5UL, new ConfigurationFiles(path, folder.At("lost")).Read(change.File).Number);
     }
 
@@ -48,6 +48,6 @@ public sealed class ConfigurationFilesTests
         File.WriteAllText(folder.At("cluster.yaml"), "first");
         File.WriteAllText(folder.At("cluster.yaml.revision"), "cluster ???");
 
-        Assert.NotEqual(0UL, new RevisionFile(folder.At("cluster.yaml")).ClusterId);
+        Assert.NotEqual(0UL, new RevisionFile(folder.At("cluster.yaml")).Evidence.Cluster);
     }
 }

@@ -138,7 +138,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         }
 
         DurableFile.Delete(Config + ".revision");
-        if (cluster != 0) Revision.WriteClusterId(cluster);
+        if (cluster != 0) Revision.Write(new(cluster));
         Create(Config, file);
         terminal.Output.WriteLine($"wrote {Config} and its key");
     }

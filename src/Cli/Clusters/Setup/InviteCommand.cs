@@ -46,7 +46,7 @@ internal static class InviteCommand
             byte[][] files = [text, .. here.KeysOf(file).Select(File.ReadAllBytes)];
             var invitation = new Invitation(file.Cluster, files, terminal)
             {
-                Admit = admit, ClusterId = here.Revision.ClusterId,
+                Admit = admit, ClusterId = here.Revision.Evidence.Cluster,
             };
             await invitation.ServeAsync(
                 await here.EndPointOfAsync(file.Cluster, self),

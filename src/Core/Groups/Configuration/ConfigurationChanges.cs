@@ -44,6 +44,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private bool _hasHeardPeer;
     private bool _isCurrent;
 
+    // While the file may be of another history: how the node started, and the peers that may have its revision.
+    private (Started Start, Instant At, NodeSet Trusted)? _leftover;
+    private bool _givesNothing;
+
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
     {
         RunsOnRemoteNodes = true,
@@ -54,7 +58,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured),
-            typeof(ComponentCommandDone), typeof(ConnectivityChanged),
+            typeof(ComponentCommandDone), typeof(ConnectivityChanged), typeof(ClusterIdentified),
         ],
         Raises = [typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(ComponentCommand)],
     };
@@ -81,6 +85,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     public void Step(in Input input, Effects effects)
     {
+        WatchLeftover(input);
+
         // On an empty disk a heartbeat must bring the protocol level first (LevelAdopted). Revisions are sent again.
         _hasHeardPeer |= input.Event is PeerDiffers;
         if (input.Event is ChangeGiven or RevisionPart && _level < Level && !_hasHeardPeer && !isRemote) return;
@@ -140,6 +146,32 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     public void Describe(StateText state) =>
         state.Add("newest change", _newest.Number.ToString(CultureInfo.InvariantCulture));
 
+    /// <summary>
+    /// A wiped node keeps its cluster file. If that is of a history which was given up, its higher number would replace
+    /// the configuration of the live one (a-wiped-node-brings-no-configuration-of-its-former-history). A peer that
+    /// knows no cluster could pass it on, so it gets it only when the others have had time to show theirs. A remote
+    /// node notes no history, and gives nothing after a recovery.
+    /// </summary>
+    private void WatchLeftover(in Input input)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                _givesNothing = isRemote && started.Generation is { Ancestors.Count: > 0 };
+                if (started.HasLeftoverFile) _leftover = (started with { Records = [] }, input.Now, NodeSet.Empty);
+                break;
+            case ClusterIdentified:
+                _leftover = null;
+                break;
+            case PeerDiffers peer when _leftover is var (start, at, trusted):
+                var isTrusted = peer.Cluster == 0
+                    ? input.Now - at > configuration.Timing.Patience
+                    : !start.IsEvidenceForeignTo(peer.Cluster);
+                if (isTrusted) _leftover = (start, at, trusted + peer.Node);
+                break;
+        }
+    }
+
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
         if (changed.IsWhole) _entries.Clear();
@@ -185,7 +217,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void Give(NodeId to, AgreedText revision, int part, Effects effects)
     {
         var (number, text, parts) = (revision.Number, revision.Text, RevisionEntries.CountParts(revision.Text));
-        if (part >= parts) return;
+        if (part >= parts || _givesNothing || _leftover?.Trusted.Contains(to) == false) return;
         effects.Send(to, parts == 1
             ? new ChangeGiven(number, text)
             : new RevisionPart(number, DigestOf(revision), part, parts, RevisionEntries.PartOf(text, part)));

@@ -51,7 +51,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
             effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, isKeptOut)
             {
                 IsPassing = isPassing, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
-                OwnLevel = level, Level = heartbeat.Level,
+                OwnLevel = level, Level = heartbeat.Level, Cluster = heartbeat.History?.Cluster ?? 0,
             });
             if (isKeptOut) _keptOut += from;
             if (isKeptOut) return false;

@@ -57,7 +57,11 @@ internal sealed class HistoryFilter
             : new Lineage(Report.Cluster, Generation, own.Level).To(Lineage.Of(theirs));
         (peer.HeardAt, peer.Generation) = (now, theirs.Generation);
         peer.State = theirs.History?.State ?? ServiceState.Idle;
-        _unrelated = peer.Kinship is Kinship.Sibling or Kinship.Foreign ? _unrelated + from : _unrelated - from;
+
+        // A node that has stood down stores the generation of the survivors, and has other data.
+        var isUnrelated = peer.Kinship is Kinship.Sibling or Kinship.Foreign
+            || Generation?.Role == GenerationRole.StoodDown;
+        _unrelated = isUnrelated ? _unrelated + from : _unrelated - from;
 
         if (peer is { Kinship: Kinship.Descendant, State: not ServiceState.Yielded, Generation: { } newer })
             effects.Raise(new NewerGenerationSeen(newer));

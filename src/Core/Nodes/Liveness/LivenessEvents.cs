@@ -201,6 +201,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <summary>The protocol level in force on the peer.</summary>
     internal int Level { get; init; }
+
+    /// <inheritdoc cref="HistoryReport.Cluster"/>
+    internal ulong Cluster { get; init; }
 }
 
 /// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>

@@ -152,6 +152,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case RepeatDue due:
                 _agreement.OnRepeatDue(input.Now, due, effects);
                 return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
+            case MemoryDue:
+                _promise.Write(effects);
+                return false;
             case DiskAsked:
                 _promise.TryDisk(effects);
                 return false;

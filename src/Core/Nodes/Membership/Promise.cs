@@ -63,7 +63,7 @@ internal sealed class Promise(NodeSet configured)
 
         // A generation has its own rule: its first quorum needs all founders.
         _hasEvidence = started.Generation is null
-            && (isFounded || started.Evidence != 0 || started.Cluster is not null);
+            && (isFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
         {
             if (record is not PromiseRecord promise) continue;
@@ -136,14 +136,15 @@ internal sealed class Promise(NodeSet configured)
     }
 
     /// <summary>
-    /// Takes what an installed view shows. Only what it shows about this node is written at once: the rest goes with
-    /// the next write, so that no failover waits for it.
+    /// Takes what an installed view shows. What it shows about this node is written at once. A peer's new incarnation
+    /// is written in a step of its own, and the rest with the next write, so that no failover waits for it.
     /// </summary>
     public void Learn(View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
         Learn(view.LastSeen);
         if (view.Level < ClusterIdentity.Level) return;
+        if (Memory?.KnowsIncarnationsOf(view, self) == false) effects.After(TimeSpan.Zero, new MemoryDue());
         Memory = Memory?.With(view);
         var before = (IsNew, _hasMetCluster);
         IsNew |= view.WentBack.Contains(self);

@@ -27,6 +27,9 @@ public sealed partial record PromiseMemory(
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
 
+    internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(each =>
+        each.IsNew || each.Node == self || Peers.ElementAtOrDefault(each.Node.Index).Incarnation == each.Incarnation);
+
     internal PromiseMemory With(PromiseMark promised) => this with
     {
         Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwn - 1), promised],
@@ -46,3 +49,6 @@ public sealed partial record PromiseMemory(
         return this with { Peers = peers };
     }
 }
+
+/// <summary>Time to write what an installed view has shown of the peers.</summary>
+internal sealed record MemoryDue : Alarm;

@@ -66,7 +66,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         get
         {
             if (_device.Problem != "")
-                yield return $"runs no resources, because its watchdog cannot be used: {_device.Problem}";
+                yield return $"starts no resources, because its watchdog cannot be used: {_device.Problem}";
             if (_sentence is { Problem: not "" })
                 yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_sentence.Problem}";
         }
