@@ -13,6 +13,7 @@ internal sealed class LocalNode : IDisposable
     private readonly NodeLog _log = new(Stream.Null, LogFormat.Text, "only");
     private RealNode? _node;
     private ControlServer? _server;
+    private ClusterFilePort? _port;
 
     public string Socket => _folder.At("only.sock");
 
@@ -40,7 +41,7 @@ internal sealed class LocalNode : IDisposable
     public void GiveFile(RealNode node)
     {
         var (path, own) = (_folder.At("cluster.yaml"), new NodeSettings(node.Configuration, "", "", new(), []));
-        node.ClusterFile = new ClusterFilePort(
+        node.ClusterFile = _port = new ClusterFilePort(
             new NodeProcessOptions(path), (_, _) => new(null, "", "", new(), [new(true, "that is no cluster file")]),
             node, new ConfigurationFiles(path, _folder.At("data")), new(null), _log, ([], own));
     }
@@ -50,6 +51,7 @@ internal sealed class LocalNode : IDisposable
     /// <summary>The process dies.</summary>
     public void Crash()
     {
+        _port?.StopAsync().Wait(); // It may be writing beside the cluster file.
         _server?.Dispose();
         _node?.Dispose();
         (_server, _node) = (null, null);

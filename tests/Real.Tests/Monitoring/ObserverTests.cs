@@ -194,9 +194,12 @@ public sealed class ObserverTests : IDisposable
         using var frozen = await _local.ConnectWithAsync(ClientAccess.Read);
         await frozen.AskAsync(1, new WatchChanges(0, 0));
         var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
-        for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++) await (await cluster.JoinAsync("g")).DisposeAsync();
+        // Several members that leave one group at once are one change, so each has a group of its own.
+        const int Groups = ChangeHistory.Capacity / 2 + 100;
+        for (var i = 1; i <= Groups; i++) await (await cluster.JoinAsync($"g{i}")).DisposeAsync();
         // A client does not wait for its leave, and each comes on a connection of its own, so a busy node is behind.
-        await Patience.UntilAsync(async () => (await cluster.ListMembersAsync("g")).Count == 0, "all have left");
+        await Patience.UntilAsync(
+            async () => (await cluster.ListMembersAsync($"g{Groups}")).Count == 0, "the last one has left");
         ClientTold? told;
         do told = await frozen.HearAsync();
         while (told is { Status: ClientStatus.Answered });
