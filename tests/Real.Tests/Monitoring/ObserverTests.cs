@@ -194,21 +194,24 @@ public sealed class ObserverTests : IDisposable
         using var frozen = await _local.ConnectWithAsync(ClientAccess.Read);
         await frozen.AskAsync(1, new WatchChanges(0, 0));
         var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
-        // Several members that leave one group at once are one change, so each has a group of its own.
-        const int Groups = ChangeHistory.Capacity / 2 + 100;
-        for (var i = 1; i <= Groups; i++) await (await cluster.JoinAsync($"g{i}")).DisposeAsync();
-        // A client does not wait for its leave, and each comes on a connection of its own, so a busy node is behind.
-        await Patience.UntilAsync(
-            async () => (await cluster.ListMembersAsync($"g{Groups}")).Count == 0, "the last one has left");
+        for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++) await (await cluster.JoinAsync("g")).DisposeAsync();
+
+        // A client waits neither for its join nor for its leave, and a busy node is hundreds of connections behind.
+        var next = first;
+        await Patience.UntilAsync(async () => (next = await ResumeAsync()).Missed >= 100, "the history has overflowed");
         ClientTold? told;
         do told = await frozen.HearAsync();
         while (told is { Status: ClientStatus.Answered });
         Assert.True(told is null or { Status: ClientStatus.Lost });
-        using var again = await _local.ConnectAsync();
-        await again.AskAsync(1, new WatchChanges(first.Incarnation, first.Last));
-        var next = Assert.IsType<ChangeBatch>((await again.HearAsync())?.Answer);
         Assert.InRange(next.Missed, 100, 300);
         Assert.Equal(first.Last + next.Missed + 1, next.Changes[0].NodeSequence);
+
+        async Task<ChangeBatch> ResumeAsync()
+        {
+            using var again = await _local.ConnectAsync();
+            await again.AskAsync(1, new WatchChanges(first.Incarnation, first.Last));
+            return Assert.IsType<ChangeBatch>((await again.HearAsync())?.Answer);
+        }
     }
 
     /// <returns>A socket of that node on which every client has only the right to read.</returns>
