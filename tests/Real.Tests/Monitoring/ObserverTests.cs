@@ -194,7 +194,10 @@ public sealed class ObserverTests : IDisposable
         using var frozen = await _local.ConnectWithAsync(ClientAccess.Read);
         await frozen.AskAsync(1, new WatchChanges(0, 0));
         var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
-        for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++) await (await cluster.JoinAsync("g")).DisposeAsync();
+
+        // In one group a busy node makes one change of several.
+        for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++)
+            await (await cluster.JoinAsync($"g{i}")).DisposeAsync();
 
         // A client waits neither for its join nor for its leave, and a busy node is hundreds of connections behind.
         var next = first;
