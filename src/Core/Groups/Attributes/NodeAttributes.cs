@@ -140,14 +140,23 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// <summary>A remote node that has rebooted still has its old attributes until it has renewed its boot.</summary>
     private void ReportCurrent(StateCurrent current, Effects effects)
     {
-        _awaitingRemotes = HaveRemotesRenewed() ? null : current;
-        effects.Raise(
-            new AttributesCurrent(_awaitingRemotes is null ? current : current with { HaveJoinersCaughtUp = false }));
+        var late = FindUnrenewedRemotes();
+        _awaitingRemotes = late.IsEmpty ? null : current;
+        effects.Raise(new AttributesCurrent(
+            late.IsEmpty
+                ? current
+                : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | late }));
     }
 
-    private bool HaveRemotesRenewed() => _view is not { Level: >= RenewalLevel } view
-        || view.Remotes.Select(node => _renewed.GetValueOrDefault(configuration.NameOf(node)))
-            .SequenceEqual(view.Remotes.Select(view.LastLifeOf));
+    private NodeSet FindUnrenewedRemotes()
+    {
+        var late = NodeSet.Empty;
+        if (_view is not { Level: >= RenewalLevel } view) return late;
+        foreach (var node in view.Remotes)
+            if (_renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+                late += node;
+        return late;
+    }
 
     private void OnGet(GetAttributes get, Effects effects)
     {
@@ -314,7 +323,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
-        if (_awaitingRemotes is { } current && current.View == _view?.Id && HaveRemotesRenewed())
+        if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
             ReportCurrent(current, effects);
     }
 }

@@ -128,6 +128,7 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(_configuration.MemberNodes.Contains(view.Nodes), _configuration.MemberNodes, view.Nodes);
         _view = view;
         if (view.Level >= GuardLevel) _guardedSince ??= view.Id;
+        if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
         // Until the cluster has had quorum, no node can tell that its disk is a replacement
         // (a-group-survives-a-new-disk-before-the-first-quorum).
@@ -138,6 +139,14 @@ public sealed class GroupQuorum : IComponent
         var early = _early.ToArray();
         _early.Clear();
         foreach (var (from, wanted) in early) OnNamesWanted(from, wanted, effects);
+    }
+
+    /// <summary>A store that has gone back would continue a primary that has had successors.</summary>
+    private void ForgetPrimaries(Effects effects)
+    {
+        effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, 0, ulong.MaxValue));
+        foreach (var group in _votes.Keys.ToArray())
+            _votes[group] = new GroupVote(_self, new PrimaryRecord(++_lastNumber, group, default, [], []));
     }
 
     /// <summary>Before this node is in the view of the question, it may yet form primaries by other voters.</summary>

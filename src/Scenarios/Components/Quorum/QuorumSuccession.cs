@@ -97,9 +97,9 @@ internal sealed class QuorumSuccession(ITruth truth)
         if (earlier.Nodes.Overlaps(later.Nodes)) return null;
 
         // A recovery begins another history. It skips epochs from a view that need not be the last, so the views of two
-        // recoveries may be close.
+        // recoveries may be close, and with a wrong clock in either order.
         var isSkipped = History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2;
-        if ((isSkipped || _revivalsBefore.GetValueOrDefault(earlier.Id) < _revivalsBefore.GetValueOrDefault(later.Id))
+        if ((isSkipped || _revivalsBefore.GetValueOrDefault(earlier.Id) != _revivalsBefore.GetValueOrDefault(later.Id))
             && truth.Exemptions.Grant(Recovered)) return null;
         var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.Winners is { MayBePair: true };
         return isPair && truth.Exemptions.Grant(DisjointPartitions.SplitPair)
