@@ -10,7 +10,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class AgentCommands
 {
-    /// <summary>The program that runs services of systemd and init scripts as if they were OCF agents.</summary>
+    /// <summary>The shell script that runs services of systemd and init scripts as if they were OCF agents.</summary>
     public const string ServiceAgent = "service-agent";
 
     /// <summary>Pacemaker's tools. Those without a stand-in are linked too, so that their calls are reported.</summary>
@@ -24,7 +24,7 @@ internal sealed class AgentCommands
     /// <summary>The names under which <see cref="Program"/> acts as a stand-in.</summary>
     public static readonly string[] Names = [.. Tools, "pacemakerd", "ha_logger"];
 
-    /// <param name="home">A folder of this node alone, on a disk from which programs can be run.</param>
+    /// <param name="home">A folder of this node alone. Nothing in it is executed, but through links.</param>
     /// <param name="node">The name of this node.</param>
     public AgentCommands(string home, string node)
     {
@@ -83,17 +83,14 @@ internal sealed class AgentCommands
         return boot;
     }
 
-    /// <summary>An agent may be running the program, so it is replaced and never written to.</summary>
+    /// <summary>A shell may be reading the script, so it is replaced and never written to.</summary>
     private void Install(string file)
     {
         using var script = typeof(AgentCommands).Assembly.GetManifestResourceStream($"Ocf.Real.{file}.sh")
             ?? throw new InvalidOperationException($"{file} is not part of the program");
         var content = new byte[script.Length];
         script.ReadExactly(content);
-        var program = Path.Combine(Folder, file);
-        Keep(program, content);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Keep(Path.Combine(Folder, file), content);
     }
 
     /// <summary>Agents look here for the system's programs too: the folder stands in the place of theirs.</summary>

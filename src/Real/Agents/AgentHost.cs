@@ -32,7 +32,8 @@ internal sealed class AgentHost(
     private readonly ParameterFiles _files = new();
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
-    public string? WhyNotRunnable(AgentName agent) => ProgramFile.WhyNotRunnable(PathOf(agent));
+    public string? WhyNotRunnable(AgentName agent) =>
+        agent.IsService && File.Exists(PathOf(agent)) ? null : ProgramFile.WhyNotRunnable(PathOf(agent));
 
     public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, "")?.OfResource.TryRemove() == true;
 
@@ -67,6 +68,8 @@ internal sealed class AgentHost(
     {
         var spec = new ChildSpec(
             path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, IsUrgent: false);
+        // The data directory may be mounted noexec, so a shell reads the script.
+        if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
