@@ -82,6 +82,9 @@ internal static class CommandLine
     /// <exception cref="TestbedNeeded">The terminal has no testbed, and the command needs one.</exception>
     public static async Task<int> RunAsync(IReadOnlyList<string> args, Terminal terminal)
     {
+        // The runtime keeps its first answer. After an update of the package the kernel would name a deleted file.
+        _ = Environment.ProcessPath;
+        if (args is [CommandGuard.Word, ..]) return CommandGuard.Run(args, terminal);
         var tree = Tree(terminal, args.FirstOrDefault());
         var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, args));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();

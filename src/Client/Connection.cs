@@ -48,6 +48,9 @@ internal sealed class Connection : IDisposable
     /// <summary>Nothing waits to be read, not even the end of the connection.</summary>
     public bool IsQuiet => _begin == _end && !_stream.Socket.Poll(0, SelectMode.SelectRead);
 
+    /// <summary>The node sees the end of the connection only when every process has closed it.</summary>
+    public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
+
     /// <summary>The process id of the node; zero if it is in another process namespace.</summary>
     public int ReadProcessId()
     {

@@ -35,6 +35,8 @@ internal sealed class ProgramSession : IAsyncDisposable
     /// <summary>The answer to the join.</summary>
     public Message First { get; }
 
+    public Connection Connection => _connection;
+
     /// <summary>Joins as soon as a node with quorum answers.</summary>
     public static async Task<ProgramSession> OpenAsync(Cluster cluster, ClientRequest join, CancellationToken stop)
     {

@@ -48,7 +48,7 @@ public static class LabLauncher
         var ended = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         var thread = new Thread(() =>
         {
-            process = Spawn.Start(Spec(command), descriptors: [0, 1, 2]);
+            process = Spawn.Detached(Spec(command), descriptors: [0, 1, 2]);
             ended.SetResult(process < 0 ? process : WaitFor(process));
         });
         thread.Start();
@@ -58,13 +58,13 @@ public static class LabLauncher
         return code;
     }
 
-    private static ChildSpec Spec(string[] command)
+    private static Launch Spec(string[] command)
     {
         var environment = new List<string> { "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" };
         foreach (var name in (ReadOnlySpan<string>)["DOTNET_ROOT", "TERM", "NO_COLOR", "HOME", "OCF_COMMAND"])
             if (Environment.GetEnvironmentVariable(name) is { } value)
                 environment.Add($"{name}={value}");
-        return new ChildSpec("/usr/bin/setpriv", command, environment, "", TimeSpan.Zero, false);
+        return new Launch("/usr/bin/setpriv", command, environment);
     }
 
     /// <summary>
@@ -79,11 +79,7 @@ public static class LabLauncher
 
     private static int WaitFor(int process)
     {
-        int status;
-        while (Libc.Wait(process, out status, 0) < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted)
-        {
-        }
-
+        var status = ChildProcess.Collect(process).Status;
         const int interrupted = 130;
         return (status & 0x7f) != 0 ? interrupted : status >> 8 & 0xff;
     }

@@ -20,6 +20,7 @@ internal static class ProductCode
         global using System.Threading;
         global using System.Threading.Tasks;
         global using Microsoft.AspNetCore.Http;
+        global using ChildProcess = Ocf.Real.ChildProcess;
         """;
 
     private static readonly Dictionary<SyntaxTree, SemanticModel> Models = [];

@@ -80,6 +80,14 @@ public sealed partial class StyleTests
         ".NET drops the errors of fsync. Use DurableFile:");
 
     [Fact]
+    public void Only_the_testbed_starts_programs_by_the_process_class() => SourceTree.AssertNone(
+        from source in SourceTree.Product
+        where !source.Path.StartsWith("src/Testbed/") && !source.Path.StartsWith("src/Lab/")
+        where source.Lines.Any(line => line.Contains("Process.Start(") && !line.Contains("ChildProcess.Start("))
+        select source.Path,
+        "It searches the working directory first, and leaves SIGPIPE ignored. Use ChildProcess:");
+
+    [Fact]
     public void A_comparison_that_the_log_membership_or_quorum_asserts_prints_its_values() => SourceTree.AssertNone(
         from source in SourceTree.Core
         where Consensus().IsMatch(source.Path)

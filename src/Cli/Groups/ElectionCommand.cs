@@ -39,11 +39,11 @@ internal static class ElectionCommand
             async (parsed, cluster, stop) =>
             {
                 var election = parsed.GetRequiredValue(name);
-                await using var hold = parsed.GetValue(lease) is { } seconds
-                    ? await cluster.LeadAsync(election, TimeSpan.FromSeconds(seconds), "", stop)
+                TimeSpan? term = parsed.GetValue(lease) is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+                await using var hold = term is { } length
+                    ? await cluster.LeadAsync(election, length, "", stop)
                     : await cluster.LeadAsync(election, "", stop);
-                return await HeldProgram.RunAsync(
-                    parsed.GetRequiredValue(program), hold.Token, hold.Lost, "the lead", stop);
+                return await HeldProgram.RunAsync(parsed.GetRequiredValue(program), hold, term, stop);
             }).With(lease);
     }
 }

@@ -22,7 +22,7 @@ internal static class ExpelOption
         }
         catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled && script is not null)
         {
-            await HeldProgram.RunAsync(["/bin/sh", "-c", script], 0, stop);
+            await HeldProgram.RunAsync(["/bin/sh", "-c", script], 0, held: null, stop);
             throw;
         }
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
-using System.Diagnostics;
-using System.Globalization;
+using System.Runtime.InteropServices;
+using Ocf.Client;
+using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -10,8 +11,13 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class HeldProgram
 {
-    /// <summary>How long the command may take to end after SIGTERM.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+    /// <summary>The next holder may be on its way already.</summary>
+    private const int LostGraceMs = 100;
+
+    /// <summary>A node that leaves waits for its clients, but its own stop has a timeout.</summary>
+    private const int LeaveGraceMs = 3_000;
+
+    private const int InterruptSignal = 2;
 
     public static Argument<string[]> Argument(string description) => new("COMMAND")
     {
@@ -19,55 +25,89 @@ internal static class HeldProgram
         Arity = ArgumentArity.OneOrMore,
     };
 
-    /// <param name="lost">Cancelled when the program may not go on.</param>
-    /// <param name="what">What it holds, in words.</param>
     /// <returns>The exit code of the command.</returns>
-    public static async Task<int> RunAsync(
-        IReadOnlyList<string> command, ulong token, CancellationToken lost, string what, CancellationToken stop)
+    public static Task<int> RunAsync(IReadOnlyList<string> command, LockHold hold, CancellationToken stop) =>
+        RunAsync(command, new Held($"the lock '{hold.Name}'", hold.Token, hold.Line, hold.Lost), stop);
+
+    /// <param name="lease">Its last tenth is all that is left when it counts as lost.</param>
+    public static Task<int> RunAsync(IReadOnlyList<string> command, Hold hold, TimeSpan? lease, CancellationToken stop)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, lost);
-        var exitCode = await RunAsync(command, token, end.Token);
-        return lost.IsCancellationRequested
-            ? throw new CommandFailure(ExitCode.NotConnected, $"{what} was lost, and the command was stopped")
-            : exitCode;
+        var graceMs = Math.Min(LostGraceMs, (int?)lease?.TotalMilliseconds / 20 ?? LostGraceMs);
+        return RunAsync(command, new Held("the lead", hold.Token, hold.Line, hold.Lost, hold, graceMs), stop);
     }
 
+    /// <summary>For a command that excludes no other. What it leaves behind when it ends by itself goes on.</summary>
+    /// <param name="held">Is closed only when the command has ended, also if this process is killed.</param>
     /// <param name="variables">What else the command finds in its environment.</param>
     public static async Task<int> RunAsync(
-        IReadOnlyList<string> command, ulong token, CancellationToken stop, params (string, string)[] variables)
+        IReadOnlyList<string> command, ulong token, Connection? held, CancellationToken stop,
+        params (string, string)[] variables)
     {
-        var start = new ProcessStartInfo(command[0], command.Skip(1))
-        {
-            Environment = { ["OCF_TOKEN"] = token.ToString(CultureInfo.InvariantCulture) },
-        };
-        foreach (var (name, value) in variables) start.Environment[name] = value;
-        using var process = Start(start);
-        try
-        {
-            await process.WaitForExitAsync(stop);
-        }
-        catch (OperationCanceledException)
-        {
-            // A minimal system has no program kill, but every shell has the command.
-            using var terminate = Process.Start("/bin/sh", ["-c", $"kill -TERM {process.Id}"]);
-            var ended = process.WaitForExitAsync(CancellationToken.None);
-            await Task.WhenAny(ended, Task.Delay(Grace, CancellationToken.None));
-            if (!process.HasExited) process.Kill(entireProcessTree: true);
-            await process.WaitForExitAsync(CancellationToken.None);
-        }
-
-        return process.ExitCode;
+        using var running = new GuardedCommand(command, token, held, lostGraceMs: null, variables);
+        await using var stopping = stop.Register(running.Dispose);
+        return await running.Guard.WaitAsync(CancellationToken.None);
     }
 
-    private static Process Start(ProcessStartInfo start)
+    private static async Task<int> RunAsync(IReadOnlyList<string> command, Held held, CancellationToken stop)
     {
-        try
+        await using var notice = new LeaveNotice(held.Line);
+        await notice.BeginAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
+        var exitCode = IsLost() ? 0 : await GuardAsync(command, held, notice.Leaving, stop);
+        return IsLost()
+            ? throw new CommandFailure(ExitCode.NotConnected, $"{held.What} was lost, and the command was stopped")
+            : exitCode;
+
+        bool IsLost() => held.Lost.IsCancellationRequested || notice.Leaving.IsCancellationRequested
+            || Environment.TickCount64 >= held.Lead?.ValidUntil;
+    }
+
+    private static async Task<int> GuardAsync(
+        IReadOnlyList<string> command, Held held, CancellationToken leaving, CancellationToken stop)
+    {
+        var wasInterrupted = false;
+        // The terminal sends its keys to the command too, and an editor or a shell of a database goes on after them.
+        using var signals = new EndSignals(signal =>
         {
-            return Process.Start(start) ?? throw new InvalidOperationException("no process was started");
+            wasInterrupted |= signal == PosixSignal.SIGINT;
+            return signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP
+                || ProcessEntry.Find(Environment.ProcessId) is not { IsInForeground: true };
+        });
+        Libc.AdoptOrphans();
+        using var running = new GuardedCommand(command, held.Token, held.Line.Connection, held.GraceMs, []);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
+        await using var ending = end.Token.Register(() => running.Send(CommandGuard.Order.End, CommandGuard.GraceMs));
+        await using var left = leaving.Register(() => running.Send(CommandGuard.Order.End, LeaveGraceMs));
+        await using var lost = held.Lost.Register(running.Dispose);
+        if (held.Lead is { ValidUntil: not null } lead)
+        {
+            // The guard keeps the time too, because this process may be stopped while the command goes on.
+            lead.Renewed = () => running.Send(CommandGuard.Order.Expire, lead.ValidUntil.GetValueOrDefault());
+            lead.Renewed();
         }
-        catch (System.ComponentModel.Win32Exception fault)
+
+        var exitCode = await running.Guard.WaitAsync(CancellationToken.None);
+        if (running.Guard.WasKilled) await KillOrphansAsync(running.Guard.StartedAt);
+        if (wasInterrupted && exitCode == 128 + InterruptSignal) AppDomain.CurrentDomain.ProcessExit += DieOfInterrupt;
+        return exitCode;
+    }
+
+    /// <param name="since">Earlier children are those of a shell that has become this process.</param>
+    private static async Task KillOrphansAsync(ulong since)
+    {
+        while (ProcessEntry.Below(Environment.ProcessId, since) is [_, ..] orphans)
         {
-            throw new CommandFailure(ExitCode.Usage, $"{start.FileName} cannot be run: {fault.Message}");
+            ProcessEntry.Signal(orphans, ProcessEntry.Kill);
+            await Task.Delay(10, CancellationToken.None);
         }
     }
+
+    /// <summary>A shell ends its loop or script after Ctrl-C only if the signal has ended the command.</summary>
+    private static void DieOfInterrupt(object? sender, EventArgs exit)
+    {
+        Libc.SetHandler(InterruptSignal, 0);
+        _ = Libc.Signal(Environment.ProcessId, InterruptSignal);
+    }
+
+    private sealed record Held(
+        string What, ulong Token, LockLine Line, CancellationToken Lost, Hold? Lead = null, int GraceMs = LostGraceMs);
 }

@@ -44,7 +44,8 @@ internal static class QueueCommand
             {
                 var message = await worker.TakeAsync(stop);
                 var exitCode = await HeldProgram.RunAsync(
-                    command, message.Token, stop, ("OCF_MESSAGE", message.Text), ("OCF_ATTEMPT", $"{message.Attempt}"));
+                    command, message.Token, worker.Connection, stop,
+                    ("OCF_MESSAGE", message.Text), ("OCF_ATTEMPT", $"{message.Attempt}"));
                 await (exitCode == 0 ? worker.FinishAsync(message, stop) : Task.Delay(Pause, stop));
             }
         }

@@ -120,7 +120,7 @@ internal static class VoteCommand
     {
         using var limited = ClientCommand.Limited(asked.Proposal.Limit ?? default, stop);
         var exitCode = await HeldProgram.RunAsync(
-            command, asked.Number, limited.Token, ("OCF_PROPOSAL", asked.Proposal.Text),
+            command, asked.Number, held: null, limited.Token, ("OCF_PROPOSAL", asked.Proposal.Text),
             ("OCF_STATE", asked.Proposal.State ?? ""), ("OCF_PHASE", $"{asked.Phase}"),
             ("OCF_APPLICANT", asked.Applicant?.Node ?? ""));
         return exitCode == 0 ? Vote.Approve : exitCode == Continue ? Vote.Continue : Vote.Reject;

@@ -56,7 +56,7 @@ internal static class LockCommand
                     ? await locks.TryAcquireAsync(wanted, how, TimeSpan.FromSeconds(most), options, end.Token)
                         ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' was not free in time")
                     : await locks.AcquireAsync(wanted, how, options, stop);
-                return await HeldProgram.RunAsync(words, hold.Token, hold.Lost, $"the lock '{wanted}'", stop);
+                return await HeldProgram.RunAsync(words, hold, stop);
             });
         command.Add(mode);
         command.Add(wait);

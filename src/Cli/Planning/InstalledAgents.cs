@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Xml;
 using System.Xml.Linq;
 using Ocf.Pacemaker;
@@ -9,7 +8,7 @@ namespace Ocf.Cli;
 /// <summary>Asks the resource agents of this machine what they say of themselves.</summary>
 internal sealed class InstalledAgents : IDoctorTools
 {
-    private const int Patience = 5_000;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, XElement?> _known = new(StringComparer.Ordinal);
 
@@ -26,26 +25,17 @@ internal sealed class InstalledAgents : IDoctorTools
 
     private static XElement? Ask(string path)
     {
+        using var children = new ChildRunner();
         try
         {
-            using var agent = Process.Start(new ProcessStartInfo(path, "meta-data")
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-                RedirectStandardInput = true,
-                Environment = { ["OCF_ROOT"] = Root },
-            });
-            if (agent is null) return null;
-            agent.StandardInput.Close();
-            agent.ErrorDataReceived += (_, _) => { };
-            agent.BeginErrorReadLine();
-            var text = agent.StandardOutput.ReadToEndAsync();
-            if (!text.Wait(Patience)) agent.Kill(true);
+            var environment = Launch.Of([path], ("OCF_ROOT", Root)).Environment;
+            var agent = new ChildSpec(path, ["meta-data"], environment, "", Patience, IsUrgent: false);
+            var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaData }).Result.Output;
             using var reader = XmlReader.Create(
-                new StringReader(text.Result), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });
-            return XElement.Load(reader);
+                new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });
+            return PlainText.Clean(XElement.Load(reader));
         }
-        catch (Exception fault) when (fault is XmlException or System.ComponentModel.Win32Exception)
+        catch (Exception fault) when (fault is XmlException or IOException)
         {
             // An agent that cannot speak of itself says nothing about the configuration.
             return null;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Xml;
 using Ocf.Groups;
 using Ocf.Real;
@@ -33,7 +32,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
             : new LiveCib(_socket, _caller.Action is "start" or "promote", limit.Token);
         try
         {
-            var call = new ToolCall(tool, words);
+            var call = new ToolCall(tool, [.. words.Select(PlainText.Clean)]);
             // Many agents take a failed query for an empty answer, so only the timeout of their action ends a call.
             if (call["timeout"] is { } timeout) limit.CancelAfter(AttributeTools.DurationOf(timeout));
             else if (_caller.Action is null) limit.CancelAfter(DefaultTimeout);
@@ -58,7 +57,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
         CommandFailure failure => failure.ExitCode,
         OperationCanceledException => ExitCode.Timeout,
         XmlException => ExitCode.BadConfiguration,
-        IOException or UnauthorizedAccessException or System.ComponentModel.Win32Exception => ExitCode.Unavailable,
+        IOException or UnauthorizedAccessException => ExitCode.Unavailable,
         _ => null,
     };
 
@@ -90,9 +89,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
     private int Log(ToolCall call)
     {
         var tag = variable("HA_LOGTAG") ?? call["tag"] ?? "ocf-agent";
-        using var logger = Process.Start("logger", ["-t", tag, "--", string.Join(' ', call.Operands)]);
-        logger.WaitForExit();
-        return logger.ExitCode;
+        return ChildProcess.Run("logger", "-t", tag, "--", string.Join(' ', call.Operands));
     }
 
     /// <summary>Agents often discard errors, so the status of every node shows the call.</summary>

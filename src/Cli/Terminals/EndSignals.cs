@@ -10,8 +10,14 @@ internal sealed class EndSignals : IDisposable
 
     private readonly CancellationTokenSource _received = new();
     private readonly PosixSignalRegistration[] _registrations;
+    private readonly Func<PosixSignal, bool>? _ends;
 
-    public EndSignals() => _registrations = [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, On))];
+    /// <param name="ends">Whether a signal counts; the others are ignored.</param>
+    public EndSignals(Func<PosixSignal, bool>? ends = null)
+    {
+        _ends = ends;
+        _registrations = [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, On))];
+    }
 
     public CancellationToken Token => _received.Token;
 
@@ -23,6 +29,6 @@ internal sealed class EndSignals : IDisposable
     private void On(PosixSignalContext context)
     {
         context.Cancel = true;
-        _ = _received.CancelAsync();
+        if (_ends?.Invoke(context.Signal) != false) _ = _received.CancelAsync();
     }
 }

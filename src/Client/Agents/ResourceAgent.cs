@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 
@@ -113,7 +112,6 @@ public abstract class ResourceAgent(string description, params ResourceParameter
     private static void TellScore(int? score)
     {
         string[] change = score is { } value ? ["-v", value.ToString(CultureInfo.InvariantCulture)] : ["-D"];
-        using var command = Process.Start("crm_attribute", ["--promotion", .. change]);
-        command.WaitForExit();
+        ChildProcess.Run(["crm_attribute", "--promotion", .. change]);
     }
 }

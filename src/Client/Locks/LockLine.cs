@@ -29,6 +29,8 @@ internal sealed class LockLine
 
     public bool IsOver => _isOver;
 
+    public Connection Connection => _connection;
+
     /// <summary>The error for a line that was ended because its node is frozen; else null.</summary>
     public string? WhyFrozen => _connection.IsFrozen ? _connection.WhyUnanswered : null;
 

@@ -49,6 +49,8 @@ public sealed class QueueWorker : IQueueWorker
 
     internal QueueWorker(ProgramSession session) => _session = session;
 
+    internal Connection Connection => _session.Connection;
+
     /// <summary>Waits for a message. The last one goes back into the queue, unless it was finished.</summary>
     public Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default) =>
         _session.AskAsync<QueuedMessage>(new TakeFromQueue(ProgramSession.Place), cancellation);

@@ -39,6 +39,13 @@ public sealed class Hold : IHold
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
+    internal LockLine Line => _line;
+
+    /// <summary>When its lease runs out, as <see cref="Environment.TickCount64"/>; null without a lease.</summary>
+    internal long? ValidUntil { get; private set; }
+
+    internal Action? Renewed { get; set; }
+
     /// <summary>Gives it back, and waits up to five seconds until no read on any node finds this leader.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -57,7 +64,12 @@ public sealed class Hold : IHold
     }
 
     /// <summary>Takes the place of an earlier limit.</summary>
-    internal void LoseAfter(TimeSpan rest) => _lost.CancelAfter(rest);
+    internal void LoseAfter(TimeSpan rest)
+    {
+        _lost.CancelAfter(rest);
+        ValidUntil = Environment.TickCount64 + (long)rest.TotalMilliseconds;
+        Renewed?.Invoke();
+    }
 
     internal static async Task<Hold> TakeAsync(Cluster cluster, HoldEntry entry, CancellationToken cancellation)
     {

@@ -1,6 +1,3 @@
-using System.ComponentModel;
-using System.Diagnostics;
-using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Ocf.Monitor;
@@ -18,47 +15,25 @@ internal static class AgentProcess
     public static async Task<(int? ExitCode, string Output)> RunAsync(
         string[] command, IReadOnlyDictionary<string, string> environment, TimeProvider time, CancellationToken kill)
     {
-        // The runtime ignores SIGPIPE, which the program would inherit.
-        var start = new ProcessStartInfo("/usr/bin/env", ["--default-signal", "/usr/bin/setsid", .. command])
-        {
-            RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true,
-            WorkingDirectory = "/",
-        };
-        start.Environment.Clear();
-        foreach (var (name, value) in environment) start.Environment[name] = value.Replace('\0', ' ');
-        using var process = Process.Start(start) ?? throw new IOException($"{command[0]} does not start");
-        process.StandardInput.Close();
+        string[] variables = [.. environment.Select(each => $"{each.Key}={each.Value.Replace('\0', ' ')}")];
+        // An exec that hangs on a lost file system would hold this thread, so it is left to a program that changes
+        // nothing. A shell would drop variables whose names it cannot use.
+        var launch = new Launch("/usr/bin/nice", ["-n", "0", .. command], variables);
+        var process = ChildProcess.Detached(launch, out var said, out var errors);
         using var reading = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
-        var output = Task.WhenAll(
-            ReadAsync(process.StandardOutput, reading.Token), ReadAsync(process.StandardError, reading.Token));
+        var output = Task.WhenAll(ReadAsync(new(said), reading.Token), ReadAsync(new(errors), reading.Token));
         try
         {
-            await process.WaitForExitAsync(kill);
+            var code = await process.WaitAsync(kill);
             reading.CancelAfter(OutputTimeout);
-            return (process.ExitCode, string.Concat(await output));
+            return (code, string.Concat(await output));
         }
         catch (OperationCanceledException)
         {
-            Kill(process);
+            process.Kill();
             await reading.CancelAsync();
             return (null, string.Concat(await output));
         }
-    }
-
-    /// <summary>The tree has the children that left the group, and the group those whose parent has ended.</summary>
-    private static void Kill(Process process)
-    {
-        const int sigKill = 9;
-        try
-        {
-            process.Kill(entireProcessTree: true);
-        }
-        catch (Exception fault) when (fault is AggregateException or Win32Exception)
-        {
-            // A child of sudo is beyond this user's reach.
-        }
-
-        _ = Signal(-process.Id, sigKill);
     }
 
     private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken end)
@@ -77,7 +52,4 @@ internal static class AgentProcess
 
         return kept.ToString();
     }
-
-    [DllImport("libc", EntryPoint = "kill")]
-    private static extern int Signal(int process, int signal);
 }

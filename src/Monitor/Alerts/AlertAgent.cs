@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Ocf.Alerts;
 using Ocf.Resources;
 
@@ -73,7 +72,7 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
         {
             return new(target.Name, FaultOf(null, target));
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or Win32Exception)
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             return new(target.Name, fault.Message);
         }
@@ -101,10 +100,11 @@ internal sealed class AlertAgent(string tools, string? socket, TimeProvider time
     /// <summary>Word by word, because an agent splits a parameter that holds options.</summary>
     private static string Redact(string output, IEnumerable<string> secrets)
     {
-        var words = secrets.SelectMany(each => each.Split()).Where(each => each.Length >= MinRedacted);
+        output = PlainText.Line(output);
+        var words = secrets.SelectMany(each => PlainText.Clean(each).Split()).Where(each => each.Length >= MinRedacted);
         foreach (var word in words.Distinct().OrderByDescending(each => each.Length))
             output = output.Replace(word, "***", StringComparison.Ordinal);
-        return string.Concat(output.Take(MaxShown).Select(each => char.IsControl(each) ? ' ' : each)).Trim();
+        return output[..Math.Min(output.Length, MaxShown)].Trim();
     }
 
     /// <summary>Scripts for <c>ocf:pacemaker:ClusterMon</c> read the older prefix.</summary>

@@ -9,7 +9,7 @@ public sealed class AgentBench : IDisposable
     /// <summary>What an action may take whose agent says nothing of that.</summary>
     public static TimeSpan UsualTimeout => AgentHost.UsualTimeout;
 
-    private readonly string _home = NewHome();
+    private readonly string _home = Directory.CreateTempSubdirectory("ocf-agent-").FullName;
     private readonly string _root;
     private readonly ChildRunner _children;
     private readonly AgentHost _host;
@@ -77,16 +77,5 @@ public sealed class AgentBench : IDisposable
     {
         _children.Dispose();
         Directory.Delete(_home, recursive: true);
-    }
-
-    /// <summary>
-    /// Where nodes have their data, if this user may write there: programs can be run from that disk, which is not so
-    /// of every folder for temporary files.
-    /// </summary>
-    private static string NewHome()
-    {
-        const string nodes = "/var/lib/ocf";
-        if (Libc.EffectiveUser() != 0) return Directory.CreateTempSubdirectory("ocf-agent-").FullName;
-        return Directory.CreateDirectory(Path.Combine(nodes, $"agent-{Path.GetRandomFileName()}")).FullName;
     }
 }

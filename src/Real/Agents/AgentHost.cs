@@ -26,7 +26,16 @@ internal sealed class AgentHost(
     public static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>An agent may describe itself at greater length than others say why they failed.</summary>
-    private const int MaxMetaData = 1 << 20;
+    public const int MaxMetaData = 1 << 20;
+
+    private const string Missing = "is not installed";
+
+    // A shell runs an empty file without complaint, and every action of such an agent would succeed.
+    private const string CheckFile = $$"""
+        [ -f "$1" ] || { echo "$0: $1 {{Missing}}" >&2; exit 1; }
+        [ -s "$1" ] || { echo "$0: $1 is empty" >&2; exit 1; }
+        shift
+        """;
 
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket, cib);
     private readonly ParameterFiles _files = new();
@@ -40,46 +49,37 @@ internal sealed class AgentHost(
     private string PathOf(AgentName agent) =>
         agent.IsService ? Path.Combine(commands.Folder, AgentCommands.ServiceAgent) : agent.PathUnder(root);
 
-    /// <param name="done">Called once: at once if the agent is not there, else on another thread.</param>
-    public void Run(AgentInvocation call, Action<AgentRun> done)
+    /// <param name="done">Called once, on another thread.</param>
+    public void Run(AgentInvocation call, Action<AgentRun> done) => _files.Resolve(call.Parameters, parameters =>
     {
-        var path = PathOf(call.Agent);
-        var file = new FileInfo(path);
-        if (file is not { Exists: true, Length: > 0 })
-        {
-            // A shell runs an empty file without complaint, and every action of such an agent would succeed.
-            var (outcome, code) = file.Exists
-                ? (AgentOutcome.CouldNotRun, 0)
-                : (AgentOutcome.Exited, AgentVerdict.NotInstalled);
-            var reason = ProgramFile.WhyNotRunnable(path) ?? $"{path} has just been installed";
-            done(new AgentRun(outcome, code, reason, "", TimeSpan.Zero));
-            return;
-        }
+        // "Not installed" would make a probe say that nothing runs, so only a node without the agent may say it.
+        if (parameters.Fault is not { } why) Start(call with { Parameters = parameters.All }, parameters, done);
+        else if (File.Exists(PathOf(call.Agent))) done(new(AgentOutcome.CouldNotRun, 0, why, "", TimeSpan.Zero));
+        else done(NotInstalled(PathOf(call.Agent)));
+    });
 
-        _files.Resolve(call.Parameters, parameters =>
-        {
-            // "Not installed" would make a probe say that nothing runs.
-            if (parameters.Fault is { } why) done(new AgentRun(AgentOutcome.CouldNotRun, 0, why, "", TimeSpan.Zero));
-            else Start(path, call with { Parameters = parameters.All }, parameters, done);
-        });
-    }
-
-    private void Start(string path, AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
+    private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
     {
+        var (path, isUrgent) = (PathOf(call.Agent), call.Action is "stop" or "demote");
         var spec = new ChildSpec(
-            path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, IsUrgent: false);
+            path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
-        children.Run(Confinement.Of(spec, call.Process, group?.OfAction), result =>
+        children.Run(Prologue.Before(Confinement.Of(spec, call.Process, group?.OfAction), CheckFile, path), result =>
         {
-            var run = AgentRun.Of(call, parameters.Redact(result), Stopwatch.GetElapsedTime(asked));
+            var run = result.End == ChildEnd.NotStarted && result.Error.EndsWith(Missing, StringComparison.Ordinal)
+                ? NotInstalled(path)
+                : AgentRun.Of(call, parameters.Redact(result), Stopwatch.GetElapsedTime(asked));
             if (group is null) done(run);
             else _ = group.EndAsync(call.Action, run, done);
         });
     }
+
+    private static AgentRun NotInstalled(string path) =>
+        new(AgentOutcome.Exited, AgentVerdict.NotInstalled, $"{path} {Missing}", "", TimeSpan.Zero);
 
     public Task<AgentRun> RunAsync(AgentInvocation call)
     {

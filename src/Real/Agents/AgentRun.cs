@@ -65,6 +65,6 @@ public sealed record AgentRun(
         var end = line.IndexOf('\n');
         if (end >= 0) line = line[..end];
         line = line.Trim();
-        return line[..Math.Min(line.Length, MaxReason)].ToString();
+        return PlainText.Line(line[..Math.Min(line.Length, MaxReason)].ToString());
     }
 }

@@ -109,7 +109,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     }
 
     private async Task<bool> CanReloadAsync(Resource now, Resource next) =>
-        !now.HasSameDefinition(next) && AgentName.TryParse(now.Agent) is { } name && host.WhyNotRunnable(name) is null
+        !now.HasSameDefinition(next) && AgentName.TryParse(now.Agent) is { } name
         && (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is { } agent
         && CanReload(agent, now, next);
 

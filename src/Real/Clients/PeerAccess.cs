@@ -79,7 +79,7 @@ internal sealed class PeerAccess
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var process = BitConverter.ToInt32(credentials);
-        return new ProgramProcess(process, ChildNotes.StartOf(process));
+        return new ProgramProcess(process, ProcessEntry.Find(process)?.Start ?? 0);
     }
 
     internal ClientAccess? Of(uint user, IReadOnlyList<uint> groups)

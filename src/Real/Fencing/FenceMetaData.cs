@@ -44,7 +44,7 @@ internal sealed class FenceMetaData(ChildRunner children)
         try
         {
             using var reader = XmlReader.Create(new StringReader(text.Trim()), settings);
-            return Read(XElement.Load(reader));
+            return Read(PlainText.Clean(XElement.Load(reader)));
         }
         catch (XmlException)
         {

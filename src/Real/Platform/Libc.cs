@@ -9,7 +9,6 @@ internal static partial class Libc
     public const int Kill = 9;
     public const int Stop = 19;
     public const int Continue = 18;
-    public const int ChildEnded = 17;
     public const int ReadOnly = 0;
     public const int CloseOnExec = 0x80000;
     public const int NonBlocking = 0x800;
@@ -22,9 +21,6 @@ internal static partial class Libc
     public const short Writable = 4;
     public const int WaitNoHang = 1;
     public const int SetStatusFlags = 4;
-    public const short SpawnSession = 0x80;
-    public const short SpawnSignalDefaults = 0x04;
-    public const short SpawnSignalMask = 0x08;
 
     public static int NoFollow => RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x20000 : 0x8000;
 

@@ -3,7 +3,7 @@ namespace Ocf.Real;
 /// <summary>A program to run in a session of its own, so that it can be killed with all that it started.</summary>
 /// <param name="Environment">All of it, as <c>NAME=value</c>; nothing is inherited.</param>
 /// <param name="Input">What it reads on its standard input, then end of file.</param>
-/// <param name="IsUrgent">Starts at once, however many others run.</param>
+/// <param name="IsUrgent">Of those that are asked for together, it is started first.</param>
 internal sealed record ChildSpec(
     string Path,
     IReadOnlyList<string> Arguments,
@@ -14,6 +14,8 @@ internal sealed record ChildSpec(
 {
     /// <summary>How many bytes of its output, and of its errors, are kept: the last ones.</summary>
     public int MaxOutput { get; init; } = CappedOutput.Cap;
+
+    public Launch Launch => new(Path, Arguments, Environment);
 }
 
 internal enum ChildEnd
@@ -41,7 +43,7 @@ internal sealed record ChildResult(ChildEnd End, int Code, string Output, string
         {
             var last = Error.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
                 .LastOrDefault(line => !line.EndsWith(HintAtUsage, StringComparison.Ordinal), "");
-            return last[..Math.Min(last.Length, MaxLine)];
+            return PlainText.Line(last[..Math.Min(last.Length, MaxLine)]);
         }
     }
 }

@@ -1,153 +1,100 @@
-using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Ocf.Real;
 
 /// <summary>
-/// Notes of the programs that run for a node, in its data folder. A node process that is killed leaves its agents
-/// running, and a <c>start</c> that ends after the next life has probed would run a second copy of the resource. So the
-/// next life ends what the notes name before it looks at anything.
+/// Notes of the programs that run for a node. A node process that is killed leaves its agents running, and a
+/// <c>start</c> that ends after the next incarnation has probed would run a second copy of the resource. So the next
+/// incarnation ends the noted programs before it looks at anything.
 /// </summary>
 /// <remarks>
-/// The child notes itself before it becomes the program, so there is no moment at which it runs and is not noted. A
-/// note holds the child's line in <c>/proc</c>: its id and when it started, which no later process with that id shares.
+/// The note is a variable in the child's own environment, so a full disk cannot fail an action. It names the data
+/// directory, and the child by its id and start: a service inherits the variable, but is another process.
 /// </remarks>
-internal sealed class ChildNotes
+internal sealed partial class ChildNotes(string dataDirectory)
 {
-    /// <summary>The name under which the shell speaks, which no program has.</summary>
-    public const string Shell = "ocf-runner";
+    // By the shell's own means, so that no other process is there yet.
+    private const string Script = """
+        ocf_note() { OCF_RUNNER="$OCF_RUNNER $1 ${22}"; }
+        read -r ocf_stat < /proc/self/stat && ocf_note $ocf_stat || exit 1
+        """;
 
-    private const int SessionField = 5;
-    private const int StartField = 21;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly string _folder;
-    private readonly string _boot = File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim();
-    private long _last;
+    /// <summary>The note of a child that has not become its program yet.</summary>
+    private readonly string _note = $"OCF_RUNNER={IdentityOf(dataDirectory)}";
 
-    public ChildNotes(string dataDirectory)
-    {
-        _folder = Path.Combine(dataDirectory, "running");
-        Directory.CreateDirectory(_folder);
-    }
-
-    /// <summary>The same program, which leaves a note of itself first.</summary>
-    public ChildSpec Noting(ChildSpec spec, out string note)
-    {
-        // By the shell's own means, so that no other process is there yet.
-        const string script = """
-            note=$1; shift
-            read -r line < /proc/self/stat && echo "$line" > "$note" || { echo "$0: cannot write $note" >&2; exit 1; }
-            exec "$@"
-            """;
-        note = Path.Combine(_folder, $"{_boot}.{Interlocked.Increment(ref _last)}");
-        return spec with { Path = "/bin/sh", Arguments = ["-c", script, Shell, note, spec.Path, .. spec.Arguments] };
-    }
+    /// <summary>The same program, which notes itself first.</summary>
+    public ChildSpec Noting(ChildSpec spec) =>
+        Prologue.Before(spec, Script) with { Environment = [.. spec.Environment, _note] };
 
     /// <summary>
-    /// What the shell says of itself is no answer of the program: it could not leave the note, or not become the
-    /// program.
+    /// Kills each session whose noted leader still runs, and waits until it is gone. Without its leader an action is
+    /// over, and what it left, it left on purpose: the service itself.
     /// </summary>
-    public static ChildResult Judge(ChildResult result) =>
-        result.End == ChildEnd.Exited && result.Error.StartsWith(Shell + ":", StringComparison.Ordinal)
-            ? new ChildResult(ChildEnd.NotStarted, 0, "", result.Error.Trim())
-            : result;
+    /// <returns>How many programs.</returns>
+    public int EndLeft()
+    {
+        // The environment of a stranger that waits for a lost file system may be unreadable until repaired.
+        var leaders = ProcessEntry.All().FindAll(each => each.Id == each.Session);
+        var reads = leaders.ConvertAll(each => Task.Run(() => IsNoted(each) ? each : null));
+        Task.WhenAll(reads).Wait(Patience);
+        var noted = reads.Where(each => each.IsCompleted).Select(each => each.Result).Concat(ReadFiles());
+        return noted.OfType<ProcessEntry>().Count(EndSession);
+    }
 
-    /// <summary>A stale note does no harm, so one that cannot be removed is left.</summary>
-    public static void Remove(string note)
+    private bool IsNoted(ProcessEntry process)
     {
         try
         {
-            File.Delete(note);
+            return File.ReadAllText($"/proc/{process.Id}/environ").Split('\0')
+                .Any(each => each == _note || each == $"{_note} {process.Id} {process.Start}");
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
-        }
-    }
-
-    /// <summary>Ends what the last life left running, and waits until it is gone. Returns how many programs.</summary>
-    public int EndLeft()
-    {
-        var ended = 0;
-        foreach (var note in Directory.GetFiles(_folder))
-        {
-            // After a boot every number means something else, and nothing is left to end.
-            var isOfThisBoot = Path.GetFileName(note).StartsWith(_boot, StringComparison.Ordinal);
-            if (isOfThisBoot && EndSession(Fields(File.ReadAllText(note)))) ended++;
-            Remove(note);
-        }
-
-        return ended;
-    }
-
-    /// <summary>
-    /// Kills a session whose leader still runs. Without its leader the action is over, and what it left, it left on
-    /// purpose: the service itself.
-    /// </summary>
-    private static bool EndSession(string[] noted)
-    {
-        if (noted.Length <= StartField || Stat(noted[0]) is not { } now || now[StartField] != noted[StartField])
             return false;
-        var leader = int.Parse(noted[0], CultureInfo.InvariantCulture);
+        }
+    }
+
+    /// <summary>Up to release 0.2.0 a note was a file, named after the boot, with the child's line in /proc.</summary>
+    private List<ProcessEntry?> ReadFiles()
+    {
+        var folder = Path.Combine(dataDirectory, "running");
+        if (!Directory.Exists(folder)) return [];
+        var boot = File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim();
+        return [.. Directory.GetFiles(folder, $"{boot}.*").Select(File.ReadAllText).Select(ProcessEntry.Parse)];
+    }
+
+    private static bool EndSession(ProcessEntry leader)
+    {
+        if (!IsAlive(leader)) return false;
 
         // Stopped, it starts no more; it dies last, for as long as it is there no other process has its number.
-        _ = Libc.Signal(leader, Libc.Stop);
-        var until = DateTimeOffset.UtcNow + Patience;
-        for (var others = true; others || IsAlive(leader); Thread.Sleep(1))
+        _ = Libc.Signal(leader.Id, Libc.Stop);
+        for (var until = Environment.TickCount64 + Patience.TotalMilliseconds; IsAlive(leader); Thread.Sleep(1))
         {
-            others = false;
-            foreach (var process in Members(leader))
-            {
-                others = true;
-                _ = Libc.Signal(process, Libc.Kill);
-            }
-
-            if (!others) _ = Libc.Signal(leader, Libc.Kill);
-            if (DateTimeOffset.UtcNow > until)
-                throw new StoreFault($"process {leader}, an agent of the previous incarnation, cannot be killed");
+            var others = ProcessEntry.All().Where(each => each.Session == leader.Id && each.Id != leader.Id);
+            ProcessEntry.Signal(others.DefaultIfEmpty(leader).Select(each => each.Id), ProcessEntry.Kill);
+            if (Environment.TickCount64 > until)
+                throw new StoreFault($"process {leader.Id}, an agent of the previous incarnation, cannot be killed");
         }
 
         return true;
     }
 
-    private static IEnumerable<int> Members(int session)
+    private static bool IsAlive(ProcessEntry process) => ProcessEntry.Find(process.Id)?.Start == process.Start;
+
+    /// <summary>Device and inode: a directory has many paths, and in two containers one path is two.</summary>
+    private static string IdentityOf(string directory)
     {
-        foreach (var folder in Directory.GetDirectories("/proc"))
-        {
-            var name = Path.GetFileName(folder);
-            if (!int.TryParse(name, CultureInfo.InvariantCulture, out var process) || process == session) continue;
-            if (Stat(name) is { } stat && stat[SessionField] == session.ToString(CultureInfo.InvariantCulture))
-                yield return process;
-        }
+        const int workingFolder = -100;
+        const uint inode = 0x100;
+        Span<ulong> status = stackalloc ulong[32];
+        return Describe(workingFolder, Directory.CreateDirectory(directory).FullName, 0, inode, status) == 0
+            ? $"{status[17]:x}.{status[4]:x}"
+            : throw new IOException($"{directory}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
-    /// <summary>When a process has started, in clock ticks since the boot; zero if there is none.</summary>
-    public static ulong StartOf(int process) =>
-        ulong.Parse(
-            Stat(process.ToString(CultureInfo.InvariantCulture))?[StartField] ?? "0", CultureInfo.InvariantCulture);
-
-    private static bool IsAlive(int process) => Stat(process.ToString(CultureInfo.InvariantCulture)) is not null;
-
-    /// <summary>What the kernel says of a process; null if it is dead, collected or not.</summary>
-    private static string[]? Stat(string process)
-    {
-        try
-        {
-            var fields = Fields(File.ReadAllText($"/proc/{process}/stat"));
-            return fields.Length > StartField && fields[2] is not ("Z" or "X") ? fields : null;
-        }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
-
-    /// <summary>The fields of a stat line. The second is a name in brackets, with anything inside.</summary>
-    private static string[] Fields(string line)
-    {
-        var open = line.IndexOf('(');
-        var close = line.LastIndexOf(')');
-        if (open < 1 || close < open) return [];
-        return [line[..open].Trim(), line[open..(close + 1)],
-            .. line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
-    }
+    [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<ulong> status);
 }

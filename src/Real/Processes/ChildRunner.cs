@@ -6,10 +6,13 @@ namespace Ocf.Real;
 /// Runs child processes, all on one thread that waits for exits, pipes and deadlines at once (paper 4.4.1). It is not
 /// the node's thread: starting a program takes milliseconds, and is not done at realtime priority.
 /// </summary>
+/// <remarks>
+/// No child waits for the end of another. How many run at once is for Core to decide, where it is simulated and shown.
+/// </remarks>
 internal sealed class ChildRunner : IDisposable
 {
-    /// <summary>Children that run at once; more wait their turn, but for the urgent ones.</summary>
-    public const int MaxRunning = 32;
+    /// <summary>After so many starts those that run are served, or a burst would delay their answers.</summary>
+    private const int StartsPerTurn = 8;
 
     private const int OrphanPoll = 100;
     private const int EntriesOfRunning = 4;
@@ -17,10 +20,10 @@ internal sealed class ChildRunner : IDisposable
     private readonly object _gate = new();
     private readonly Queue<Job> _waiting = new();
     private readonly Queue<Job> _urgent = new();
-    private readonly List<(RunningChild Child, Job Job)> _running = [];
+    private readonly List<(RunningChild Child, Action<ChildResult> Done)> _running = [];
 
-    // Killed, answered and still there. They hold no turn, or 32 of them would stop the node's fencing and recovery.
-    private readonly List<(RunningChild Child, Job Job)> _givenUp = [];
+    // Killed, answered and still there.
+    private readonly List<RunningChild> _givenUp = [];
     private readonly List<Libc.PollEntry> _polled = [];
     private readonly byte[] _buffer = new byte[8192];
     private readonly bool _adopts;
@@ -35,7 +38,7 @@ internal sealed class ChildRunner : IDisposable
     /// Whether orphans become children of this process, as with process 1 of a container. They must be reaped, or a
     /// dead service looks alive to an agent that asks for its process id.
     /// </param>
-    /// <param name="notes">Where to note what runs, for a later process; null to note nothing.</param>
+    /// <param name="notes">Marks what runs, for a later process; null to mark nothing.</param>
     /// <param name="signal">How processes are signalled; null for the system's own way.</param>
     public ChildRunner(bool adopts = false, ChildNotes? notes = null, Func<int, int, int>? signal = null)
     {
@@ -56,9 +59,8 @@ internal sealed class ChildRunner : IDisposable
     /// <param name="done">Called once, on the runner's thread.</param>
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
-        string? note = null;
-        var noting = _notes?.Noting(spec, out note) ?? spec;
-        lock (_gate) (spec.IsUrgent ? _urgent : _waiting).Enqueue(new Job(noting, note, done));
+        var job = new Job(_notes?.Noting(spec) ?? spec, done);
+        lock (_gate) (spec.IsUrgent ? _urgent : _waiting).Enqueue(job);
         Wake();
     }
 
@@ -101,25 +103,18 @@ internal sealed class ChildRunner : IDisposable
 
     private void StartWaiting()
     {
-        while (true)
+        for (var turn = 0; turn < StartsPerTurn; turn++)
         {
             Job next;
             lock (_gate)
-            {
-                var mayStart = _urgent.TryDequeue(out next)
-                    || _running.Count < MaxRunning && _waiting.TryDequeue(out next);
-                if (!mayStart) return;
-            }
-
+                if (!_urgent.TryDequeue(out next) && !_waiting.TryDequeue(out next))
+                    return;
             if (RunningChild.TryStart(next.Spec, _signal, Time, out var reason) is { } child)
-            {
-                _running.Add((child, next));
-                continue;
-            }
-
-            RemoveNote(next);
-            next.Done(new ChildResult(ChildEnd.NotStarted, 0, "", $"{next.Spec.Path}: {reason}"));
+                _running.Add((child, next.Done));
+            else next.Done(new ChildResult(ChildEnd.NotStarted, 0, "", $"{next.Spec.Path}: {reason}"));
         }
+
+        Wake();
     }
 
     private void Poll()
@@ -137,7 +132,7 @@ internal sealed class ChildRunner : IDisposable
             timeout = timeout < 0 ? left : Math.Min(timeout, left);
         }
 
-        foreach (var (child, _) in _givenUp) Watch(child.Handle, Libc.Readable);
+        foreach (var child in _givenUp) Watch(child.Handle, Libc.Readable);
         var polled = CollectionsMarshal.AsSpan(_polled);
         _ = Libc.Poll(polled, (nuint)polled.Length, timeout);
         if (polled[0].Happened != 0) _ = Libc.Read(_wakeRead, _buffer, (nuint)_buffer.Length);
@@ -155,7 +150,7 @@ internal sealed class ChildRunner : IDisposable
         // From the last to the first, so that removing a finished one does not shift those still to serve.
         for (var i = _running.Count - 1; i >= 0; i--)
         {
-            var (child, job) = _running[i];
+            var (child, done) = _running[i];
             var entries = polled.Slice(i * EntriesOfRunning, EntriesOfRunning);
             if (entries[1].Happened != 0) child.OnOutput(_buffer);
             if (entries[2].Happened != 0) child.OnError(_buffer);
@@ -163,15 +158,13 @@ internal sealed class ChildRunner : IDisposable
             if (entries[0].Happened != 0)
             {
                 _running.RemoveAt(i);
-                var result = child.Finish(_buffer);
-                RemoveNote(job);
-                job.Done(job.Note is null ? result : ChildNotes.Judge(result));
+                done(Prologue.Judge(child.Finish(_buffer)));
             }
             else if (child.OnTime())
             {
                 _running.RemoveAt(i);
-                _givenUp.Add((child, job));
-                job.Done(child.GiveUp(_buffer));
+                _givenUp.Add(child);
+                done(child.GiveUp(_buffer));
             }
         }
     }
@@ -181,10 +174,8 @@ internal sealed class ChildRunner : IDisposable
         for (var i = _givenUp.Count - 1; i >= 0; i--)
         {
             if (polled[i].Happened == 0) continue;
-            var (child, job) = _givenUp[i];
+            _ = _givenUp[i].Reap();
             _givenUp.RemoveAt(i);
-            _ = child.Reap();
-            RemoveNote(job);
         }
     }
 
@@ -205,17 +196,11 @@ internal sealed class ChildRunner : IDisposable
         foreach (var (child, _) in _running)
             if (child.Process == process)
                 return true;
-        foreach (var (child, _) in _givenUp)
+        foreach (var child in _givenUp)
             if (child.Process == process)
                 return true;
         return false;
     }
 
-    private static void RemoveNote(in Job job)
-    {
-        if (job.Note is { } note) ChildNotes.Remove(note);
-    }
-
-    /// <param name="Note">Stays until the child is gone, and not only answered: the next life has to end it.</param>
-    private readonly record struct Job(ChildSpec Spec, string? Note, Action<ChildResult> Done);
+    private readonly record struct Job(ChildSpec Spec, Action<ChildResult> Done);
 }

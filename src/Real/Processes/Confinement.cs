@@ -24,11 +24,6 @@ internal static class Confinement
     {
         if (group is null && options is { User: "", Limits: [] }) return spec;
         var limits = string.Join(' ', options.Limits.Select(each => $"--{each.Key}={each.Value}"));
-        string[] settings = [group?.Folder ?? "", limits, options.User];
-        return spec with
-        {
-            Path = "/bin/sh",
-            Arguments = ["-c", Script, ChildNotes.Shell, .. settings, spec.Path, .. spec.Arguments],
-        };
+        return Prologue.Before(spec, Script, group?.Folder ?? "", limits, options.User);
     }
 }

@@ -15,8 +15,8 @@ internal sealed record ResolvedParameters(
     public ChildResult Redact(ChildResult result) =>
         result with { Output = Redact(result.Output), Error = Redact(result.Error) };
 
-    private string Redact(string text) => Secrets.Where(each => each.Length >= MinRedacted)
-        .OrderByDescending(each => each.Length)
+    private string Redact(string text) => Secrets.Select(PlainText.Clean)
+        .Where(each => each.Length >= MinRedacted).OrderByDescending(each => each.Length)
         .Aggregate(text, (rest, secret) => rest.Replace(secret, ParameterName.Redacted, StringComparison.Ordinal));
 }
 

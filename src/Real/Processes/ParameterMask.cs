@@ -42,6 +42,8 @@ internal static partial class ParameterMask
     private static IEnumerable<Value> ValuesOf(string name, string value)
     {
         if (value is "true" or "false" || name.StartsWith("pcmk_", StringComparison.Ordinal)) yield break;
+        // As the message has them, which is without control characters.
+        value = PlainText.Clean(value).Replace('\t', ' ');
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             if (line.Length >= ResolvedParameters.MinRedacted || ParameterName.IsPassword(name))
                 yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");

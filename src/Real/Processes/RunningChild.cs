@@ -75,7 +75,7 @@ internal sealed class RunningChild
         }
 
         var (input, output, error) = (ends[0], ends[3], ends[5]);
-        var process = RetryWhileBusy(() => Spawn.Start(spec, input, output, error));
+        var process = RetryWhileBusy(() => Spawn.Detached(spec.Launch, input, output, error));
         var handle = process > 0 ? Libc.OpenProcess(process, 0) : -1;
         if (process > 0 && handle < 0)
         {
@@ -169,14 +169,14 @@ internal sealed class RunningChild
         var signal = status & 0x7f;
         var end = _hasTimedOut ? ChildEnd.TimedOut : signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
         var code = signal != 0 ? signal : status >> 8 & 0xff;
-        return new ChildResult(end, code, _output.ToString(), _error.ToString());
+        return Result(end, code);
     }
 
     /// <summary>It cannot be killed: what it said so far. It is to be reaped if it ever ends.</summary>
     public ChildResult GiveUp(Span<byte> buffer)
     {
         ReadLast(buffer);
-        return new ChildResult(ChildEnd.TimedOut, Libc.Kill, _output.ToString(), _error.ToString());
+        return Result(ChildEnd.TimedOut, Libc.Kill);
     }
 
     /// <summary>Collects it after its exit; returns its status.</summary>
@@ -194,6 +194,9 @@ internal sealed class RunningChild
         CloseAll([Handle]);
         return status;
     }
+
+    private ChildResult Result(ChildEnd end, int code) =>
+        new(end, code, PlainText.Clean(_output.ToString()), PlainText.Clean(_error.ToString()));
 
     private void ReadLast(Span<byte> buffer)
     {

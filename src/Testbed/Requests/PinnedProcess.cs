@@ -16,7 +16,8 @@ internal sealed class PinnedProcess : IDisposable
     public PinnedProcess(string socket, params string[] arguments)
     {
         var core = (Environment.ProcessorCount - 1).ToString(CultureInfo.InvariantCulture);
-        _process = Process.Start(new ProcessStartInfo("taskset", ["-c", core, InstalledPrograms.Node, .. arguments])
+        _process = Process.Start(new ProcessStartInfo(
+            Real.Launch.Find("taskset"), ["-c", core, InstalledPrograms.Node, .. arguments])
         {
             RedirectStandardError = true,
             // As './ocf node run' sets it.

@@ -54,7 +54,7 @@ internal static class PostgreSqlLocks
 
     private static void Run(string[] command)
     {
-        var start = new ProcessStartInfo(command[0], command[1..])
+        var start = new ProcessStartInfo(Real.Launch.Find(command[0]), command[1..])
         {
             RedirectStandardOutput = true, RedirectStandardError = true, WorkingDirectory = "/",
         };

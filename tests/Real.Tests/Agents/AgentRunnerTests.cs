@@ -71,6 +71,23 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     [Fact]
+    public async Task An_exit_reason_has_no_terminal_escapes()
+    {
+        Install("why", @"printf 'ocf-exit-reason:\033[2J\033]0;title\007\033[31mno\tdisk\r\n' >&2; exit 1");
+        Assert.Equal("no disk", (await Run("ocf:test:why", AgentAction.Start)).Reason);
+    }
+
+    [Fact]
+    public void Character_references_bring_no_escapes_into_meta_data()
+    {
+        var faults = new List<string>();
+        Assert.Null(MetaDataReader.Read("<resource-agent>&#27;</resource-agent>", faults));
+        Assert.DoesNotContain('\e', Assert.Single(faults));
+        var agent = MetaDataReader.Read("<resource-agent version='1&#155;2'/>", faults);
+        Assert.Equal("12", agent?.Version);
+    }
+
+    [Fact]
     public async Task A_hanging_agent_is_killed()
     {
         Install("hang", "sleep 600");
@@ -87,12 +104,10 @@ public sealed class AgentRunnerTests : IDisposable
     [Fact]
     public async Task What_the_node_could_not_run_is_told_in_one_line()
     {
-        Install("fine", "exit 0");
-        using var noting = new ChildRunner(notes: new ChildNotes(_folder.At("data")));
-        Directory.Delete(_folder.At("data"), recursive: true);
-        var reply = await Run("ocf:test:fine", AgentAction.Start, children: noting);
+        Executable.Write(_folder.At("resource.d/test/odd"), "#!/nowhere/at/all");
+        var reply = await Run("ocf:test:odd", AgentAction.Start);
         Assert.Equal(AgentOutcome.CouldNotRun, reply.Outcome);
-        Assert.StartsWith("ocf-runner: cannot write ", reply.Reason);
+        Assert.StartsWith("ocf-runner: ", reply.Reason);
         Assert.DoesNotContain('\n', reply.Reason);
     }
 
@@ -217,12 +232,11 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     private async Task<AgentReply> Run(
-        string agent, AgentAction action, int interval = 0, int timeout = 20_000, string? root = null,
-        ChildRunner? children = null)
+        string agent, AgentAction action, int interval = 0, int timeout = 20_000, string? root = null)
     {
         var answered = new TaskCompletionSource<AgentReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         var runner = RunnerOf(
-            [ResourceOf(agent)], root ?? _folder.Path, children ?? _children, (_, reply) => answered.SetResult(reply));
+            [ResourceOf(agent)], root ?? _folder.Path, _children, (_, reply) => answered.SetResult(reply));
         var call = new AgentCall(
             1, ResourceOf(agent), action, TimeSpan.FromSeconds(interval), TimeSpan.FromMilliseconds(timeout));
         runner.Ask(0, call);

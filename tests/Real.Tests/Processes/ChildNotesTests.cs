@@ -21,17 +21,14 @@ public sealed class ChildNotesTests : IDisposable
         _folder.Dispose();
     }
 
-    private string[] Noted => Directory.GetFiles(_folder.At("running"));
-
     [Fact]
-    public async Task What_ran_to_its_end_is_not_noted_any_more()
+    public async Task A_noted_program_gets_its_arguments_environment_and_input()
     {
         using var runner = new ChildRunner(notes: new ChildNotes(_folder.Path));
-        var script = _folder.Script("script", $"ls {_folder.At("running")} | wc -l; echo \"$1 $NAME\"; cat; exit 7");
+        var script = _folder.Script("script", "echo \"$1 $NAME\"; cat; exit 7");
         var result = await runner.RunAsync(
             new ChildSpec(script, ["a b"], ["PATH=/usr/bin:/bin", "NAME=value"], "typed\n", Limit, false));
-        Assert.Equal(new ChildResult(ChildEnd.Exited, 7, "1\na b value\ntyped\n", ""), result);
-        Assert.Empty(Noted);
+        Assert.Equal(new ChildResult(ChildEnd.Exited, 7, "a b value\ntyped\n", ""), result);
     }
 
     [Theory]
@@ -48,15 +45,12 @@ public sealed class ChildNotesTests : IDisposable
     }
 
     [Fact]
-    public async Task A_program_that_cannot_be_noted_is_not_run()
+    public async Task A_program_runs_without_a_write_to_the_data_directory()
     {
-        using var runner = new ChildRunner(notes: new ChildNotes(_folder.Path));
-        Directory.Delete(_folder.At("running"));
-        var script = _folder.Script("script", $"touch {_folder.At("ran")}");
-        var result = await runner.RunAsync(new ChildSpec(script, [], ["PATH=/usr/bin:/bin"], "", Limit, false));
-        Assert.Equal(ChildEnd.NotStarted, result.End);
-        Assert.Contains(_folder.At("running"), result.Error);
-        Assert.False(File.Exists(_folder.At("ran")));
+        using var runner = new ChildRunner(notes: new ChildNotes(_folder.At("data")));
+        Directory.Delete(_folder.At("data"));
+        var result = await runner.RunAsync(new ChildSpec("/bin/true", [], [], "", Limit, false));
+        Assert.Equal(new ChildResult(ChildEnd.Exited, 0, "", ""), result);
     }
 
     [Fact]
@@ -70,56 +64,45 @@ public sealed class ChildNotesTests : IDisposable
         Assert.Equal(1, new ChildNotes(_folder.Path).EndLeft());
         Assert.True(process.WaitForExit(0) || Patience.IsGone($"{process.Id}"));
         Assert.All(File.ReadAllLines(pids), pid => Assert.True(Patience.IsGone(pid), $"{pid} is still there"));
-        Assert.Empty(Noted);
     }
 
     [Fact]
     public async Task RI6_A_service_that_a_finished_action_left_is_not_touched()
     {
         var pid = _folder.At("pid");
-        var action = await LeaveAsync($"sleep 600 & echo $! > {pid}.new; mv {pid}.new {pid}");
+        var action = await LeaveAsync($"setsid sleep 600 & echo $! > {pid}.new; mv {pid}.new {pid}");
         await action.WaitForExitAsync();
         var service = Process.GetProcessById(int.Parse(await File.ReadAllTextAsync(pid)));
         _left.Add(service);
         Assert.Equal(0, new ChildNotes(_folder.Path).EndLeft());
         Assert.False(service.HasExited);
-        Assert.Empty(Noted);
     }
 
     [Fact]
-    public async Task A_stranger_with_the_same_number_is_not_touched()
+    public async Task The_agent_of_another_node_is_not_touched()
     {
         var process = await LeaveAsync("sleep 600");
-        var note = Assert.Single(Noted);
-        var fields = (await File.ReadAllTextAsync(note)).Split(' ');
-        fields[21] = $"{long.Parse(fields[21]) - 1}";
-        await File.WriteAllTextAsync(note, string.Join(' ', fields));
-        Assert.Equal(0, new ChildNotes(_folder.Path).EndLeft());
+        Assert.Equal(0, new ChildNotes(_folder.At("other")).EndLeft());
         Assert.False(process.HasExited);
-        Assert.Empty(Noted);
-    }
-
-    [Fact]
-    public async Task A_note_from_before_the_last_boot_names_no_process()
-    {
-        var process = await LeaveAsync("sleep 600");
-        File.Move(Assert.Single(Noted), _folder.At("running/00000000-0000-0000-0000-000000000000.1"));
-        Assert.Equal(0, new ChildNotes(_folder.Path).EndLeft());
-        Assert.False(process.HasExited);
-        Assert.Empty(Noted);
+        Assert.Equal(1, new ChildNotes(_folder.At("other/..")).EndLeft());
     }
 
     [Theory]
-    [InlineData("")]
-    [InlineData("12")]
-    [InlineData("1 (x) S 1")]
-    public void A_note_that_a_full_disk_cut_short_is_passed_over(string text)
+    [InlineData(true, 0, 1)]
+    [InlineData(true, 1, 0)]
+    [InlineData(false, 0, 0)]
+    public async Task The_file_of_an_earlier_release_names_a_process_by_boot_id_and_start(
+        bool isOfThisBoot, int earlier, int ended)
     {
-        var notes = new ChildNotes(_folder.Path);
-        notes.Noting(new ChildSpec("/bin/true", [], [], "", Limit, false), out var note);
-        File.WriteAllText(note, text);
-        Assert.Equal(0, notes.EndLeft());
-        Assert.Empty(Noted);
+        var process = await LeaveAsync("exec sleep 600");
+        var fields = (await File.ReadAllTextAsync($"/proc/{process.Id}/stat")).Split(' ');
+        fields[21] = $"{long.Parse(fields[21]) - earlier}";
+        var boot = isOfThisBoot ? File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim() : $"{Guid.Empty}";
+        var folder = Directory.CreateDirectory(_folder.At("old/running")).FullName;
+        await File.WriteAllTextAsync($"{folder}/{boot}.1", string.Join(' ', fields));
+        await File.WriteAllTextAsync($"{folder}/{boot}.2", "1 (cut short) S 1");
+        Assert.Equal(ended, new ChildNotes(_folder.At("old")).EndLeft());
+        Assert.Equal(ended == 1, Patience.IsGone($"{process.Id}"));
     }
 
     private static TimeSpan Limit => TimeSpan.FromMinutes(2);
@@ -127,12 +110,11 @@ public sealed class ChildNotesTests : IDisposable
     /// <summary>A child as a killed process leaves it: noted, in its own session, watched by no process.</summary>
     private async Task<Process> LeaveAsync(string body)
     {
-        var script = _folder.Script("left", body);
-        var spec = new ChildNotes(_folder.Path).Noting(new ChildSpec(script, [], [], "", Limit, false), out var note);
-        var process = Process.Start("/usr/bin/setsid", [spec.Path, .. spec.Arguments]);
+        var script = _folder.Script("left", $": > {_folder.At("begun")}; {body}");
+        var spec = new ChildNotes(_folder.Path).Noting(new ChildSpec(script, [], [], "", Limit, false));
+        var process = Process.Start("/usr/bin/env", [.. spec.Environment, "setsid", spec.Path, .. spec.Arguments]);
         _left.Add(process);
-        await Patience.UntilAsync(
-            () => File.Exists(note) && File.ReadAllText(note).EndsWith('\n'), "it notes itself");
+        await Patience.UntilAsync(() => File.Exists(_folder.At("begun")), "it has noted itself");
         return process;
     }
 }

@@ -38,9 +38,8 @@ public sealed class ChildRunnerTests : IDisposable
     public async Task A_child_starts_with_default_signals_in_its_own_session()
     {
         var result = await Run("grep SigIgn /proc/self/status; ps -o pid=,sid= -p $$ | tr -s ' '");
-        const int brokenPipe = 13;
         var ignored = Convert.ToInt64(result.Output.Split('\n')[0].Split('\t')[1], 16);
-        Assert.Equal(0, ignored >> (brokenPipe - 1) & 1);
+        Assert.Equal(0, ignored);
         var ids = result.Output.Split('\n')[1].Trim().Split(' ');
         Assert.Equal(ids[0], ids[1]);
     }
@@ -80,7 +79,7 @@ public sealed class ChildRunnerTests : IDisposable
     {
         var path = _folder.Script("fresh", "exit 0");
         using var writer = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-        var busy = Spawn.Start(Spec(path, 20_000), 0, 1, 2);
+        var busy = Spawn.Detached(Spec(path, 20_000).Launch, 0, 1, 2);
         const int process = 42;
         Assert.Equal(process, RunningChild.RetryWhileBusy(new Queue<int>([busy, busy, process]).Dequeue));
     }
@@ -131,17 +130,22 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task RI4_Many_run_at_once_and_an_urgent_one_does_not_wait_for_them()
+    public async Task RI4_No_child_waits_for_the_end_of_others()
     {
+        const int many = 70;
         var (begun, end) = (Directory.CreateDirectory(_folder.At("begun")), _folder.At("end"));
         var script = _folder.Script("slow", $": > {begun.FullName}/$$; until [ -e {end} ]; do sleep 0.5; done");
-        var slow = Enumerable.Range(0, 2 * ChildRunner.MaxRunning)
-            .Select(_ => _runner.RunAsync(Spec(script, 30_000))).ToList();
-        await Patience.UntilAsync(() => begun.GetFiles().Length == ChildRunner.MaxRunning, "every turn is taken");
-        var ending = Spec(_folder.Script("urgent", $": > {end}"), 30_000);
-        var urgent = await _runner.RunAsync(ending with { IsUrgent = true }).WaitAsync(Patience.Limit);
-        Assert.Equal((ChildEnd.Exited, ""), (urgent.End, urgent.Error));
+        var slow = Enumerable.Range(0, many).Select(_ => _runner.RunAsync(Spec(script, 30_000))).ToList();
+        await Patience.UntilAsync(() => begun.GetFiles().Length == many, "all run at once");
+        Assert.Equal((ChildEnd.Exited, 0), await EndOf($": > {end}"));
         Assert.All(await Task.WhenAll(slow), result => Assert.Equal((ChildEnd.Exited, 0), (result.End, result.Code)));
+    }
+
+    [Fact]
+    public async Task Control_characters_are_removed_from_what_a_child_prints()
+    {
+        var result = await Run(@"printf 'a\033[2J\033]0;title\007\tb\r\n\302\233\033c\010' | tee /dev/stderr");
+        Assert.Equal(("a\tb\nc", "a\tb\nc"), (result.Output, result.Error));
     }
 
     [Fact]
@@ -171,10 +175,8 @@ public sealed class ChildRunnerTests : IDisposable
         Assert.Equal((ChildEnd.TimedOut, "asleep\n"), (result.End, result.Output));
         var process = (await File.ReadAllTextAsync(pid)).Trim();
         Assert.False(Patience.IsGone(process));
-        Assert.Single(Directory.GetFiles(_folder.At("running")));
         await File.WriteAllTextAsync(end, "");
         while (Directory.Exists($"/proc/{process}")) await Task.Delay(10);
-        while (Directory.GetFiles(_folder.At("running")).Length > 0) await Task.Delay(10);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
     private readonly MachineFolder[] _machines =
         [.. Enumerable.Range(1, count).Select(number => new MachineFolder(folder, $"n{number}"))];
 
-    private readonly List<Process> _processes = [];
+    private readonly List<(ChildProcess Process, Stream Input)> _processes = [];
 
     private string Link => Client.NodeSocket.LinkIn(folder);
 
@@ -42,10 +42,8 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
         }
         finally
         {
-            foreach (var process in _processes) process.StandardInput.Close();
-            foreach (var process in _processes)
-                using (process)
-                    await process.WaitForExitAsync(CancellationToken.None);
+            foreach (var (_, input) in _processes) await input.DisposeAsync();
+            foreach (var (process, _) in _processes) await process.WaitAsync(CancellationToken.None);
             File.Delete(Link);
         }
     }
@@ -102,15 +100,13 @@ internal sealed class DevCluster(string folder, int count, bool hasMonitors, Ter
     {
         string[] command = [.. ProcessImage.Program, "cluster", "dev", "--machine", machine.Name];
         if (!hasMonitors) command = [.. command, "--no-monitor"];
-        var process = new Process { StartInfo = new(command[0], command[1..]) { RedirectStandardInput = true } };
-        process.Start();
-        _processes.Add(process);
+        _processes.Add((ChildProcess.WithInput(Launch.Of(command), out var input), input));
     }
 
     private async Task PauseAsync(CancellationToken stop)
     {
         await Task.Delay(MachineFolder.PollInterval, stop);
-        if (_processes.FindIndex(each => each.HasExited) is >= 0 and var lost)
+        if (_processes.FindIndex(each => each.Process.HasExited) is >= 0 and var lost)
             throw new CommandFailure(ExitCode.Unavailable, $"the process of machine {_machines[lost].Name} has ended");
     }
 

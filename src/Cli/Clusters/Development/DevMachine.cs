@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Ocf.Real;
@@ -74,11 +73,8 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
 
     private static int Start(string log, string idFile, params string[] command)
     {
-        var environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
         string[] arguments = ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.Program, .. command];
-        var spec = new ChildSpec(
-            "/bin/sh", arguments, [.. environment.Select(each => $"{each.Key}={each.Value}")], "", default, true);
-        var started = Spawn.Start(spec, 0, 1, 2);
+        var started = Spawn.Detached(Launch.Of(["/bin/sh", .. arguments]), 0, 1, 2);
         if (started < 0)
             throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-started)}");
         File.WriteAllText(idFile, $"{started}\n");

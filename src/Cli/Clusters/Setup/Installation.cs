@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Ocf.Configuration;
@@ -159,9 +158,8 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
 
     public static async Task ControlServiceAsync(params string[] verb)
     {
-        using var process = Process.Start("systemctl", [.. verb, "ocf.service"]);
-        await process.WaitForExitAsync();
-        if (process.ExitCode != 0)
+        var systemctl = ChildProcess.Attached(Launch.Of(["systemctl", .. verb, "ocf.service"]));
+        if (await systemctl.WaitAsync(CancellationToken.None) != 0)
             throw new CommandFailure(
                 ExitCode.Unavailable, $"'systemctl {verb[0]} ocf' has failed; see 'journalctl -u ocf'");
     }

@@ -49,7 +49,7 @@ internal sealed class RankProcess
         ];
         Check(Libc.SocketPair(unix, stream | Libc.CloseOnExec, 0, sockets));
         (Pmi, theirs[3]) = (new Socket(new SafeSocketHandle(sockets[0], ownsHandle: true)), sockets[1]);
-        _id = Spawn.Start(SpecOf(job, rank, user), theirs);
+        _id = Spawn.Detached(SpecOf(job, rank, user), theirs);
         foreach (var descriptor in theirs) Libc.Close(descriptor);
         if (_id < 0) throw new IOException(Marshal.GetPInvokeErrorMessage(-_id));
         if (rank != 0) _pipes[0].Dispose();
@@ -123,7 +123,7 @@ internal sealed class RankProcess
         }
     }
 
-    private static ChildSpec SpecOf(MpiJob job, int rank, RankUser user)
+    private static Launch SpecOf(MpiJob job, int rank, RankUser user)
     {
         var node = job.NodeOf(rank);
         var local = job.RanksOn(node);
@@ -142,7 +142,7 @@ internal sealed class RankProcess
             "/bin/sh", "-c", Script, $"rank {rank} on {node}", job.Command.Directory, .. job.Command.Arguments,
         ];
         string[] packed = [SearchPath, .. variables.Select((variable, i) => $"V{i}={variable}")];
-        return new ChildSpec("/usr/bin/env", arguments, packed, "", Timeout.InfiniteTimeSpan, IsUrgent: false);
+        return new Launch("/usr/bin/env", arguments, packed);
     }
 
     private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int theirs)

@@ -12,6 +12,8 @@ internal sealed class AgentCalls(LocalResources resources)
     private readonly Queue<LocalResource> _toProbe = new();
     private long _calls;
     private long _lastId;
+    private long _probesEnded;
+    private bool _watchesProbes;
 
     /// <summary>Reloads under way.</summary>
     public int Reloading { get; private set; }
@@ -30,6 +32,20 @@ internal sealed class AgentCalls(LocalResources resources)
             if (resource is { State: ResourceState.Unknown, CallId: 0 }) _toProbe.Enqueue(resource);
             else if (resource.State == ResourceState.Unknown) probes++;
         for (; probes < Executor.ProbesAtOnce; probes++) ProbeNext(effects);
+        WatchProbes(effects);
+    }
+
+    /// <summary>
+    /// Probes that hang must not keep the others waiting (hanging-probes-do-not-delay-another-resource). While probes
+    /// end the machine may just be busy, and more of them would all run out of time.
+    /// </summary>
+    public void OnProbesDue(ProbesDue due, Effects effects)
+    {
+        _watchesProbes = false;
+        if (due.Ended == _probesEnded)
+            for (var i = 0; i < Executor.ProbesAtOnce; i++)
+                ProbeNext(effects);
+        WatchProbes(effects);
     }
 
     public void Probe(LocalResource resource, Effects effects)
@@ -153,6 +169,13 @@ internal sealed class AgentCalls(LocalResources resources)
             Probe(resource, effects);
     }
 
+    private void WatchProbes(Effects effects)
+    {
+        if (_watchesProbes || _toProbe.Count == 0) return;
+        _watchesProbes = true;
+        effects.After(Executor.ProbeStall, new ProbesDue(_probesEnded));
+    }
+
     private void ProbeNext(Effects effects)
     {
         while (_toProbe.TryDequeue(out var next))
@@ -257,6 +280,7 @@ internal sealed class AgentCalls(LocalResources resources)
 
         // Nothing is planned for a group with an unknown member, so each answer must settle it.
         Invariant.That(resource.State != ResourceState.Unknown || reply.Outcome == AgentOutcome.CouldNotRun);
+        _probesEnded++;
         ProbeNext(effects);
     }
 

@@ -54,6 +54,9 @@ public sealed class Executor : IInstantiation, IDescribed
     /// <summary>Probes under way at once when a node starts, so that a thousand agents do not start with it.</summary>
     public const int ProbesAtOnce = 16;
 
+    /// <summary>If no probe ends for so long, <see cref="ProbesAtOnce"/> more begin.</summary>
+    internal static readonly TimeSpan ProbeStall = TimeSpan.FromSeconds(1);
+
     /// <summary>How long a node waits before it tries a failed stop, or a probe that it could not run, again.</summary>
     public static readonly TimeSpan TryAgainPause = TimeSpan.FromSeconds(5);
 
@@ -187,6 +190,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
                 _reconciler.OnStopOrphan(order, effects);
+                break;
+            case ProbesDue due:
+                _calls.OnProbesDue(due, effects);
                 break;
             case ProbeAgainDue due:
                 _calls.OnProbeAgainDue(due, effects);

@@ -13,6 +13,9 @@ public sealed record FailureExpired(int Resource, long Failure) : Alarm;
 /// <summary>Time to probe again what this node could not probe; stale once its state has changed.</summary>
 public sealed record ProbeAgainDue(int Resource, long Generation) : Alarm;
 
+/// <summary>Time to begin more probes, unless one has ended since so many had.</summary>
+internal sealed record ProbesDue(long Ended) : Alarm;
+
 /// <summary>A node that has just started has had its time to find a partition with quorum.</summary>
 public sealed record AloneTooLong : Alarm;
 

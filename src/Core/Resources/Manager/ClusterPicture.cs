@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -11,6 +12,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 {
     private readonly MemberReports _own = new(view);
     private Plan? _plan;
+    private ActionLimits? _limits;
 
     /// <summary>The members were asked, and not all have reported yet.</summary>
     public bool IsGathering { get; private set; }
@@ -90,7 +92,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         if (view.IsCoordinator) return coordinator.Plan.Obstacles[group.Index];
         if (view.IsHead || !view.IsQuorate) return Obstacle.Of(ObstacleKind.NoQuorum);
         if (!IsWhole) return Obstacle.Of(ObstacleKind.NotCoordinator);
-        _plan ??= Planner.Make(coordinator.Observe(_own));
+        if (_plan is null) (_plan, _limits) = (Planner.Make(coordinator.Observe(_own)), null);
         return _plan.Obstacles[group.Index];
     }
 
@@ -98,6 +100,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     public string WhyNotRunning(ResourceGroup group)
     {
         var obstacle = ObstacleOf(group);
+        if (obstacle.Kind == ObstacleKind.WaitsForAction && WhyThrottled(group) is { } why) return why;
         return obstacle.Kind == ObstacleKind.NoNodeMayRunIt
             ? Refusals.Describe(coordinator.Observe(Reports), group)
             : obstacle.Describe(view.Configuration);
@@ -120,6 +123,21 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 
     public IReadOnlyList<PlaceVerdict> WeighPlaces(ResourceGroup group) =>
         Now is { } now ? PlaceVerdicts.Of(now, group) : [];
+
+    /// <summary>Null unless an action of the group is due, and a limit holds it back.</summary>
+    private string? WhyThrottled(ResourceGroup group)
+    {
+        var (cluster, situation) = (view.Configuration, coordinator.Observe(Reports));
+        var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.In(situation);
+        var (first, last) = (group.Members[0].Index, group.Members[^1].Index);
+        foreach (var due in (view.IsCoordinator ? coordinator.Plan : _plan)?.Actions ?? [])
+            if (due.Resource >= first && due.Resource <= last && situation.UnderWay(due.Resource, due.Node) is null
+                && limits.Reached(due, null) is { } limit)
+                return $"the {(due.Action == AgentAction.Expect ? "migration" : due.Action.Word())} of "
+                    + $"{cluster.Resources[due.Resource].Id} on {cluster.NameOf(due.Node)} waits for other actions: "
+                    + $"{limit} is reached";
+        return null;
+    }
 
     private void TellOnceWhole(Effects effects)
     {

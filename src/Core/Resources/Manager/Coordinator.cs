@@ -28,7 +28,7 @@ internal sealed class Coordinator
         (_view, _decisions, _askAgain) = (view, decisions, new AskAgain(view));
         Reports = new MemberReports(view);
         Remembered = new RememberedNodes(view);
-        Actions = new OrderedActions(view);
+        Actions = new OrderedActions(view, Reports);
         Missing = new MissingNodes(view);
         State = new StateWait(view);
         Confined = new Confinement(view);
@@ -286,7 +286,7 @@ internal sealed class Coordinator
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
         Peers.GoOn(Plan, effects);
-        foreach (var action in Plan.Actions)
+        foreach (var action in Actions.Limits.InTurn(Plan.Actions))
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);

@@ -11,20 +11,22 @@ namespace Ocf.Resources;
 internal sealed class OrderedActions
 {
     private readonly ManagerView _view;
+    private readonly MemberReports _reports;
+    private ActionLimits? _limits;
     private int _width;
-    private int[] _pendingOn;
     private PendingAction?[] _pending;
 
-    public OrderedActions(ManagerView view)
+    public OrderedActions(ManagerView view, MemberReports reports)
     {
-        _view = view;
+        (_view, _reports) = (view, reports);
         _width = view.Configuration.Nodes.Count;
         _pending = new PendingAction?[view.Configuration.Resources.Count * _width];
-        _pendingOn = new int[view.Configuration.Nodes.Count];
     }
 
     /// <summary>As <see cref="Situation.Pending"/> has them.</summary>
     public IReadOnlyList<PendingAction?> Pending => _pending;
+
+    public ActionLimits Limits => _limits ??= new ActionLimits(_view.Configuration, _reports.Table);
 
     public int Count { get; private set; }
 
@@ -34,8 +36,7 @@ internal sealed class OrderedActions
     public void Forget()
     {
         Array.Clear(_pending);
-        Array.Clear(_pendingOn);
-        Count = 0;
+        (_limits, Count) = (null, 0);
     }
 
     /// <summary>The next full reports show what is under way.</summary>
@@ -43,7 +44,7 @@ internal sealed class OrderedActions
     {
         Invariant.That(_view.Configuration.Nodes.Count >= _view.Members.IndexLimit);
         _width = _view.Configuration.Nodes.Count;
-        (_pending, _pendingOn) = (new PendingAction?[_view.Configuration.Resources.Count * _width], new int[_width]);
+        _pending = new PendingAction?[_view.Configuration.Resources.Count * _width];
         Forget();
     }
 
@@ -54,21 +55,14 @@ internal sealed class OrderedActions
         Invariant.That(_pending[place] is null);
         Invariant.That(action.Action != AgentAction.MigrateTo || action.Peer is not null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
-        var limits = _view.Configuration.Properties;
-        if (_pendingOn[action.Node.Index] >= limits.NodeActionLimit) return false;
-        if (limits.BatchLimit > 0 && Count >= limits.BatchLimit) return false;
-        if (IsClassBusy(action.Resource, action.Node)) return false;
-        if (limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
-            && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit) return false;
+        if (Limits.Reached(action, news) is not null) return false;
         _pending[place] = new PendingAction(++LastActionId, action.Node, action.Action, Progress.Ordered)
         {
             News = news,
             Peer = action.Peer,
         };
         Count++;
-        _pendingOn[action.Node.Index]++;
-        Invariant.That(_pendingOn[action.Node.Index] <= limits.NodeActionLimit);
-        Invariant.That(_pendingOn[action.Node.Index] <= Count);
+        Limits.Add(action, news);
         Send(place, effects);
         return true;
     }
@@ -121,21 +115,6 @@ internal sealed class OrderedActions
 
     public bool HasOn(int resource, NodeId node) => _pending[PlaceOf(resource, node)]?.Node == node;
 
-    private bool IsClassBusy(int resource, NodeId node)
-    {
-        var resources = _view.Configuration.Resources;
-        var room = resources[resource].Process.AtOnce;
-        if (room == 0) return false;
-        var own = ProcessOptions.ClassOf(resources[resource].Agent);
-        for (var i = 0; i < resources.Count; i++)
-            if (HasOn(i, node) && ProcessOptions.ClassOf(resources[i].Agent).SequenceEqual(own))
-                room--;
-        return room <= 0;
-    }
-
-    private int MigrationsOf(NodeId node) =>
-        _pending.Count(each => each is { Action: AgentAction.MigrateTo } && (each.Node == node || each.Peer == node));
-
     private int PlaceOf(int resource, NodeId node) => resource * _width + node.Index;
 
     private void Send(int place, Effects effects)
@@ -153,8 +132,8 @@ internal sealed class OrderedActions
     {
         if (_pending[place] is not { } ended) return;
         _pending[place] = null;
-        _pendingOn[ended.Node.Index]--;
+        Limits.Remove(place / _width, ended.Node);
         Count--;
-        Invariant.That(Count >= 0 && _pendingOn[ended.Node.Index] >= 0);
+        Invariant.That(Count >= 0);
     }
 }

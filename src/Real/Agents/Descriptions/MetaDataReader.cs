@@ -50,11 +50,11 @@ internal static partial class MetaDataReader
         try
         {
             using var reader = XmlReader.Create(new StringReader(text.Trim()), settings);
-            return XDocument.Load(reader, LoadOptions.SetLineInfo).Root;
+            return XDocument.Load(reader, LoadOptions.SetLineInfo).Root is { } root ? PlainText.Clean(root) : null;
         }
         catch (XmlException fault)
         {
-            faults.Add(text.Trim() == "" ? "it prints nothing" : $"it prints no XML: {fault.Message}");
+            faults.Add(text.Trim() == "" ? "it prints nothing" : $"it prints no XML: {PlainText.Line(fault.Message)}");
             return null;
         }
     }

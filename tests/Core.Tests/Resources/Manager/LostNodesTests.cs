@@ -50,7 +50,7 @@ public sealed class LostNodesTests
             new ViewId(_view.Id.Epoch + 1, default), life == 0 ? members[..2] : members, new ulong[3], 2,
             isNext ? _view.Id.Packed : 0);
         _view.Take(new QuorumDecided(view, true));
-        _lost.Begin(view, _reports, new OrderedActions(_view));
+        _lost.Begin(view, _reports, new OrderedActions(_view, _reports));
         _reports.Begin(view);
     }
 

@@ -34,6 +34,24 @@ public sealed class ThrottlingTests
     }
 
     [Theory]
+    [InlineData(0, 1, "node-action-limit")]
+    [InlineData(1, 32, "batch-limit")]
+    public void An_action_that_waits_names_its_limit(int batch, int onNode, string limit)
+    {
+        var limits = ClusterProperties.Default with { BatchLimit = batch, NodeActionLimit = onNode };
+        var cluster = new ResourceCluster(TestResources.Cluster(1, limits, each => each, group => group, [1, 1]));
+        var said = new List<string>();
+        cluster.Agents.Fault = (_, call) =>
+        {
+            if (call.Action == AgentAction.Start) said.Add(cluster.Coordinator().WhyNotRunning(1 - call.Resource));
+            return null;
+        };
+        cluster.World.BootAll();
+        cluster.Run(10).AssertAllRun();
+        Assert.Matches($"^the start of .+ waits for other actions: {limit} is reached$", said[0]);
+    }
+
+    [Theory]
     [InlineData("ocf:test:same", 2)]
     [InlineData("systemd:ID", 2)]
     [InlineData("ocf:test:ID", 5)]

@@ -1,0 +1,56 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>A command under its <see cref="CommandGuard"/>, as <c>ocf</c> sees it.</summary>
+internal sealed class GuardedCommand : IDisposable
+{
+    private readonly SafePipeHandle _orders;
+
+    /// <param name="held">Stays open for as long as the guard runs.</param>
+    /// <param name="lostGraceMs">If it is given, nothing that the command starts outlives it.</param>
+    public GuardedCommand(
+        IReadOnlyList<string> command, ulong token, Connection? held, int? lostGraceMs, (string, string)[] variables)
+    {
+        try
+        {
+            Launch.Find(command[0]);
+            (var read, _orders) = ChildProcess.OpenPipe();
+            using var theirs = read;
+            // A guard that is stopped must not block the renewal of a lease.
+            _ = Libc.SetFlags(ChildProcess.NumberOf(_orders), Libc.SetStatusFlags, Libc.NonBlocking);
+            var pipe = ChildProcess.NumberOf(read);
+            var connection = held is { Descriptor: { IsClosed: false } open } ? ChildProcess.NumberOf(open) : pipe;
+            int[] numbers = [pipe, connection, lostGraceMs ?? CommandGuard.GraceMs, lostGraceMs is null ? 0 : 1];
+            var launch = Launch.Of(
+                [.. ProcessImage.Program, CommandGuard.Word, .. numbers.Select(each => $"{each}"), .. command],
+                [("OCF_TOKEN", token.ToString(CultureInfo.InvariantCulture)), .. variables]);
+            Guard = ChildProcess.Attached(launch, (pipe, pipe), (connection, connection));
+        }
+        catch (IOException fault)
+        {
+            throw new CommandFailure(ExitCode.Usage, fault.Message);
+        }
+    }
+
+    /// <summary>Ends with the exit code of the command.</summary>
+    public ChildProcess Guard { get; }
+
+    public void Send(CommandGuard.Order order, long number)
+    {
+        var bytes = MemoryMarshal.AsBytes<long>([(long)order, number]);
+        lock (_orders)
+            if (!_orders.IsClosed)
+                _ = Libc.Write(ChildProcess.NumberOf(_orders), bytes, (nuint)bytes.Length);
+    }
+
+    /// <summary>The guard takes that for the loss of what is held.</summary>
+    public void Dispose()
+    {
+        lock (_orders) _orders.Dispose();
+    }
+}

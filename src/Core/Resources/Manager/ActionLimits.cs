@@ -1,0 +1,129 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Counts the actions under way, and says which limit holds another one back. <c>node-action-limit</c> and
+/// <c>batch-limit</c> count only those that are at least as urgent: slow starts must not keep a node from stopping or
+/// restarting something else (slow-starts-do-not-delay-a-recovery).
+/// </summary>
+/// <param name="table">Says what has failed where.</param>
+internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceTable table)
+{
+    private const int Urgencies = (int)Urgency.Usual + 1;
+
+    private readonly List<(PlannedAction Action, Urgency Urgency)> _underWay = [];
+
+    // By node and urgency: how many are at least so urgent. The last row is the cluster's.
+    private readonly int[] _counts = new int[(configuration.Nodes.Count + 1) * Urgencies];
+
+    private enum Urgency
+    {
+        Stop,
+        Restart,
+        Usual,
+    }
+
+    private SchedulerModel Model => field ??= SchedulerModel.Of(configuration);
+
+    private int OfCluster => configuration.Nodes.Count;
+
+    /// <summary>For a node that does not coordinate, and so knows only what the members have reported.</summary>
+    public static ActionLimits In(in Situation situation)
+    {
+        var limits = new ActionLimits(situation.Configuration, situation.Table);
+        for (var i = 0; i < situation.Configuration.Resources.Count; i++)
+            foreach (var node in situation.Table.ChangingOn(i) & situation.Members)
+                if (situation.UnderWay(i, node) is { } action)
+                    limits.Add(new PlannedAction(i, node, action), null);
+        return limits;
+    }
+
+    /// <summary>Stops and demotions first, if not all may have room.</summary>
+    public List<PlannedAction> InTurn(List<PlannedAction> due)
+    {
+        var limits = configuration.Properties;
+        var most = Math.Min(limits.NodeActionLimit, limits.BatchLimit > 0 ? limits.BatchLimit : int.MaxValue);
+        var isTight = _underWay.Count + due.Count > most;
+        var hasStops = false;
+        foreach (var action in due)
+        {
+            isTight |= configuration.Resources[action.Resource].Process.AtOnce > 0;
+            hasStops |= IsStop(action.Action);
+        }
+
+        return isTight && hasStops ? [.. due.OrderBy(static each => !IsStop(each.Action))] : due;
+    }
+
+    /// <returns>The name of the setting; null if the action may begin.</returns>
+    public string? Reached(in PlannedAction action, PeerNews? news)
+    {
+        var limits = configuration.Properties;
+        var urgency = UrgencyOf(action, news);
+        if (CountOf(action.Node.Index, urgency) >= limits.NodeActionLimit) return "node-action-limit";
+        if (limits.BatchLimit > 0 && CountOf(OfCluster, urgency) >= limits.BatchLimit) return "batch-limit";
+        if (IsClassBusy(action.Resource, action.Node)) return "at-once";
+        return limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
+            && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit
+                ? "migration-limit"
+                : null;
+    }
+
+    public void Add(in PlannedAction action, PeerNews? news)
+    {
+        _underWay.Add((action, UrgencyOf(action, news)));
+        Count(action.Node, _underWay[^1].Urgency, 1);
+    }
+
+    public void Remove(int resource, NodeId node)
+    {
+        var at = 0;
+        while (_underWay[at].Action.Resource != resource || _underWay[at].Action.Node != node) at++;
+        Count(node, _underWay[at].Urgency, -1);
+        _underWay.RemoveAt(at);
+    }
+
+    private static bool IsStop(AgentAction action) => action is AgentAction.Stop or AgentAction.Demote;
+
+    /// <summary>A notification is as urgent as the action that waits for it.</summary>
+    private Urgency UrgencyOf(in PlannedAction action, PeerNews? news)
+    {
+        var what = action.Action == AgentAction.Notify && news is { } told ? told.Action : action.Action;
+        if (IsStop(what)) return Urgency.Stop;
+        var members = Model.GroupOf(action.Resource).Members;
+        for (var i = 0; i < members.Count; i++)
+            if (table[action.Node, members[i].Index].FailCount > 0)
+                return Urgency.Restart;
+        return Urgency.Usual;
+    }
+
+    private int CountOf(int row, Urgency urgency) => _counts[row * Urgencies + (int)urgency];
+
+    private void Count(NodeId node, Urgency urgency, int change)
+    {
+        for (var each = (int)urgency; each < Urgencies; each++)
+        {
+            _counts[node.Index * Urgencies + each] += change;
+            _counts[OfCluster * Urgencies + each] += change;
+        }
+
+        Invariant.That(CountOf(node.Index, urgency) >= 0);
+    }
+
+    private bool IsClassBusy(int resource, NodeId node)
+    {
+        var resources = configuration.Resources;
+        var room = resources[resource].Process.AtOnce;
+        if (room == 0) return false;
+        var own = ProcessOptions.ClassOf(resources[resource].Agent);
+        foreach (var (each, _) in _underWay)
+            if (each.Node == node && ProcessOptions.ClassOf(resources[each.Resource].Agent).SequenceEqual(own))
+                room--;
+        return room <= 0;
+    }
+
+    private int MigrationsOf(NodeId node) => _underWay.Count(each =>
+        each.Action is { Action: AgentAction.MigrateTo } move && (move.Node == node || move.Peer == node));
+}

@@ -1,0 +1,124 @@
+using System.IO.Pipes;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+#if CLIENT
+namespace Ocf.Client.Programs;
+#else
+namespace Ocf.Real;
+#endif
+
+/// <summary>A program that a command has started and waits for. A node has one thread for all of its own.</summary>
+internal sealed partial class ChildProcess
+{
+    private const int NoProgramFormat = 8;
+    private const int Interrupted = 4;
+    private const int CloseOnExec = 0x80000;
+    private const int SignalBits = 0x7f;
+
+    private readonly int _id;
+    private readonly Task<int> _status;
+
+    private ChildProcess(int id)
+    {
+        (_id, StartedAt) = (id, ProcessEntry.Find(id)?.Start ?? ulong.MaxValue);
+        _status = Task.Factory.StartNew(
+            () => Collect(id).Status, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    }
+
+    /// <summary>See <see cref="ProcessEntry"/>. Later than any other if it has died at once.</summary>
+    public ulong StartedAt { get; }
+
+    public bool HasExited => _status.IsCompleted;
+
+    /// <summary>A signal has ended it.</summary>
+    public bool WasKilled => HasExited && (_status.Result & SignalBits) != 0;
+
+    /// <summary>Runs a command to its end, as a shell would.</summary>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static int Run(params string[] command) => ExitCodeOf(Collect(Start(Launch.Of(command))).Status);
+
+    /// <summary>See <see cref="Spawn.Attached"/>.</summary>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static ChildProcess Attached(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
+        new(Start(launch, descriptors));
+
+    /// <summary>The same with a pipe for its standard input.</summary>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static ChildProcess WithInput(Launch launch, out Stream input)
+    {
+        var (read, written) = OpenPipe();
+        input = new AnonymousPipeClientStream(PipeDirection.Out, written);
+        using (read) return Attached(launch, (NumberOf(read), 0));
+    }
+
+    /// <summary>See <see cref="Spawn.Detached"/>. Its input is empty.</summary>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static ChildProcess Detached(Launch launch, out Stream output, out Stream error)
+    {
+        using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
+        var (outputs, errors) = (OpenPipe(), OpenPipe());
+        output = new AnonymousPipeClientStream(PipeDirection.In, outputs.Read);
+        error = new AnonymousPipeClientStream(PipeDirection.In, errors.Read);
+        int[] theirs = [NumberOf(nothing), NumberOf(outputs.Written), NumberOf(errors.Written)];
+        using (outputs.Written)
+        using (errors.Written)
+            return new ChildProcess(Start(launch, each => Spawn.Detached(each, theirs)));
+    }
+
+    /// <summary>For a caller that collects its children itself.</summary>
+    /// <exception cref="IOException">It cannot be started.</exception>
+    public static int Start(Launch launch, params (int Ours, int Theirs)[] descriptors) =>
+        Start(launch, each => Spawn.Attached(each, descriptors));
+
+    /// <summary>Waits for that child, or with -1 for any. The id is negative if there is none.</summary>
+    public static (int Id, int Status) Collect(int child)
+    {
+        while (true)
+        {
+            var id = Wait(child, out var status, 0);
+            if (id > 0) return (id, status);
+            // A lost exit code must not read as success.
+            if (Marshal.GetLastPInvokeError() != Interrupted) return (id, ProcessEntry.Kill);
+        }
+    }
+
+    /// <summary>As a shell has it: 128 and the signal, if one has ended the process.</summary>
+    public static int ExitCodeOf(int status) =>
+        (status & SignalBits) is not 0 and var signal ? 128 + signal : status >> 8 & 0xff;
+
+    /// <summary>No program inherits either end unless it is given it.</summary>
+    public static (SafePipeHandle Read, SafePipeHandle Written) OpenPipe()
+    {
+        Span<int> ends = stackalloc int[2];
+        if (Pipe(ends, CloseOnExec) != 0) throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+        return (new SafePipeHandle(ends[0], ownsHandle: true), new SafePipeHandle(ends[1], ownsHandle: true));
+    }
+
+    public static int NumberOf(SafeHandle descriptor) => (int)descriptor.DangerousGetHandle();
+
+    /// <returns>Its exit code.</returns>
+    public async Task<int> WaitAsync(CancellationToken cancellation) =>
+        ExitCodeOf(await _status.WaitAsync(cancellation).ConfigureAwait(false));
+
+    /// <summary>The tree has the children that left its group, and the group those whose parent has ended.</summary>
+    public void Kill()
+    {
+        if (!HasExited) ProcessEntry.Signal([_id, .. ProcessEntry.Below(_id), -_id], ProcessEntry.Kill);
+    }
+
+    private static int Start(Launch launch, Func<Launch, int> spawn)
+    {
+        var id = spawn(launch);
+        // A shell takes a file without "#!" for a script.
+        if (id == -NoProgramFormat) id = spawn(new("/bin/sh", [launch.Path, .. launch.Arguments], launch.Environment));
+        if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
+        return id;
+    }
+
+    [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
+    private static partial int Wait(int process, out int status, int options);
+
+    [LibraryImport("libc", EntryPoint = "pipe2", SetLastError = true)]
+    private static partial int Pipe(Span<int> ends, int flags);
+}

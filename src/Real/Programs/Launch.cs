@@ -1,0 +1,50 @@
+using System.Collections;
+using System.Runtime.InteropServices;
+
+#if CLIENT
+namespace Ocf.Client.Programs;
+#else
+namespace Ocf.Real;
+#endif
+
+/// <summary>The file of a program, its arguments, and its whole environment as <c>NAME=value</c>.</summary>
+internal sealed partial record Launch(string Path, IReadOnlyList<string> Arguments, IReadOnlyList<string> Environment)
+{
+    private const string UsualPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /// <summary>What the program is told that it is called; null for its path.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>A command as a shell would find it, with the environment of this process and these variables.</summary>
+    /// <exception cref="IOException">There is no such program.</exception>
+    public static Launch Of(IReadOnlyList<string> command, params (string Name, string Value)[] variables)
+    {
+        var environment = System.Environment.GetEnvironmentVariables();
+        foreach (var (name, value) in variables) environment[name] = value;
+        string[] lines = [.. environment.Cast<DictionaryEntry>().Select(each => $"{each.Key}={each.Value}")];
+        return new Launch(Find(command[0]), [.. command.Skip(1)], lines) { Name = command[0] };
+    }
+
+    /// <summary>A name with a slash is a path. Any other is the first executable file of that name in PATH.</summary>
+    /// <exception cref="IOException">There is no such program.</exception>
+    public static string Find(string name)
+    {
+        var folders = (System.Environment.GetEnvironmentVariable("PATH") ?? UsualPath).Split(':');
+        var paths = name.Contains('/') ? [name] : Array.ConvertAll(folders, at => $"{(at == "" ? "." : at)}/{name}");
+        if (Array.Find(paths, IsExecutable) is { } found) return found;
+        var why = Array.Find(paths, System.IO.Path.Exists) is { } other ? $"{other} is no executable file"
+            : name.Contains('/') ? "there is no such file"
+            : "it is not in PATH";
+        throw new IOException($"{name} cannot be run: {why}");
+    }
+
+    /// <summary>The kernel knows of owners, access lists and mounts with noexec.</summary>
+    private static bool IsExecutable(string path)
+    {
+        const int execute = 1;
+        return Access(path, execute) == 0 && !Directory.Exists(path);
+    }
+
+    [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Access(string path, int mode);
+}

@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+
+#if CLIENT
+namespace Ocf.Client.Programs;
+#else
+namespace Ocf.Real;
+#endif
+
+/// <summary>A live process, as <c>/proc</c> shows it. No later process has both its id and its start.</summary>
+internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulong Start)
+{
+    public const int Terminate = 15;
+    public const int Kill = 9;
+
+    /// <summary>Its terminal sends Ctrl-C to its process group.</summary>
+    public bool IsInForeground { get; private init; }
+
+    /// <summary>Null if it is dead, collected or not.</summary>
+    public static ProcessEntry? Find(int id)
+    {
+        try
+        {
+            return Parse(File.ReadAllText($"/proc/{id}/stat"));
+        }
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Reads a line of <c>stat</c>, whose second field is a name in brackets with anything inside.</summary>
+    public static ProcessEntry? Parse(string line)
+    {
+        var (open, close) = (line.IndexOf('('), line.LastIndexOf(')'));
+        if (open < 1 || close < open) return null;
+        var fields = line[(close + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        // A process whose first thread has ended looks dead, while its other threads run.
+        if (fields.Length < 20 || (fields[0] is "Z" or "X" && Number(fields[17]) <= 1)) return null;
+        var start = ulong.Parse(fields[19], CultureInfo.InvariantCulture);
+        return new ProcessEntry(Number(line[..open]), Number(fields[1]), Number(fields[3]), start)
+        {
+            IsInForeground = fields[2] == fields[5],
+        };
+    }
+
+    /// <summary>None if <c>/proc</c> is of another PID namespace, whose ids mean other processes here.</summary>
+    public static List<ProcessEntry> All()
+    {
+        List<ProcessEntry> all = [];
+        if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return all;
+        foreach (var folder in Directory.GetDirectories("/proc"))
+            if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id) && Find(id) is { } one)
+                all.Add(one);
+        return all;
+    }
+
+    /// <summary>
+    /// The descendants of a process, through its children that have started since then. Parents come first: a script
+    /// whose child was signalled before it would go on to its next line.
+    /// </summary>
+    public static List<int> Below(int ancestor, ulong since = 0)
+    {
+        var children = All().Where(each => each.Start >= since).ToLookup(each => each.Parent, each => each.Id);
+        List<int> below = [.. children[ancestor]];
+        for (var i = 0; i < below.Count; i++) below.AddRange(children[below[i]].Where(each => each != ancestor));
+        return below;
+    }
+
+    /// <summary>Passes over those that have ended or belong to another user. A negative id is a group.</summary>
+    public static void Signal(IEnumerable<int> processes, int signal)
+    {
+        foreach (var process in processes) _ = Send(process, signal);
+    }
+
+    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+
+    [LibraryImport("libc", EntryPoint = "kill")]
+    private static partial int Send(int process, int signal);
+}

@@ -1,0 +1,161 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
+#if CLIENT
+namespace Ocf.Client.Programs;
+#else
+namespace Ocf.Real;
+#endif
+
+/// <summary>
+/// Starts every program, with <c>posix_spawn</c>. The process class of the library would leave SIGPIPE ignored in it,
+/// give it no group to kill, and search the working directory before PATH.
+/// </summary>
+/// <remarks>No client may use the node's assembly, so <c>Ocf.Client</c> compiles this folder too.</remarks>
+internal static unsafe partial class Spawn
+{
+    // The C library's own sizes are below 400 bytes on every platform that it has.
+    private const int OpaqueSize = 1024;
+
+    private const short NewSession = 0x80;
+    private const short DefaultSignals = 0x04 | 0x08;
+    private const int ChildEnded = 17;
+
+    /// <summary>SIGHUP, SIGINT and SIGQUIT, which <c>nohup</c> and a shell's background jobs ignore.</summary>
+    private const ulong TerminalSignals = 0b111;
+
+    /// <summary>
+    /// In a session of its own, in the root directory. The descriptors become its 0, 1, 2 and so on; it has no others.
+    /// </summary>
+    /// <returns>The new process's id, or a negative error number.</returns>
+    public static int Detached(Launch launch, params ReadOnlySpan<int> descriptors)
+    {
+        var actions = stackalloc byte[OpaqueSize];
+        InitActions(actions);
+        for (var i = 0; i < descriptors.Length; i++) AddDuplicate(actions, descriptors[i], i);
+        // What this process has inherited itself is not marked to be closed: a service would hold it for years.
+        AddCloseFrom(actions, descriptors.Length);
+        AddDirectory(actions, "/");
+        return Start(launch, actions, NewSession, ulong.MaxValue);
+    }
+
+    /// <summary>
+    /// As a shell starts a command: with the terminal, process group, directory and inherited descriptors of this
+    /// process. Besides it gets each of ours under the number that is theirs.
+    /// </summary>
+    /// <returns>The new process's id, or a negative error number.</returns>
+    public static int Attached(Launch launch, params ReadOnlySpan<(int Ours, int Theirs)> descriptors)
+    {
+        var actions = stackalloc byte[OpaqueSize];
+        InitActions(actions);
+        foreach (var (ours, theirs) in descriptors) AddDuplicate(actions, ours, theirs);
+        return Start(launch, actions, 0, ~TerminalSignals);
+    }
+
+    private static int Start(Launch launch, byte* actions, short flags, ulong defaults)
+    {
+        KeepExitCodes();
+        var attributes = stackalloc byte[OpaqueSize];
+        var signals = stackalloc ulong[OpaqueSize / sizeof(ulong)];
+        InitAttributes(attributes);
+        var arguments = new NativeStrings([launch.Name ?? launch.Path, .. launch.Arguments]);
+        var environment = new NativeStrings(launch.Environment);
+        try
+        {
+            SetFlags(attributes, (short)(flags | DefaultSignals));
+            SetMask(attributes, signals);
+            // Not by sigfillset, which leaves out two signals that the C library would then ignore in the child.
+            signals[0] = defaults;
+            SetDefaults(attributes, signals);
+            var failure = StartNative(
+                out var process, launch.Path, actions, attributes, arguments.Pointer, environment.Pointer);
+            return failure == 0 ? process : -failure;
+        }
+        finally
+        {
+            arguments.Free();
+            environment.Free();
+            DestroyActions(actions);
+            DestroyAttributes(attributes);
+        }
+    }
+
+    /// <summary>
+    /// The kernel drops the exit codes of children if SIGCHLD is ignored. On a terminal the runtime handles it, and as
+    /// process 1 of a container it then collects every child.
+    /// </summary>
+    private static void KeepExitCodes()
+    {
+        const nint ignored = 1;
+        var action = stackalloc nint[OpaqueSize / sizeof(nint)];
+        if (Environment.ProcessId == 1 || (ReadAction(ChildEnded, 0, action) == 0 && action[0] == ignored))
+            SetHandler(ChildEnded, 0);
+    }
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int StartNative(
+        out int process, string path, byte* actions, byte* attributes, byte** arguments, byte** environment);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_init")]
+    private static partial int InitActions(byte* actions);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_destroy")]
+    private static partial int DestroyActions(byte* actions);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_adddup2")]
+    private static partial int AddDuplicate(byte* actions, int from, int to);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addclosefrom_np")]
+    private static partial int AddCloseFrom(byte* actions, int first);
+
+    [LibraryImport(
+        "libc", EntryPoint = "posix_spawn_file_actions_addchdir_np", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int AddDirectory(byte* actions, string path);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_init")]
+    private static partial int InitAttributes(byte* attributes);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_destroy")]
+    private static partial int DestroyAttributes(byte* attributes);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setflags")]
+    private static partial int SetFlags(byte* attributes, short flags);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setsigdefault")]
+    private static partial int SetDefaults(byte* attributes, ulong* signals);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setsigmask")]
+    private static partial int SetMask(byte* attributes, ulong* signals);
+
+    [LibraryImport("libc", EntryPoint = "sigaction")]
+    private static partial int ReadAction(int signal, nint next, nint* present);
+
+    [LibraryImport("libc", EntryPoint = "signal")]
+    private static partial nint SetHandler(int signal, nint handler);
+
+    /// <summary>A null-terminated array of C strings.</summary>
+    private readonly struct NativeStrings
+    {
+        private readonly int _count;
+
+        public NativeStrings(IReadOnlyList<string> values)
+        {
+            _count = values.Count;
+            Pointer = (byte**)NativeMemory.AllocZeroed((nuint)(_count + 1), (nuint)sizeof(byte*));
+            for (var i = 0; i < _count; i++)
+            {
+                var length = Encoding.UTF8.GetByteCount(values[i]);
+                Pointer[i] = (byte*)NativeMemory.AllocZeroed((nuint)length + 1);
+                Encoding.UTF8.GetBytes(values[i], new Span<byte>(Pointer[i], length));
+            }
+        }
+
+        public byte** Pointer { get; }
+
+        public void Free()
+        {
+            for (var i = 0; i < _count; i++) NativeMemory.Free(Pointer[i]);
+            NativeMemory.Free(Pointer);
+        }
+    }
+}
