@@ -195,11 +195,14 @@ public sealed class ObserverTests : IDisposable
         await frozen.AskAsync(1, new WatchChanges(0, 0));
         var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
 
-        // In one group a busy node makes one change of several.
+        // A client does not wait for its join, and a busy node turns away connections when hundreds are unread.
         for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++)
-            await (await cluster.JoinAsync($"g{i}")).DisposeAsync();
+        {
+            await using var group = await cluster.JoinAsync($"g{i}");
+            await group.ReadAsync().FirstAsync();
+        }
 
-        // A client waits neither for its join nor for its leave, and a busy node is hundreds of connections behind.
+        // A client does not wait for its leave.
         var next = first;
         await Patience.UntilAsync(async () => (next = await ResumeAsync()).Missed >= 100, "the history has overflowed");
         ClientTold? told;
