@@ -11,7 +11,6 @@ namespace Ocf.Changes;
 internal sealed class Allegiance(ChangeContext context)
 {
     private Started _started = new(0, []);
-    private RivalsChanged _rivals = RivalsChanged.None;
     private bool _hasHistory;
     private bool _isServing;
     private bool _hasDroppedRevision;
@@ -21,9 +20,8 @@ internal sealed class Allegiance(ChangeContext context)
     /// <summary>The change is written, and this incarnation only waits for its end.</summary>
     public bool IsRestarting => _ending is not null;
 
-    private ClusterGeneration? Generation => _started.Generation;
-
-    private bool MustYield => !_rivals.Serving.IsEmpty && !_rivals.IsOwnServed && !_isServing && !_started.HasStoodDown;
+    private bool MustYield =>
+        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
 
     public void Step(in Input input, Effects effects)
     {
@@ -46,7 +44,7 @@ internal sealed class Allegiance(ChangeContext context)
                 effects.Raise(new RevisionProgress(
                     $"change {context.Revision} in the cluster file is of another history than that of "
                     + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
-                var evidence = new Evidence(peer.Cluster, Generation?.Number ?? 0);
+                var evidence = new Evidence(peer.Cluster, context.GenerationNumber);
                 effects.Ask(new KeepEvidence(context.NextId(), evidence) { DropsRevision = true });
                 return;
             case EvidenceKept { Error: not "" } failed:
@@ -58,8 +56,7 @@ internal sealed class Allegiance(ChangeContext context)
                 _hasHistory |= decided.Quorate && !context.IsRemote;
                 _isServing = !decided.IsLost;
                 break;
-            case RivalsChanged rivals:
-                _rivals = rivals;
+            case RivalsChanged:
                 break;
             case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(ClusterGeneration.Level):
                 if (RoleIn(next) is { } role) Enter(next, role, effects);
@@ -88,7 +85,7 @@ internal sealed class Allegiance(ChangeContext context)
 
     private void KeepEvidence(ClusterIdentity cluster, Effects effects)
     {
-        var (former, evidence) = (_started.Evidence.Cluster, new Evidence(cluster.Id, Generation?.Number ?? 0));
+        var (former, evidence) = (_started.Evidence.Cluster, new Evidence(cluster.Id, context.GenerationNumber));
         if (evidence == _started.Evidence) return;
         effects.Ask(new KeepEvidence(context.NextId(), evidence));
         if (cluster.IsOriginal && former != 0 && former != cluster.Id)
@@ -100,11 +97,12 @@ internal sealed class Allegiance(ChangeContext context)
 
     /// <summary>A restore on one node by mistake must not stop a cluster that runs, so it changes no role.</summary>
     private GenerationRole? RoleIn(ClusterGeneration next) =>
-        Generation?.Role == GenerationRole.StoodDown || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
+        context.Generation?.Role == GenerationRole.StoodDown
+        || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
             ? null
             : !_hasHistory ? GenerationRole.Joiner
             : next.Founders.Contains(context.Self)
-                && (next.Parent == (Generation?.Number ?? 0) || next.IsTwinOf(Generation))
+                && (next.Parent == context.GenerationNumber || next.IsTwinOf(context.Generation))
                 ? GenerationRole.Founder
                 : GenerationRole.StoodDown;
 
@@ -122,9 +120,9 @@ internal sealed class Allegiance(ChangeContext context)
     /// <summary>An empty store has nothing to keep. One below level 4 stays as its release can read it.</summary>
     private void Yield(Effects effects)
     {
-        if (!_hasHistory && context.Cluster is null && Generation?.Role == GenerationRole.Joiner)
+        if (!_hasHistory && context.Cluster is null && context.Generation?.Role == GenerationRole.Joiner)
         {
-            if (_rivals.Generation is { } served)
+            if (context.Rivals.Generation is { } served)
             {
                 Enter(served, GenerationRole.Joiner, effects);
                 return;
@@ -135,7 +133,7 @@ internal sealed class Allegiance(ChangeContext context)
         }
         else if (Math.Max(_started.Level, context.Level) >= ClusterIdentity.Level && !context.IsRemote)
         {
-            effects.Write(new YieldRecord(Generation?.Number ?? 0, _rivals.Serving));
+            effects.Write(new YieldRecord(context.GenerationNumber, context.Rivals.Serving));
             End("stands down, because other nodes run the cluster with an unrelated history", effects);
         }
     }

@@ -32,6 +32,11 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     /// <inheritdoc cref="Started.Generation"/>
     public ClusterGeneration? Generation { get; private set; }
 
+    /// <summary>Zero for a cluster that was never recovered or restored.</summary>
+    public ulong GenerationNumber => Generation?.Number ?? 0;
+
+    public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
+
     public bool IsQuorate { get; private set; }
 
     /// <summary>The electorates of the view as they are now, if it has any.</summary>
@@ -54,6 +59,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     {
         if (happened is Started started) (Cluster, Generation) = (started.Cluster, started.Generation);
         else if (happened is ClusterIdentified identified) Cluster = identified.Cluster;
+        else if (happened is RivalsChanged rivals) Rivals = rivals;
     }
 
     public void Take(QuorumDecided decided)

@@ -19,7 +19,6 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
     private ClusterGeneration? _next;
     private bool _isSpoken;
     private ViewId _currentIn;
-    private NodeSet _serving;
     private RecoverCluster? _request;
     private long _parsing;
     private FileParsed? _parsed;
@@ -43,9 +42,6 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         {
             case Started started:
                 _isSpoken = started.Speaks.Contains(ClusterGeneration.Level);
-                break;
-            case RivalsChanged rivals:
-                _serving = rivals.Serving;
                 break;
             case StateCurrent current:
                 _currentIn = current.View;
@@ -88,7 +84,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if (context.IsRemote) return new("a remote node only runs resources: ask on a member");
         if (context.View is not { } view) return new("this node has just started; try again in a moment");
         if (view.Nodes.Contains(cluster.MemberNodes)) return new("no member is absent");
-        if ((_serving & cluster.AllNodes) is { IsEmpty: false } serving)
+        if ((context.Rivals.Serving & cluster.AllNodes) is { IsEmpty: false } serving)
             return new($"the cluster runs on {NamesOf(serving)} with another history, so nothing is lost; if this node "
                 + "has the right data, switch that side off first");
         if (context.IsQuorate && (_currentIn == view.Id || view.Level == 1))
@@ -118,7 +114,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
 
         var epoch = Math.Max(context.EpochAt(request.Host.Date), request.AfterEpoch) + EpochGaps.Recovery;
         var number = new ViewId(epoch, plan.Survivors.Lowest).Packed;
-        var parent = context.Generation?.Number ?? 0;
+        var parent = context.GenerationNumber;
         Invariant.That(number > parent);
         effects.Raise(new RevisionProgress(
             $"{file.By} recovers the cluster without {NamesOf(plan.Lost)}, as change {plan.Revision}"));

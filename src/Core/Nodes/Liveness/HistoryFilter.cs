@@ -8,6 +8,9 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class HistoryFilter
 {
+    /// <summary>The remedy where two unrelated histories are both in use.</summary>
+    public const string Choose = "stop the side that is wrong, and start it with empty data directories";
+
     private Peer?[] _peers = [];
     private RivalsChanged _rivals = RivalsChanged.None;
     private NodeSet _yieldsTo;
@@ -108,7 +111,6 @@ internal sealed class HistoryFilter
     private string WhyKeptOut(Peer peer)
     {
         const string Wipe = "stop that node, move its data directory away and start it again";
-        const string Choose = "stop the side that is wrong, and start it with empty data directories";
         return peer switch
         {
             { Kinship: Kinship.Same, HasStoodDown: false } => "",

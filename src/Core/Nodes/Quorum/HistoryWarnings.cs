@@ -13,8 +13,6 @@ internal readonly record struct HistoryWarnings(
     private const string Save = "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
         + "its data directory away and start it again";
 
-    private const string Choose = "stop the side that is wrong, and start it with empty data directories";
-
     /// <param name="others">The warnings that apply if the history is not the reason for anything.</param>
     public IEnumerable<string> Or(IEnumerable<string> others)
     {
@@ -38,7 +36,7 @@ internal readonly record struct HistoryWarnings(
     {
         if (!Rivals.Serving.IsEmpty)
             yield return $"starts nothing, because {Names(Rivals.Serving)} also run the cluster, with an unrelated "
-                + $"history: {Choose}";
+                + $"history: {HistoryFilter.Choose}";
         if (MayHaveLostWrites)
             yield return $"may have lost changes that were only on the former disks of {Names(view.Newcomers)}: check "
                 + "the configuration, disables, bans and standby; this warning ends with the next view";
@@ -52,7 +50,7 @@ internal readonly record struct HistoryWarnings(
         const string Recover = "go on without them by 'ocf cluster recover'";
         if (Rivals.BarsQuorum)
             return $"takes no quorum beside {Names(Rivals.Serving | Rivals.Contending)}, whose history is unrelated: "
-                + Choose;
+                + HistoryFilter.Choose;
         if (OnlyJoins)
             return "has no data, and founds no cluster because this one exists already: start a node that has the "
                 + "data, or use 'ocf cluster restore'. To found an empty cluster, "
