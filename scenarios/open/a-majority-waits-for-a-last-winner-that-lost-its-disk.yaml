@@ -1,0 +1,28 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-majority-waits-for-a-last-winner-that-lost-its-disk
+summary: One of five nodes is off. Two others win a split and change the votes, and one of them gets a new disk. The other three have a majority of the votes, and no quorum.
+tags: [converges, quorum, disk]
+seeds: 1..50
+limit: 6m
+outcome: fail
+
+cluster:
+  nodes: {n1: {votes: 2}, n2: {}, n3: {votes: 2}, n4: {votes: 2}, n5: {}}
+  quorum: {auto-tie-breaker: true, auto-tie-breaker-node: highest}
+  fencing:
+    - {id: dog, agent: fence_watchdog, timeout: 24s}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
+
+steps:
+  - {at: 2s, power-off: n1}
+  - {at: 5s, reconfigure: {votes: [1, 1, 1, 1, 2]}, for: 15s}
+  - {at: 15s, partition: [[n2, n3], [n1, n4, n5]], for: 20s}
+  - {at: 25s, disk: {node: n5, how: replaced}}
+
+expect:
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  eventually:
+    - {id: starts, that: "running(app)", within: 10s}

@@ -1,0 +1,29 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: an-enable-is-lost-in-a-recovery
+summary: An operator enables a resource while a node is off, and later recovers the cluster from that node. The resource is disabled again.
+tags: [converges, recovery]
+seeds: 1..50
+limit: 8m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2, n3]
+  fencing:
+    - {id: pdu, agent: "sim:power-switch"}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
+
+steps:
+  - {at: 3s, config: {disable: app}}
+  - {at: 5s, power-off: n3}
+  - {at: 10s, config: {enable: app}}
+  - {at: 15s, power-off: [n1, n2]}
+  - {at: 16s, power-on: n3}
+  - {at: 40s, recover: n3}
+
+expect:
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  eventually:
+    - {id: starts, that: "running(app)", within: 10s}
