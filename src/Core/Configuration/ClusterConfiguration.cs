@@ -171,6 +171,10 @@ public sealed record ClusterConfiguration(
     internal FencingDevice? WatchdogOf(NodeId node) =>
         LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
 
+    /// <summary>Equal in two files if the node resets itself in the same way and time by both. Zero if by none.</summary>
+    internal ulong WatchdogKeyOf(NodeId node) =>
+        WatchdogOf(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
+
     private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
     {
         var numbers = NodeSet.Empty;

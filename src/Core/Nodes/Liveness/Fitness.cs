@@ -52,6 +52,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
             {
                 IsPassing = isPassing, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
                 OwnLevel = level, Level = heartbeat.Level, Cluster = heartbeat.History?.Cluster ?? 0,
+                Watchdog = heartbeat.Watchdog,
             });
             if (isKeptOut) _keptOut += from;
             if (isKeptOut) return false;

@@ -37,6 +37,9 @@ public sealed class HeartbeatLiveness(
     /// </summary>
     public bool MayActAlone { get; set; }
 
+    /// <inheritdoc cref="Heartbeat.Watchdog"/>
+    internal ulong Watchdog { get; init; }
+
     /// <summary>The peers that this node hears at present.</summary>
     public NodeSet Hears => _peers.Hears;
 
@@ -330,7 +333,7 @@ public sealed class HeartbeatLiveness(
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow,
-                _probes.HasStalled, _histories.Generation, history);
+                _probes.HasStalled, _histories.Generation, history, history is null ? 0 : Watchdog);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

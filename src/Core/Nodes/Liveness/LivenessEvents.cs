@@ -21,6 +21,9 @@ namespace Ocf.Nodes;
 /// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
 /// <param name="Generation">Absent until the cluster is recovered or restored.</param>
 /// <param name="History">Absent below protocol level 4.</param>
+/// <param name="Watchdog">
+/// Stands for the kind and the timeout of the sender's watchdog. Zero without one, and below protocol level 4.
+/// </param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -38,7 +41,8 @@ public sealed partial record Heartbeat(
     [Since(2)] NodeSet Narrow = default,
     [Since(2)] bool HasStalled = false,
     [Since(ClusterGeneration.Level)] ClusterGeneration? Generation = null,
-    [Since(ClusterIdentity.Level)] HistoryReport? History = null) : Message
+    [Since(ClusterIdentity.Level)] HistoryReport? History = null,
+    [Since(ClusterIdentity.Level)] ulong Watchdog = 0) : Message
 {
     /// <summary>With the fields of protocol level 3.</summary>
     public Heartbeat(
@@ -47,7 +51,7 @@ public sealed partial record Heartbeat(
         bool HasStalled, ClusterGeneration? Generation)
         : this(
             Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, Generation, null)
+            Echo, Narrow, HasStalled, Generation, null, 0)
     {
     }
 
@@ -57,7 +61,7 @@ public sealed partial record Heartbeat(
         out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled,
         out ClusterGeneration? Generation) =>
         (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, Generation, _) = this;
+            Echo, Narrow, HasStalled, Generation, _, _) = this;
 
     /// <summary>With the fields of protocol level 2.</summary>
     public Heartbeat(
@@ -75,7 +79,7 @@ public sealed partial record Heartbeat(
         out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
         out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled) =>
         (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, _, _) = this;
+            Echo, Narrow, HasStalled, _, _, _) = this;
 
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
@@ -204,6 +208,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <inheritdoc cref="HistoryReport.Cluster"/>
     internal ulong Cluster { get; init; }
+
+    /// <inheritdoc cref="Heartbeat.Watchdog"/>
+    internal ulong Watchdog { get; init; }
 }
 
 /// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>

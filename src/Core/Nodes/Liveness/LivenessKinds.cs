@@ -48,6 +48,7 @@ public static class LivenessKinds
         peer => node.Configuration.NameOf(peer), detectors, node.Configuration.Networks)
     {
         MayActAlone = LetsActAlone(node.Configuration),
+        Watchdog = node.Configuration.WatchdogKeyOf(node.Self),
     };
 
     internal static bool LetsActAlone(ClusterConfiguration configuration) =>

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// An incarnation may be lost before it reports. If its file has the watchdog, it has started nothing without arming
-/// it, and has not stopped that of its predecessor. So only an incarnation that may have had another file is
+/// it, and has not stopped that of its predecessor. So only an incarnation that may have had another watchdog is
 /// <see cref="WatchdogFact.Doubted"/>. A member stores that doubt before it agrees to a view with the incarnation, or
 /// when its own file changes. Each later quorum has such a member.
 /// </remarks>
@@ -57,10 +57,14 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
         Notify(effects);
     }
 
-    /// <summary>Nodes share a view although the agent or the timeout of a device differs between their files.</summary>
+    /// <summary>
+    /// Nodes share a view although the agent or the timeout of a device differs between their files. A difference
+    /// elsewhere raises no doubt (a-node-that-missed-another-change-is-reset-by-its-pill).
+    /// </summary>
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
+        if (peer.Watchdog != 0 && peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node)) return;
         Set(known with { Doubted = peer.Incarnation });
         Store(effects);
     }
