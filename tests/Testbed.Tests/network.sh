@@ -24,13 +24,14 @@ for node in $nodes; do
     ip -n "$lab-$node" link set lan up
 done
 
-# Runs the program $ocf on each node, without resources, and waits until all are members.
+# Runs the program $ocf on each node, without resources and with $token, and waits until all are members.
 start_ocf() {
     "$ocf" node keygen "$folder/key" > /dev/null
     cat > "$folder/cluster.yaml" <<EOF
 name: bench
 key-file: key
 properties: {fencing-enabled: false}
+timing: {token: ${token:-1s}}
 nodes:
 $(for node in $nodes; do echo "  n$node: {address: 10.79.0.$node}"; done)
 EOF

@@ -9,70 +9,14 @@ times=${1:-5}
 [ -n "${OCF-}" ] || OCF_NATIVE=1 "$root/ocf" --version > /dev/null
 ocf=${OCF:-$root/artifacts/native/current/ocf}
 nodes="1 2 3 4 5"
-sick_seconds=3 limit_seconds=60
+sick_seconds=3 token=1s totem='token: 1000;token_coefficient: 0;'
 . "$here/../network.sh"
-run=$folder/run
+. "$here/stacks.sh"
 cc -O2 "$here/delay.c" -o "$folder/delay"
 ip -n "$lab-bridge" link add relay type veth peer name late
 ip -n "$lab-bridge" link set relay up
 
-milliseconds() { date +%s%3N; }
-tell() { echo "$2" 1<> "$run/n$1/switch"; }
-runs_on() { for node; do [ ! -e "$run/n$node/state/Dummy-app.state" ] || return 0; done; return 1; }
 views() { grep -c 'view: view \|A new membership' "$run/n3/log"; }
-await() {
-    deadline=$(($(milliseconds) + limit_seconds * 1000))
-    until "$@"; do [ "$(milliseconds)" -lt $deadline ] || return 1; sleep 0.03; done
-}
-
-configure() {
-    mkdir -p "$run/corosync"
-    "$ocf" node keygen "$run/key" > /dev/null
-    head -c 256 /dev/urandom > "$run/corosync/authkey"
-    cat > "$run/cluster.yaml" <<EOF
-name: gray
-key-file: key
-nodes:
-$(for node in $nodes; do echo "  n$node: {address: 10.79.0.$node}"; done)
-fencing: [{id: pdu, agent: fence_dummy, targets: all, params: {run: $run}}]
-resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n5: 2000, n4: 1000}}]
-EOF
-    tr ';' '\n' > "$run/corosync/corosync.conf" <<EOF
-totem {;version: 2;cluster_name: gray;token: 1000;token_coefficient: 0;crypto_cipher: aes256;crypto_hash: sha256;}
-logging {;to_stderr: yes;to_syslog: no;}
-quorum {;provider: corosync_votequorum;}
-nodelist {;$(for node in $nodes; do echo "node {;name: n$node;nodeid: $node;ring0_addr: 10.79.0.$node;}"; done);}
-EOF
-    cat > "$run/cib.xml" <<EOF
-<cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-<crm_config><cluster_property_set id="options"><nvpair id="action" name="stonith-action" value="off"/>
-</cluster_property_set></crm_config><nodes/>
-<resources><primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/>
-<primitive id="pdu" class="stonith" type="fence_dummy"><instance_attributes id="params">
-<nvpair id="run" name="run" value="$run"/><nvpair id="hosts" name="pcmk_host_list" value="n1 n2 n3 n4 n5"/>
-</instance_attributes></primitive></resources>
-<constraints><rsc_location id="first" rsc="app" node="n5" score="2000"/>
-<rsc_location id="second" rsc="app" node="n4" score="1000"/></constraints></configuration><status/></cib>
-EOF
-}
-
-boot() {
-    for node in $nodes; do
-        mkdir -p "$run/n$node/state"
-        mkfifo "$run/n$node/switch"
-        (
-            ip netns exec "$lab-$node" setpriv --pdeathsig KILL \
-                unshare --mount-proc --ipc --uts --pid --fork --kill-child \
-                "$here/machine.sh" "$1" "$run" "n$node" "$ocf" > "$run/n$node/log" 2>&1 || true
-            touch "$run/n$node/off"
-        ) &
-        started="$started $!"
-        # The oldest node coordinates in both stacks, and is to be neither the sick nor the dead one.
-        if [ "$node" = 1 ]; then sleep 3; fi
-    done
-    await runs_on 5 || { tail "$run"/n*/log; echo "$1 does not start the resource"; exit 1; } >&2
-    sleep 5
-}
 
 # Makes n2 sick; the job ends when the run does.
 sicken() {
@@ -116,13 +60,10 @@ measure() {
     echo "$1 $2 $failover $(($(views) - before)) $(find "$run/n2" -name fenced | wc -l)" \
         "$(find "$run"/n[134] -name fenced | wc -l)" | tee -a "$folder/measured"
     kill $sickness
-    for node in $nodes; do tell "$node" off; done
-    wait
-    started=
+    shut_down
     for node in $nodes; do ip netns exec "$lab-$node" nft flush ruleset; done
     ip -n "$lab-bridge" link set late nomaster
     ip -n "$lab-bridge" link set port2 master lan
-    rm -r "$run"
 }
 
 ways="none loss delay pauses"

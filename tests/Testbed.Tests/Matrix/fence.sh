@@ -1,5 +1,5 @@
 #!/bin/sh
-# The fence agent of against-pacemaker.sh, for both stacks. A node that is switched off stays off.
+# The fence agent of stacks.sh, for both stacks. A node that is switched off stays off.
 while IFS='=' read -r key value; do
     case $key in action) action=$value ;; plug | port) node=$value ;; run) run=$value ;; esac
 done

@@ -1,10 +1,13 @@
 #!/bin/sh
-# hogs.sh [SECONDS]: three real nodes with the default timing run beside eight processes that never rest, for an hour.
-# Fails if a node loses contact with another, or a view is installed. Needs root. OCF names another program to run.
+# hogs.sh [SECONDS [TOKEN]]: three real nodes run for an hour beside eight processes that never rest, two that churn a
+# quarter of the memory, and one that writes and syncs on the nodes' disk. Fails if a node loses contact with another,
+# or a view is installed. Needs root and stress-ng. OCF names another program to run.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 ocf=${OCF:-$here/../../../ocf}
+seconds=${1:-3600} token=${2:-1s}
 nodes="1 2 3"
+command -v stress-ng > /dev/null || { echo "hogs.sh: install stress-ng" >&2 && exit 69; }
 . "$here/../network.sh"
 
 count() { cat "$folder"/*.log | grep -c "$1" || true; }
@@ -12,12 +15,9 @@ count() { cat "$folder"/*.log | grep -c "$1" || true; }
 start_ocf
 sleep 5
 views=$(count 'view: view ') losses=$(count 'lost contact')
-for _ in 1 2 3 4 5 6 7 8; do
-    sh -c 'while :; do :; done' &
-    started="$started $!"
-done
-sleep "${1:-3600}"
+stress-ng --quiet --timeout "$seconds" --temp-path "$folder" --cpu 8 --vm 2 --vm-bytes 25% \
+    --hdd 1 --hdd-bytes 256M --hdd-opts fsync
 views=$(($(count 'view: view ') - views)) losses=$(($(count 'lost contact') - losses))
-echo "$losses lost contacts and $views new views in ${1:-3600} s"
+echo "$losses lost contacts and $views new views in $seconds s with a token of $token"
 [ $((views + losses)) = 0 ] || { sort "$folder"/*.log; exit 1; }
 "$ocf" wait 'members == all' --socket "$folder/n1.sock"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# machine.sh STACK RUN NODE OCF: process 1 of one machine of against-pacemaker.sh, in namespaces of its own. It runs the
-# stack, and obeys the pipe RUN/NODE/switch. Its end is a loss of power.
+# machine.sh STACK RUN NODE OCF: process 1 of one machine of stacks.sh, in namespaces of its own. It runs the stack,
+# and obeys the pipe RUN/NODE/switch. Its end is a loss of power.
 set -eu
 [ $$ = 1 ] || exit 64 # Elsewhere the signals below would reach all processes of the host.
 stack=$1 run=$2 node=$3 ocf=$4
