@@ -36,6 +36,44 @@ fail() {
     exit 1
 }
 
+# Sets 'now', in hundredths of a second.
+tick() {
+    read -r now _ < /proc/uptime
+    now=$((${now%.*} * 100 + 1${now#*.} - 100))
+}
+
+# Waits before another try. Just before the node would kill this agent it fails instead, so that the reason is shown.
+again() {
+    tick
+    [ $((now + 50)) -lt "$deadline" ] || fail "$1"
+    sleep 0.2
+}
+
+# Sets 'state'; false if systemd does not answer, as while it executes itself again in a package update.
+look() {
+    state=$(systemctl is-active "$name" 2> /dev/null)
+    [ -n "$state" ]
+}
+
+# Sets 'code' to the answer of systemd. A broken connection is none: taken for a failed stop it gets the node fenced.
+ask() {
+    while :; do
+        said=$(systemctl "$@" 2>&1)
+        code=$?
+        [ $code = 0 ] && return
+        echo "$said" >&2
+        [ $code = 5 ] && return 1
+        case $said in
+        *[Cc]"onnection "* | *"to connect "* | *" not connected"* | *" disconnected"*) ;;
+        *"Broken pipe"* | *"not receive a reply"* | *"Failed to activate service"*) ;;
+        *) look && return 1 ;;
+        esac
+        [ -d /run/systemd/system ] || missing "$action" "systemd does not run"
+        [ "$action" = monitor ] && return 1
+        again "systemd does not answer"
+    done
+}
+
 # systemd must not restart the unit behind the cluster's back, nor stop it at shutdown before the node has. The drop-in
 # is in /run, so a boot removes it.
 override() {
@@ -46,7 +84,7 @@ override() {
             printf '# Written by Ocf, and removed when it stops this unit.\n[Unit]\nBefore=ocf.service\n'
             case $unit in *.service) printf '[Service]\nRestart=no\n' ;; esac
         } > "$dropin.new"
-    ) && mv "$dropin.new" "$dropin" && systemctl daemon-reload && return 0
+    ) && mv "$dropin.new" "$dropin" && ask daemon-reload && return 0
     rm -f "$dropin"
     return 1
 }
@@ -54,8 +92,12 @@ override() {
 release() {
     [ -e "$dropin" ] && rm "$dropin" || return 0
     rmdir "${dropin%/*}" 2> /dev/null
-    systemctl daemon-reload
+    ask daemon-reload
 }
+
+action=$1
+tick
+deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-100000} / 10))
 
 if [ "$class" = systemd ]; then
     command -v systemctl > /dev/null || missing "$1" "systemctl is not installed"
@@ -68,33 +110,31 @@ if [ "$class" = systemd ]; then
     start | stop)
         # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
         if [ "$1" = stop ]; then release; else override || fail "cannot install $dropin"; fi
-        systemctl "$1" "$name"
-        code=$?
-        [ $code = 5 ] && release
-        [ $code = 5 ] && missing "$1" "systemd knows no service $name"
-        [ $code = 0 ] && exit 0
-        exit 1
+        ask "$1" "$name" && exit 0
+        [ $code = 5 ] || fail "${said%%[.][[:space:]]*}"
+        release
+        missing "$1" "systemd knows no service $name"
         ;;
     monitor)
-        # A service that starts or stops still runs.
-        case $(systemctl is-active "$name") in
-        active)
-            # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
-            override
-            exit 0
-            ;;
-        activating)
-            case $(systemctl show "$name" --property=SubState) in
-            *=auto-restart*) fail "$name has ended, and systemd is about to restart it" ;;
+        while :; do
+            look
+            case $state in
+            active)
+                # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
+                override
+                exit 0
+                ;;
+            inactive | failed | unknown) exit 7 ;;
+            activating)
+                case $(systemctl show "$name" --property=SubState) in
+                *=auto-restart*) fail "$name has ended, and systemd is about to restart it" ;;
+                esac
+                ;;
+            "") [ -d /run/systemd/system ] || missing "$1" "systemd does not run" ;;
             esac
-            exit 0
-            ;;
-        reloading | refreshing | deactivating) exit 0 ;;
-        inactive | failed | unknown) exit 7 ;;
-        esac
-        [ -d /run/systemd/system ] || missing "$1" "systemd does not run"
-        # The service may run, and must not be started elsewhere.
-        fail "systemd does not tell how $name is"
+            # It may run, and must not be started elsewhere. But one that stays in a passing state serves nobody.
+            if [ -n "$state" ]; then again "$name stays $state"; else again "systemd does not answer"; fi
+        done
         ;;
     esac
     exit 3
@@ -102,13 +142,31 @@ fi
 
 script=/etc/init.d/$name
 [ -x "$script" ] || missing "$1" "$script is not installed"
+
+# The distribution's functions hand the action to systemd, and pass its silence on as a failure or as "dead".
+run_script() {
+    tries=0
+    while :; do
+        "$script" "$1"
+        code=$?
+        case $1:$code in *:0 | status:3) return $code ;; esac
+        [ -d /run/systemd/system ] && grep -qE 'lsb/init-functions|init\.d/functions' "$script" || return $code
+        if look; then
+            # The silence may just have ended. A failed start is not repeated on a guess.
+            [ "$1" != start ] && [ $((tries += 1)) = 1 ] || return $code
+        else
+            again "systemd does not answer"
+        fi
+    done
+}
+
 case $1 in
 start | stop)
-    "$script" "$1" && exit 0
+    run_script "$1" && exit 0
     exit 1
     ;;
 monitor)
-    "$script" status
+    run_script status
     # 1 and 2: it is dead, and has left a file behind. 3: it was stopped.
     case $? in
     0) exit 0 ;;

@@ -149,13 +149,36 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("start-post", 0)]
-    [InlineData("auto-restart", 1)]
-    [InlineData("auto-restart-queued", 1)]
-    public async Task A_service_that_systemd_restarts_has_failed(string state, int code)
+    [InlineData("auto-restart")]
+    [InlineData("auto-restart-queued")]
+    public async Task A_service_that_systemd_restarts_has_failed(string state)
     {
         _folder.Script("commands/sbin/systemctl", $"[ $1 = show ] && echo SubState={state} || echo activating");
+        Assert.Equal((AgentOutcome.Exited, 1), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
+    }
+
+    [Theory]
+    [InlineData("activating", "active", 0)]
+    [InlineData("reloading", "active", 0)]
+    [InlineData("deactivating", "failed", 7)]
+    public async Task A_monitor_waits_for_the_end_of_a_passing_state(string passing, string last, int code)
+    {
+        var seen = _folder.At("seen");
+        _folder.Script(
+            "commands/sbin/systemctl",
+            $"[ $1 = is-active ] || exit 0; [ -e {seen} ] && echo {last} || echo {passing}; touch {seen}");
         Assert.Equal((AgentOutcome.Exited, code), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
+    }
+
+    [Theory]
+    [InlineData("activating")]
+    [InlineData("reloading")]
+    [InlineData("deactivating")]
+    public async Task A_unit_that_stays_in_a_passing_state_has_failed(string state)
+    {
+        _folder.Script("commands/sbin/systemctl", $"echo {state}");
+        var reply = await Run("systemd:ocf-test", AgentAction.Monitor, interval: 10, timeout: 1000);
+        Assert.True(reply is { Outcome: AgentOutcome.TimedOut } or { ExitCode: 1 }, $"{reply}");
     }
 
     /// <summary>The exit codes of a status are those of the Linux Standard Base.</summary>
@@ -186,7 +209,8 @@ public sealed class AgentRunnerTests : IDisposable
     {
         _folder.Script("commands/sbin/systemctl", "echo 'Failed to connect to bus' >&2; exit 1");
         var hasSystemd = Directory.Exists("/run/systemd/system");
-        Assert.Equal((AgentOutcome.Exited, hasSystemd ? 1 : 5), await CodeOf("systemd:nginx", AgentAction.Monitor));
+        var reply = await Run("systemd:nginx", AgentAction.Monitor, timeout: hasSystemd ? 1000 : 20_000);
+        Assert.Equal(hasSystemd ? 1 : 5, reply.Outcome == AgentOutcome.TimedOut ? 1 : reply.ExitCode);
     }
 
     [Fact]
