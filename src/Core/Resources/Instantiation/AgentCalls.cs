@@ -119,7 +119,9 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnStoppedChecked(resource, reply, effects);
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
-                if (AgentVerdict.IsAbsent(reply)) LookAgain(resource, effects);
+                // An agent that rejects the definition says nothing of what its stop has left running.
+                if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
+                    LookAgain(resource, effects);
                 else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
@@ -255,7 +257,7 @@ internal sealed class AgentCalls(LocalResources resources)
     private void OnProbeEnded(LocalResource resource, AgentReply reply, Effects effects)
     {
         Invariant.That(resource.State == ResourceState.Unknown);
-        var notInstalled = AgentVerdict.Exited(reply, AgentVerdict.NotInstalled);
+        var ban = AgentVerdict.BanForProbe(reply);
         if (reply.Outcome == AgentOutcome.CouldNotRun)
         {
             // It may run from an earlier life of this process: no node may start it before the agent has said that not.
@@ -269,12 +271,12 @@ internal sealed class AgentCalls(LocalResources resources)
         }
         else if (AgentVerdict.IsAbsent(reply))
         {
-            if (notInstalled) resource.Blame(AgentAction.Monitor, reply, ResourceBan.Here);
+            if (ban != ResourceBan.None) resource.Blame(AgentAction.Monitor, reply, ban);
             resources.Enter(resource, resources.StateOfAbsent(resource), effects);
         }
         else
         {
-            resource.Blame(AgentAction.Monitor, reply, AgentVerdict.BanFor(reply));
+            resource.Blame(AgentAction.Monitor, reply, ban);
             resources.Enter(resource, ResourceState.Failed, effects);
         }
 

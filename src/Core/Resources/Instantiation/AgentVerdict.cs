@@ -29,9 +29,12 @@ public static class AgentVerdict
     public static bool IsRunning(AgentReply reply) =>
         reply is { Outcome: AgentOutcome.Exited, ExitCode: Success or RunningPromoted or Degraded or DegradedPromoted };
 
-    /// <summary>A probe that found nothing of the resource.</summary>
+    /// <summary>
+    /// A probe that found nothing of the resource, or that it cannot run here. The stop after a failed probe would end
+    /// in the same way, and get a node fenced that only lacks the software.
+    /// </summary>
     public static bool IsAbsent(AgentReply reply) =>
-        reply is { Outcome: AgentOutcome.Exited, ExitCode: NotRunning or NotInstalled };
+        reply is { Outcome: AgentOutcome.Exited, ExitCode: NotRunning or NotInstalled or InvalidHere };
 
     /// <summary>The agent has done nothing, because it cannot work with these parameters or as this user.</summary>
     internal static bool RejectsDefinition(AgentReply reply) =>
@@ -58,6 +61,10 @@ public static class AgentVerdict
         { ExitCode: NotConfigured } => ResourceBan.Everywhere,
         _ => ResourceBan.None,
     };
+
+    /// <summary>The same for a probe. An agent without a monitor could never show what it has started here.</summary>
+    internal static ResourceBan BanForProbe(AgentReply reply) =>
+        Exited(reply, Unimplemented) ? ResourceBan.Here : BanFor(reply);
 
     /// <summary>What follows when that action fails.</summary>
     public static OnFail After(AgentAction action, FailurePolicy policy) => action switch

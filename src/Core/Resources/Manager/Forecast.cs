@@ -118,7 +118,11 @@ internal sealed class Forecast(Situation initial)
         if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
         status = status with { Reason = AgentVerdict.Describe(action, reply) };
         if (action == AgentAction.Monitor && !status.State.IsRunning())
+        {
+            ban = AgentVerdict.BanForProbe(reply);
             return Banned(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
+        }
+
         var onFail = AgentVerdict.After(action, resource.OnFail);
         if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
         if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);

@@ -28,6 +28,12 @@ internal static class ResourceFeatures
         new("a watched resource", 12, AddWatched),
         new("on-fail", 12, AddOnFail),
         new("rare resource options", 20, AddRareOptions),
+        new("a node without the software", 20, draft =>
+        {
+            var (node, code) = (draft.OneOf(draft.Nodes), draft.OneOf("2", "5"));
+            draft.Add("resources", $"id: local, {Dummy}, avoid: {{{node}: INFINITY}}");
+            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: local, node: {node}, action: monitor, rc: {code}}}");
+        }),
         new("a virtual machine", 16, draft =>
         {
             draft.Add("resources", "id: vm, agent: 'ocf:heartbeat:VirtualDomain', meta: {allow-migrate: true}");
