@@ -24,6 +24,9 @@ public static class LabLimits
             refused.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
+        foreach (var device in scenario.Cluster.Fencing)
+            if (device.IsHeuristic || device.Agent == SimulatedCluster.UnfencingAgent)
+                refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: a lab has one agent for all devices");
         if (scenario.Cluster.ArbitratedTickets.Count > 0)
             refused.Add($"{scenario.FileName}: 'tickets' {NotForReal}: {WhyNot(Act.OtherSites)}");
         foreach (var resource in scenario.Cluster.Resources)

@@ -38,7 +38,8 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
                 _ when step.Refusal is { } refusal => (false, refusal),
                 PowerOutcome.On when run.IsStateless => (true, "the agent answers, but cannot show the state"),
                 PowerOutcome.On => (true, "the plug is on"),
-                PowerOutcome.Off when !isMember || device.LeavesPower => (true, "the plug is off"),
+                PowerOutcome.Off when !isMember || device.LeavesPower || run.Abilities.Unfences =>
+                    (true, "the plug is off"),
                 PowerOutcome.Off => (false, $"the plug is off, but {name} is a member: correct 'pcmk_host_map'"),
                 _ => (false, run.Reason),
             };

@@ -44,7 +44,8 @@ internal sealed class PowerCycle
         var device = site.Devices(id)[0];
         var target = site.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
         node = site.Cluster.NameOf(target);
-        var level = site.Cluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(one => one.Id == id))
+        var scoped = await site.Bench.ScopeAsync();
+        var level = scoped.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(one => one.Id == id))
             ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
@@ -61,7 +62,8 @@ internal sealed class PowerCycle
     /// <returns>What went wrong; null if nothing did.</returns>
     public async Task<string?> RunAsync(CancellationToken stop)
     {
-        string? problem;
+        var problem = await AskGuardsAsync();
+        if (problem is not null) return problem;
         try
         {
             problem = await TurnAsync(PowerAction.Off, PowerOutcome.Off);
@@ -94,12 +96,26 @@ internal sealed class PowerCycle
             : $"the cluster would lose its quorum without {node}";
     }
 
+    private async Task<string?> AskGuardsAsync()
+    {
+        foreach (var guard in _level.Guards)
+        {
+            var run = await _site.Bench.AskAsync(guard, _level.Target, PowerAction.Off);
+            var failure = run.Outcome == PowerOutcome.Off ? null : run.Reason;
+            if (guard.Id == _device.Id) Off.Add(run.Took, failure);
+            _output.WriteLine($"{guard.Id}: {failure ?? "passes"} ({Words.Span(run.Took)})");
+            if (failure is not null) return $"{guard.Id}: {failure}; nothing was switched";
+        }
+
+        return null;
+    }
+
     /// <summary>As in earnest, all devices switch before any is asked for the state.</summary>
     private async Task<string?> TurnAsync(PowerAction action, PowerOutcome wanted)
     {
         string? problem = null;
         foreach (var step in (PowerAction[])[action, PowerAction.Status])
-        foreach (var device in _level.Devices)
+        foreach (var device in _level.Switches)
         {
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
             // The agent has no state to show, and perhaps no 'on', or it has rebooted the node itself.

@@ -157,7 +157,7 @@ internal sealed class AttributeTools(
     /// <summary>These attributes are commands. To carry one out, the cluster may wait for the caller to end.</summary>
     private Task CommandAsync(AttributeName name, bool isOn)
     {
-        if (name.Name == "terminate" && isOn) return store.Cluster.Fencing.FenceAsync(name.Owner, call.Tool, limit);
+        if (name.Name == "terminate" && isOn) return NodeTools.FenceAsync(name.Owner, call.Tool, store, limit);
         var action = (name.Name, name.Scope) switch
         {
             ("standby", AttributeName.Permanent) => isOn ? OperatorAction.Standby : OperatorAction.Unstandby,

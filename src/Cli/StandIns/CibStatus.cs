@@ -7,10 +7,13 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// The state of nodes and resources in a CIB. Agents pipe <c>cibadmin</c> into <c>crm_mon</c>, so it is read too.
-/// Each active instance has one operation, which leads to its state.
+/// Each active instance has one operation that leads to its state, and one for an action that is under way.
 /// </summary>
 internal static class CibStatus
 {
+    /// <summary>The call id and status of an operation that is under way, and its exit code.</summary>
+    private const int Pending = -1, NoResult = 193;
+
     public static void Write(XElement cib, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
         cib.SetAttributeValue("have-quorum", status.Details.IsQuorate ? 1 : 0);
@@ -77,6 +80,7 @@ internal static class CibStatus
         (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,
         ("promote", "0") or ("monitor", "8") => ResourceState.Promoted,
         (_, "0") => ResourceState.Started,
+        ("start" or "migrate_from", _) when last?.GetNumber("op-status") == Pending => ResourceState.Starting,
         _ => ResourceState.Failed,
     };
 
@@ -102,19 +106,29 @@ internal static class CibStatus
         return state;
     }
 
-    /// <summary>An action that is under way counts as not yet done.</summary>
+    /// <summary>podman-etcd deletes the claim of a peer for which it finds no pending start.</summary>
     private static XElement? Describe(ResourceSummary resource, ResourceState state)
     {
-        if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting or ResourceState.Expected)
-            return null;
+        if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Expected) return null;
         var agent = resource.Agent.Split(':');
         var history = CibXml.Create("lrm_resource", "id", resource.Id, "class", agent[0], "type", agent[^1]);
         if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
-        history.Add(CibXml.Create(
-            "lrm_rsc_op", "id", $"{resource.Id}_last_0",
-            "operation", state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start",
-            "call-id", 1, "rc-code", state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0,
-            "op-status", 0, "interval", 0, "transition-key", $"0:0:0:{Guid.Empty}"));
+        var done = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
+        if (state != ResourceState.Starting)
+            Add("last", done, 1, state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0, 0);
+        var pending = state switch
+        {
+            ResourceState.Starting => "start",
+            ResourceState.Stopping => "stop",
+            ResourceState.Promoting => "promote",
+            ResourceState.Demoting => "demote",
+            _ => null,
+        };
+        if (pending is not null) Add(pending, pending, Pending, NoResult, Pending);
         return history;
+
+        void Add(string id, string operation, int call, int code, int status) => history.Add(CibXml.Create(
+            "lrm_rsc_op", "id", $"{resource.Id}_{id}_0", "operation", operation, "call-id", call, "rc-code", code,
+            "op-status", status, "interval", 0, "transition-key", $"0:0:0:{Guid.Empty}"));
     }
 }

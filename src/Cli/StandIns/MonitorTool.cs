@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>The stand-in for <c>crm_mon</c>, in its two XML formats.</summary>
+/// <summary>The stand-in for <c>crm_mon</c>, in its two XML formats, and its list of nodes as text.</summary>
 internal static class MonitorTool
 {
     /// <summary>The release of Pacemaker whose tools the stand-ins are compared with.</summary>
@@ -19,6 +19,12 @@ internal static class MonitorTool
         {
             Details = StatusDetails.Empty with { Bans = [.. BansOf(cib)] },
         };
+        if (!call.Has("as-xml") && call["output-as"] != "xml")
+        {
+            WriteNodes(status, [.. status.Nodes.Where(node => IsSelected(node.Name))], output);
+            return;
+        }
+
         var result = StatusXml.Build(status, DateTimeOffset.UtcNow);
         // The CIB has no histories, and an empty one would claim that nothing has failed.
         result.Elements().Where(each => $"{each.Name}" is "node_history" or "failures" or "fence_history").Remove();
@@ -32,9 +38,41 @@ internal static class MonitorTool
                 "id", coordinator.Get("id"), "with_quorum", status.IsQuorate));
         }
 
+        if (call.ListsOnlyNodes) result.Elements().Where(each => $"{each.Name}" is not ("nodes" or "status")).Remove();
+        result.Ensure("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
         if (call.Has("as-xml"))
             result = new("crm_mon", new XAttribute("version", Version), result.Elements().SkipLast(1));
         output.WriteLine(CibXml.Format(result));
+
+        bool IsSelected(string node) =>
+            call["node"] is not { } wanted || wanted.Equals(node, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>A node in an unusual state has its own line, so an agent does not find it among those online.</summary>
+    private static void WriteNodes(ClusterStatus status, NodeSummary[] nodes, TextWriter output)
+    {
+        if (nodes.Length > 0) output.WriteLine("Node List:");
+        nodes = [.. nodes.OrderBy(node => node.Name, StringComparer.OrdinalIgnoreCase)];
+        var byState = nodes.ToLookup(StateOf);
+        foreach (var node in nodes.Where(node => StateOf(node) is not ("Online" or "OFFLINE")))
+            output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {StateOf(node)}");
+        foreach (var isRemote in (bool[])[false, true])
+        foreach (var state in (string[])["Online", "OFFLINE"])
+            if (byState[state].Where(node => node.IsRemote == isRemote).Select(at => at.Name).ToList() is [_, ..] names)
+                output.WriteLine($"  * {(isRemote ? "Remote" : "")}{state}: [ {string.Join(' ', names)} ]");
+
+        string StateOf(NodeSummary node) => node switch
+        {
+            { IsUnclean: true } => "UNCLEAN (offline)",
+            { IsMember: false, IsStandby: true } => "OFFLINE (standby)",
+            { IsMember: false, IsInMaintenance: true } => "OFFLINE (maintenance)",
+            { IsMember: false } => "OFFLINE",
+            { IsStandby: true } when status.Resources.Any(each => each.Instances.Any(at => at.Node == node.Name)) =>
+                "standby (with active resources)",
+            { IsStandby: true } => "standby",
+            { IsInMaintenance: true } => "maintenance",
+            _ => "Online",
+        };
     }
 
     private static IEnumerable<ResourceSummary> ResourcesOf(XElement cib) =>

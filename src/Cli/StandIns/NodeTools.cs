@@ -1,3 +1,4 @@
+using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Resources;
 
@@ -34,10 +35,30 @@ internal static class NodeTools
         output.WriteLine($"Controller on {name} in state {(name == status.Coordinator ? "S_IDLE" : "S_NOT_DC")}: ok");
     }
 
+    /// <summary>The device's <c>action</c> decides whether the node returns.</summary>
     public static async Task RunStonithAdminAsync(ToolCall call, ICibStore store, CancellationToken limit)
     {
-        var name = (await store.ReadAttributesAsync("")).NodeNamed(call.Require("fence")).Name;
-        await store.Cluster.Fencing.FenceAsync(name, call["tag"] ?? call.Tool, limit);
+        var view = await store.ReadAttributesAsync("");
+        var name = view.NodeNamed(call.Require(call.Has("reboot") ? "reboot" : "fence")).Name;
+        await FenceAsync(name, call["tag"] ?? call.Tool, store, limit);
+        // Success would say that the node is off.
+        if (name == view.Node) await Task.Delay(Timeout.Infinite, limit);
+    }
+
+    /// <summary>
+    /// Ends when another node is off. For the caller's own node it ends when the request is accepted, because DRBD's
+    /// handler then schedules a reboot in case fencing fails.
+    /// </summary>
+    public static async Task FenceAsync(string node, string by, ICibStore store, CancellationToken limit)
+    {
+        if (node != (await store.ReadAttributesAsync("")).Node)
+        {
+            await store.Cluster.Fencing.FenceAsync(node, by, limit);
+            return;
+        }
+
+        var (parts, _) = await store.Cluster.CallAsync<TerminationAccepted>(new TerminateNode(by), limit);
+        if (parts[0].Refusal is not "" and var why) throw new CommandFailure(ExitCode.Unsatisfied, why);
     }
 
     private static string Answer(ToolCall call, AttributesListed view)

@@ -10,6 +10,9 @@ internal sealed class ToolCall
 
     private readonly Dictionary<string, string> _options = [];
 
+    // Each section that crm_mon is to include or exclude, in order.
+    private readonly List<(string Option, string Section)> _sections = [];
+
     /// <summary>Options come as <c>-n x</c>, <c>-nx</c>, <c>--name x</c>, <c>--name=x</c> and <c>-Gq</c>.</summary>
     /// <exception cref="UnsupportedCall">The tool or one of the options has no stand-in.</exception>
     public ToolCall(string tool, IReadOnlyList<string> words)
@@ -34,12 +37,20 @@ internal sealed class ToolCall
     public string? UnsupportedForm => Tool switch
     {
         _ when Has("version") => null,
+        "crm_mon" when this["output-as"] is not (null or "xml" or "text") => "crm_mon --output-as without xml or text",
+        "crm_mon" when ListsOnlyNodes => null,
+        "crm_mon" when _sections.Count > 0 || Has("node") => "crm_mon with another selection than --include none,nodes",
         "crm_mon" when !Has("as-xml") && this["output-as"] != "xml" => "crm_mon without XML output",
         "crm_resource" when (Has("set-parameter") || Has("delete-parameter")) && !Has("utilization") => ToString(),
         "crm_resource" when Has("ban") && !Has("node") => "crm_resource --ban without --node",
         "cibadmin" when !Has("query") && (Has("xpath") || this["scope"] is not (null or "constraints")) => ToString(),
         _ => null,
     };
+
+    /// <summary>Of <c>crm_mon</c>: all sections are dropped, and then only that of the nodes is included.</summary>
+    public bool ListsOnlyNodes =>
+        _sections is [.., ("include", "none") or ("exclude", "all"), ("include", "nodes")]
+        && !Has("show-node-attributes");
 
     /// <summary>Null if the option is not given.</summary>
     public string? this[string option] => _options.GetValueOrDefault(option);
@@ -61,14 +72,14 @@ internal sealed class ToolCall
         "attrd_updater" => "name|n= update|U|v|B|update-both= update-delay|Y query|Q delete|D refresh|R delay|d= "
             + "node|N= all|A lifetime|l= private|p set|s= section|S= quiet|q",
         "crm_node" => "name|n list|l partition|p quorum|q cluster-id|i name-for-id|N= quiet|Q",
-        "crm_mon" => "one-shot|1 as-xml|X output-as= inactive|r show-node-attributes|A",
+        "crm_mon" => "one-shot|1 as-xml|X output-as= inactive|r show-node-attributes|A include|I= exclude|U= node=",
         "crm_resource" => "resource|r= node|N|H|host-uname= quiet|Q locate|W ban|B fail|F meta|m utilization|z "
             + "get-parameter|g= set-parameter|p= delete-parameter|d= parameter-value|v=",
         "cibadmin" => "query|Q create|C modify|M replace|R delete|D patch|P allow-create|c scope|o= xpath|A= "
             + "xml-text|X= xml-file|x= xml-pipe|p local|l sync-call|s timeout|t=",
         "crm_diff" => "original|o= new|n=",
         "crmadmin" => "status|S= timeout|t=",
-        "stonith_admin" => "fence|F= tag|T= tolerance= timeout|t=",
+        "stonith_admin" => "fence|F= reboot|B= tag|T= tolerance= timeout|t=",
         "ha_logger" => "tag|t=",
         "pacemakerd" => "",
         _ => throw new UnsupportedCall(tool),
@@ -94,7 +105,9 @@ internal sealed class ToolCall
                 break;
         }
 
-        _options[option.Split('|', '=', '?')[0]] = value ?? "";
+        var name = option.Split('|', '=', '?')[0];
+        _options[name] = value ?? "";
+        if (name is "include" or "exclude") _sections.AddRange(_options[name].Split(',').Select(each => (name, each)));
     }
 }
 

@@ -55,8 +55,9 @@ internal sealed class FencingReader(
         var agentNode = device.Require("agent");
         var agent = ReadAgent(agentNode);
         var targets = ReadTargets(device.Take("targets"));
+        var (cutsNode, usualScope) = (device.Take("cuts"), FencingScopes.Of(agent));
         var cuts = values.Word(
-            device.Take("cuts"), "'cuts'", FencingScopes.Of(agent),
+            cutsNode, "'cuts'", usualScope,
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
         var resources = ReadResources(device.Take("resources"), cuts);
         var parameters = ParameterText.Read(values, device.Take("params"));
@@ -74,6 +75,9 @@ internal sealed class FencingReader(
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
             Cuts = cuts,
+            Origin = cutsNode is not null && cuts == FencingScope.Power && cuts == usualScope
+                ? ScopeOrigin.ExplicitPower
+                : ScopeOrigin.Configured,
             Reboots = reboots,
             Resources = resources,
             TargetDelays = targetDelays,
@@ -139,7 +143,7 @@ internal sealed class FencingReader(
     {
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         if (values.IsLater(node, "a fencing agent", "sim:watchdog")) return "";
-        var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage"
+        var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage" or "sim:unfencing"
             || (agent.Value.StartsWith("fence_", StringComparison.Ordinal) && Names.Check(agent.Value, "") is null);
         if (!known)
             values.Diagnostics.Error(

@@ -142,9 +142,9 @@ internal sealed class ClusterWriter(
         var text = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) text.Add("targets", "all");
         else text.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
+        var isUsual = device.CutsByFile == FencingScopes.Of(device.Agent) && device.Origin != ScopeOrigin.ExplicitPower;
         text
-            .AddUnless(
-                device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
+            .AddUnless(isUsual, "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")
             .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
             .AddUnlessEmpty("params", ParameterText.Write(device.Parameters));

@@ -33,13 +33,19 @@ public sealed record FencingDevice(
     /// <summary>It switches nothing, and only waits for a message from the crash kernel of the node.</summary>
     public bool IsKdump => Agent == "fence_kdump";
 
-    /// <summary>Its success only says that the other devices of its level may count.</summary>
+    /// <summary>It switches nothing. Its success lets the other devices of its level act.</summary>
     internal bool IsHeuristic => Agent.StartsWith("fence_heuristics_", StringComparison.Ordinal);
 
     /// <summary>It can be asked whether it works.</summary>
     public bool IsShared => !IsWatchdog || IsPoisonPill;
 
     public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
+
+    /// <summary>Where <see cref="Cuts"/> comes from.</summary>
+    internal ScopeOrigin Origin { get; init; }
+
+    /// <summary>What it cuts by the cluster file alone, on which all nodes agree.</summary>
+    internal FencingScope CutsByFile => Origin == ScopeOrigin.MetaData ? FencingScope.Power : Cuts;
 
     /// <summary>It gives a node its power back as soon as the node is confirmed off.</summary>
     public bool Reboots { get; init; }

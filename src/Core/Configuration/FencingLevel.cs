@@ -16,10 +16,20 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>The most that one of its devices takes from the node.</summary>
-    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : Devices.Min(device => device.Cuts);
+    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : SwitchesOf(Devices).Min(each => each.Cuts);
+
+    /// <summary>Its devices without the <see cref="Guards"/>.</summary>
+    internal IReadOnlyList<FencingDevice> Switches => SwitchesOf(Devices);
+
+    /// <summary>Its heuristics, which must all succeed before a switch is asked.</summary>
+    internal IEnumerable<FencingDevice> Guards =>
+        Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
     /// <summary>How long each step may take: all devices work at the same time.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
+
+    /// <summary>How long the guards, the cut and its confirmation may take together.</summary>
+    internal TimeSpan AttemptTimeout => Guards.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
 
     /// <summary>Its devices that each cut one path of the resource, such as one of two fabrics.</summary>
     public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
@@ -40,4 +50,10 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         var range = Math.Max(0, (Devices.Max(device => device.DelayMax) - least).Ticks);
         return least + new TimeSpan(range / ushort.MaxValue * draw);
     }
+
+    /// <summary>Heuristics that have nothing to guard are asked as switches, and refuse.</summary>
+    private static IReadOnlyList<FencingDevice> SwitchesOf(IReadOnlyList<FencingDevice> devices) =>
+        devices.Any(each => each.IsHeuristic) && devices.Any(each => !each.IsHeuristic)
+            ? [.. devices.Where(each => !each.IsHeuristic)]
+            : devices;
 }

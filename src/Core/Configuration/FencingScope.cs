@@ -15,6 +15,19 @@ public enum FencingScope
     Storage,
 }
 
+/// <summary>Why a device has its <see cref="FencingScope"/>.</summary>
+internal enum ScopeOrigin
+{
+    /// <summary>The cluster file, or the name of the agent.</summary>
+    Configured,
+
+    /// <summary>The cluster file writes out the default <c>cuts: power</c>, which overrules the meta-data.</summary>
+    ExplicitPower,
+
+    /// <summary>The agent on this node asks for unfencing.</summary>
+    MetaData,
+}
+
 public static class FencingScopes
 {
     private static readonly string[] StorageAgents =

@@ -220,8 +220,9 @@ public sealed class SettingList
     {
         var path = $"fencing.{device.Id}";
         Vital($"{path}.targets", Names(device.Targets));
-        if (device.Cuts != FencingScope.Power)
+        if (device.CutsByFile != FencingScope.Power)
             Vital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
+        if (device.Origin == ScopeOrigin.ExplicitPower) Lesser($"{path}.cuts", "power");
         foreach (var id in device.Resources.Distinct()) Vital($"{path}.resources.{id}", Text(true));
         Lesser($"{path}.agent", device.Agent);
         Lesser($"{path}.timeout", Text(device.Timeout));

@@ -53,6 +53,11 @@ internal sealed class DeviceImport(
         if (device.Id != _id)
             ledger.Add(_id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {PlainName.WhyChanged(_id)}");
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Take("provides");
+        if (device.IsHeuristic)
+            ledger.Add(
+                _id, ImportImpact.Operation,
+                $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
+                + "but does not keep a node without quorum from fencing itself");
         var map = HostMap.Read(_parameters.Take(HostMap.Parameter) ?? "");
         if (_legacy is not null) map = [.. _legacy.HostsIn(_parameters), .. map];
         device = WithAction(device with { Parameters = device.IsWatchdog ? [] : Parameters(device) }, reboots);

@@ -61,6 +61,13 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         device, device.Targets.Lowest, PowerAction.Check, (_, _) => new FenceStep("metadata", Refusal: ""))
         .ConfigureAwait(false)).Abilities;
 
+    /// <summary>The cluster as a node on this machine would run it. See <see cref="AgentScopes"/>.</summary>
+    internal async Task<ClusterConfiguration> ScopeAsync()
+    {
+        using var runner = Runner((_, _) => { });
+        return await runner.ScopeAsync(cluster, null).ConfigureAwait(false);
+    }
+
     private async Task<FenceRun> RunAsync(
         FencingDevice device, NodeId target, PowerAction action, Func<FenceAgent, PowerCall, FenceStep> choose)
     {

@@ -12,7 +12,10 @@ internal sealed class FenceMetaData(ChildRunner children)
 
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(10);
 
-    private readonly ConcurrentDictionary<string, Entry> _known = new();
+    private static readonly string[] UnfencingFlags = ["automatic", "on_target"];
+
+    // Of the process, so that a node that restarts within it neither waits for its agents nor forgets an answer.
+    private static readonly ConcurrentDictionary<string, Entry> Known = new();
 
     /// <param name="agent">The call that needs them. An urgent one does not repeat a request that has failed.</param>
     /// <param name="done">Called once: at once, or on the thread of the children.</param>
@@ -20,7 +23,7 @@ internal sealed class FenceMetaData(ChildRunner children)
     {
         var file = new FileInfo(agent.Path);
         var written = file.Exists ? file.LastWriteTimeUtc : default;
-        if (_known.TryGetValue(agent.Path, out var known) && known.Written == written
+        if (Known.TryGetValue(agent.Path, out var known) && known.Written == written
             && (known.HasAnswered || agent.IsUrgent))
         {
             done(known.Abilities);
@@ -33,7 +36,7 @@ internal sealed class FenceMetaData(ChildRunner children)
         {
             var hasAnswered = result is { End: ChildEnd.Exited, Code: 0 };
             var abilities = hasAnswered ? Read(result.Output) : FenceAbilities.Unknown;
-            _known[agent.Path] = new Entry(written, abilities, hasAnswered);
+            Known[agent.Path] = new Entry(written, abilities, hasAnswered);
             done(abilities);
         });
     }
@@ -61,7 +64,7 @@ internal sealed class FenceMetaData(ChildRunner children)
         return new FenceAbilities(actions.ConvertAll(Name), parameters.ConvertAll(Name))
         {
             Unfences = actions.Exists(each => Name(each) == "on"
-                && (Text(each, "automatic") is "1" or "true" || Text(each, "on_target") is "1" or "true")),
+                && UnfencingFlags.Any(flag => Text(each, flag) is "1" or "true")),
             Cycles = parameters.Exists(
                 each => Name(each) == "method" && Text(each.Element("content"), "default") == "cycle"),
             ActionParameters =

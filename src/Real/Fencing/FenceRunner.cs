@@ -85,7 +85,15 @@ internal sealed class FenceRunner(
             return;
         }
 
-        RunAgent(component, call, agent => agent.StepFor(call));
+        RunAgent(component, call, agent => agent.StepOfNodeFor(call));
+    }
+
+    /// <inheritdoc cref="AgentScopes.Apply"/>
+    public async Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next, ClusterConfiguration? running)
+    {
+        var agents = AgentScopes.ToDescribe(next, running).Select(device => device.Agent).Distinct().ToList();
+        var abilities = await Task.WhenAll(agents.Select(DescribeAsync)).ConfigureAwait(false);
+        return AgentScopes.Apply(next, running, device => abilities[agents.IndexOf(device.Agent)]);
     }
 
     /// <param name="choose">Chooses the action, once the abilities of the agent are known.</param>
@@ -129,6 +137,14 @@ internal sealed class FenceRunner(
                 ForbidsOn = step.ForbidsOn,
             }));
         }
+    }
+
+    private Task<FenceAbilities> DescribeAsync(string agent)
+    {
+        if (PathOf(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
+        var described = new TaskCompletionSource<FenceAbilities>(TaskCreationOptions.RunContinuationsAsynchronously);
+        MetaData.Get(new ChildSpec(path, [], Environment, "", TimeSpan.MaxValue, IsUrgent: true), described.SetResult);
+        return described.Task;
     }
 
     private static PowerReply Reply(

@@ -243,6 +243,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next) =>
         _agents.FindReloadableAsync(next);
 
+    /// <summary>That configuration with what its fence agents declare. See <see cref="AgentScopes"/>.</summary>
+    public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) => _power.ScopeAsync(next, Configuration);
+
     /// <summary>Reads the node's state on its own thread, between two steps.</summary>
     public Task<T> AskAsync<T>(Func<Stack, T> question)
     {

@@ -57,6 +57,11 @@ internal sealed class ClusterFilePort(
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
                 _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
             };
+            if (reply is FileParsed { File: { } file } parsed)
+                reply = parsed with
+                {
+                    File = file with { Cluster = await node.ScopeAsync(file.Cluster).ConfigureAwait(false) },
+                };
         }
         catch (Exception fault)
         {

@@ -43,6 +43,8 @@ internal sealed class NodeLife(
         if (agreed is null && files.ReadInsteadOf(file) is { } kept)
             return new LifeEnd(0, kept with { Fallback = file });
         configuration = configuration with { Agreed = agreed ?? files.Read(file) };
+        using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
+            configuration = await devices.ScopeAsync().ConfigureAwait(false);
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);

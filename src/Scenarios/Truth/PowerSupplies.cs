@@ -10,7 +10,7 @@ public static class PowerSupplies
     /// <summary>A machine is without power when all power switches of one of its levels have cut it.</summary>
     public static bool AreCut(ClusterConfiguration cluster, NodeId node, Predicate<FencingDevice> hasCut) =>
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power
-            && level.Devices.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
+            && level.Switches.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
 
     /// <summary>A resource does no harm on a machine with power when a level has cut all its paths.</summary>
     public static bool IsPathCut(

@@ -55,6 +55,7 @@ public static class StandardVerbs
         OtherSite.Word,
         CopyCluster.Word,
         FenceByOperator.Word,
+        Terminate.Word,
         FenceConfirm.Word,
         HealthReport.Word,
         MaintenanceMode.Word,

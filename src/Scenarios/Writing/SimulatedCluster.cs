@@ -9,6 +9,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class SimulatedCluster
 {
+    /// <summary>An agent of which only the meta-data show that it unfences. No node is registered at first.</summary>
+    internal const string UnfencingAgent = "sim:unfencing";
+
     private static readonly string[] ModelledParameters =
         ["delay", "method", "pcmk_off_action", "pcmk_reboot_action", "pcmk_status_action"];
 
@@ -43,6 +46,10 @@ public static class SimulatedCluster
             return group with { Members = [.. group.Members.Select(member => member with { Instance = changed })] };
         }
     }
+
+    /// <summary>MODEL: other agents have no meta-data, so names and parameters decide.</summary>
+    internal static FenceAbilities Describe(FencingDevice device) =>
+        device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;
 
     /// <summary>The agent sleeps so long before it switches a node off. That counts against its timeout.</summary>
     internal static TimeSpan AgentDelay(FencingDevice device) => TimeSpan.FromSeconds(ushort.TryParse(

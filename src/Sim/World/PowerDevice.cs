@@ -33,6 +33,8 @@ internal sealed class PowerDevice : IWorldPart
         _index = index;
         _dice = new Dice(world.Choices, "power", world.Configuration.Fencing[index].Id);
         _sentences = new SentenceDisk(world, index, _dice);
+        if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
+            _cutByIt = device.Targets;
     }
 
     /// <summary>
@@ -72,7 +74,7 @@ internal sealed class PowerDevice : IWorldPart
             return;
         }
 
-        if (call.Action == PowerAction.Off)
+        if (call.Action == PowerAction.Off && !call.Device.IsHeuristic)
         {
             _world.Watcher.FenceAsked(session.Requester.Id, call.Target, _index);
             _world.Truth.FenceAsked(session.Requester.Id, call.Target);
@@ -125,6 +127,8 @@ internal sealed class PowerDevice : IWorldPart
         var reply = isSilent ? new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time")
             : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
             : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
+        if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
+            reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _sentences.ReaderFor(session, fault) };
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
@@ -168,6 +172,12 @@ internal sealed class PowerDevice : IWorldPart
 
     private void Complete(PowerSession session)
     {
+        if (session.Call.Device.IsHeuristic)
+        {
+            CompleteHeuristic(session);
+            return;
+        }
+
         var asked = session.Call.Target;
         var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet ? Neighbour(asked).Index : asked.Index];
         if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
@@ -187,6 +197,17 @@ internal sealed class PowerDevice : IWorldPart
         Leave(session);
         if (session.Step.Action == "reboot" && session.Fault != DeviceFaultKind.Error && HasCut(target.Id))
             target.PowerOn();
+    }
+
+    /// <summary>MODEL: a heuristic pings a router, which only a node with a pulled cable cannot reach.</summary>
+    private void CompleteHeuristic(PowerSession session)
+    {
+        var fails = session.Fault == DeviceFaultKind.Error
+            || _world.Network.Cables.Unplugged.Contains(session.Requester.Id);
+        Answer(session, fails
+            ? new PowerReply(session.Call.Id, PowerOutcome.Failed, session.Step.Refusal ?? "the heuristic has failed")
+            : new PowerReply(session.Call.Id, Claimed(session.Call.Action), ""));
+        Leave(session);
     }
 
     private void CarryOut(PowerSession session, SimNode target)
@@ -255,7 +276,7 @@ internal sealed class PowerDevice : IWorldPart
         if (session.IsAnswered) return;
         session.IsAnswered = true;
         reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
-        Tell(session, reply.Outcome);
+        if (!session.Call.Device.IsHeuristic) Tell(session, reply.Outcome);
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(_dice.Draw(AnswerTravels), answer);

@@ -92,8 +92,9 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
 
     public PowerCall Call { get; } = call;
 
-    /// <summary>What the agent is sent. MODEL: agents have no meta-data, so names and parameters decide.</summary>
-    public FenceStep Step => field ??= new FenceAgent(Call.Device, FenceAbilities.Unknown).StepFor(Call);
+    /// <summary>What the agent is sent.</summary>
+    public FenceStep Step =>
+        field ??= new FenceAgent(Call.Device, SimulatedCluster.Describe(Call.Device)).StepOfNodeFor(Call);
 
     /// <summary>True once it has got its answer, or nobody waits for one any more.</summary>
     public bool IsAnswered { get; set; }

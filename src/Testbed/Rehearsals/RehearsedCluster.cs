@@ -115,5 +115,6 @@ internal sealed class RehearsedCluster
         Baseline.Devices[device.Index].OffTakes.High + SimulatedCluster.AgentDelay(device);
 
     private TimeSpan OverLevels(Func<FencingDevice, TimeSpan> takes) => new(Cluster.AllNodes.Select(node => Cluster
-        .LevelsOf(node).Sum(level => level.Devices.Max(device => takes(device) + device.LongestDelay).Ticks)).Max());
+        .LevelsOf(node).Sum(level => level.Guards.Select(takes).DefaultIfEmpty().Max().Ticks
+            + level.Devices.Max(device => takes(device) + device.LongestDelay).Ticks)).Max());
 }

@@ -41,7 +41,7 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
             [
                 "ClusterMon: crm_mon -p", "azure-events-az: crm_resource --list-operations",
                 "azure-events-az: crm_simulate", "azure-events: crm_resource --list-operations",
-                "azure-events: crm_simulate", "controld: stonith_admin --reboot", "controld: stonith_admin -H",
+                "azure-events: crm_simulate", "controld: stonith_admin -H",
             ],
             failures.Order(StringComparer.Ordinal));
         Assert.InRange(count, 300, 1000);
@@ -70,7 +70,7 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
         ExitCode.Success => true,
         ExitCode.NoSuchObject => !new ToolCall(words[0], words[1..]).Has("update"),
         ExitCode.Exists => words.Contains("-C"),
-        _ => code == ExitCode.Unsatisfied && (words.Contains("terminate") || words.Contains("--fence")),
+        _ => code == ExitCode.Unsatisfied && (words.Contains("terminate") || words[0] == "stonith_admin"),
     };
 
     /// <summary>Gives each variable a value that suits its option.</summary>
@@ -82,7 +82,8 @@ public sealed class DebianCallTests(ITestOutputHelper output) : IDisposable
         (string Option, string Value)[] values =
         [
             ("node", "n1"), ("status", "n1"), ("fence", "n2"), ("resource", "db"), ("delay", "0"), ("timeout", "100"),
-            ("xpath", "//node"), ("xml-text", StandInNode.Ban), ("original", cib), ("new", cib),
+            ("reboot", "n1"), ("xpath", "//node"), ("xml-text", StandInNode.Ban), ("original", cib),
+            ("new", cib),
         ];
         foreach (var (option, value) in values)
             if (call[option] is { } given && given.Contains('<'))

@@ -1,5 +1,7 @@
 using System.Xml.Linq;
 using System.Xml.XPath;
+using Ocf.Cli;
+using Ocf.Resources;
 
 namespace Ocf.Tests;
 
@@ -52,6 +54,11 @@ public sealed class StandInTests : IDisposable
         cibadmin -Q -o constraints
         crm_mon --as-xml
         crm_mon -1X
+        crm_mon -1 --include none,nodes
+        crm_mon -1 --include none,nodes --node n1
+        crm_mon -1 --exclude=all -I nodes --node n2
+        crm_mon -1 --include none,nodes --node n9
+        crm_mon -1 --output-as=xml --include none,nodes --node n2
         crm_mon -1 -r --output-as=xml
         cibadmin -D -X BAN
         cibadmin -D -X BAN
@@ -97,6 +104,7 @@ public sealed class StandInTests : IDisposable
         await ExpectAsync("cibadmin -C -o constraints -X BAN", 113);
         await ExpectAsync("cibadmin -Q --xpath //node_state[@expected='down']", 105);
         await ExpectAsync("crmadmin -S n2", 102);
+        await ExpectAsync("crm_attribute -t status -N n1 -n terminate -v 1", 113); // No device reaches it.
         await ExpectAsync("attrd_updater -n a/b -v c", 64);
         await ExpectAsync("attrd_updater -n a -v c -d soon", 64);
         await ExpectAsync($"attrd_updater -n a -v {new string('x', 40_000)}", 64);
@@ -130,11 +138,32 @@ public sealed class StandInTests : IDisposable
             async () => (await cluster.GetStatusAsync())["db"].Instances is [{ FailCount: 1 }], "the failure counts");
     }
 
+    [Fact]
+    public async Task An_action_that_is_under_way_is_a_pending_operation()
+    {
+        await _node.StartAsync();
+        var status = await new Ocf.Client.Cluster(_node.Socket).GetStatusAsync();
+        foreach (var (state, operation, read) in ((ResourceState, string, ResourceState)[])
+            [
+                (ResourceState.Starting, "start", ResourceState.Starting),
+                (ResourceState.Promoting, "promote", ResourceState.Started),
+                (ResourceState.Started, "", ResourceState.Started),
+            ])
+        {
+            var db = status["db"] with { Instances = [new("n1", state, 0, "")] };
+            var cib = XElement.Parse("<cib><configuration><nodes><node uname='n1'/></nodes></configuration></cib>");
+            CibStatus.Write(cib, status with { Resources = [db] }, []);
+            Assert.Equal(operation, cib.XPathEvaluate(
+                "string(//node_state[@uname='n1']//lrm_resource[@id='db']/lrm_rsc_op[@op-status='-1']/@operation)"));
+            Assert.Equal(read, Assert.Single(CibStatus.InstancesOf(cib, "db")).State);
+        }
+    }
+
     /// <summary>Of a failure the code, and of <c>crm_mon</c> what agents read, in its order.</summary>
     private static string Essence(string tool, (int Code, string Output) result)
     {
         if (result.Code != 0) return $"exit {result.Code}";
-        if (tool != "crm_mon") return result.Output;
+        if (tool != "crm_mon" || !result.Output.StartsWith('<')) return result.Output;
         var xml = XDocument.Parse(result.Output);
         var read = (IEnumerable<object>)xml.XPathEvaluate(
             "//current_dc/@with_quorum | //nodes/node/@*[contains('name id online standby is_dc type', name())]"

@@ -88,8 +88,6 @@ public sealed class FenceRunnerTests : IDisposable
     [Theory]
     [InlineData("""<action name="off"/><action name="monitor"/>""", "monitor", true, true)]
     [InlineData("""<action name="off"/><action name="status"/><action name="on"/>""", "status", false, false)]
-    [InlineData(
-        """<action name="off"/><action name="status"/><action name="on" automatic="1"/>""", "status", false, true)]
     [InlineData("""<action name="metadata"/>""", "status", false, false)]
     [InlineData("<broken", "status", false, false)]
     public async Task Abilities_come_from_the_meta_data(string actions, string check, bool isStateless, bool forbidsOn)
@@ -99,6 +97,26 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Equal((PowerOutcome.Off, isStateless, forbidsOn), (reply.Outcome, reply.IsStateless, reply.ForbidsOn));
         await AskAgent(PowerAction.Check, agent);
         Assert.Equal($"action={check}", File.ReadLines(_folder.At("seen")).First());
+    }
+
+    [Theory]
+    [InlineData("automatic='1'", true)]
+    [InlineData("on_target='1'", true)]
+    [InlineData("automatic='0'", false)]
+    public async Task An_agent_that_asks_for_unfencing_is_no_power_switch(string flag, bool unfences)
+    {
+        var actions = $"<action name='off'/><action name='status'/><action name='on' {flag}/>".Replace('\'', '"');
+        var agent = _folder.Script("fence_test", Described($"<actions>{actions}</actions>"));
+        var (assumed, none) = (ClusterOf(Device(agent, [])), ClusterOf(Device("fence_absent", [])));
+        using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
+        var scoped = await runner.ScopeAsync(assumed, none);
+        Assert.Equal(unfences, scoped.Fencing[0].LeavesPower);
+        // Nodes must not differ by what is installed, and a running node keeps its scope.
+        Assert.Equal(SettingList.Of(assumed), SettingList.Of(scoped));
+        Assert.False((await runner.ScopeAsync(assumed, assumed)).Fencing[0].LeavesPower);
+        var overruled = ClusterOf(assumed.Fencing[0] with { Origin = ScopeOrigin.ExplicitPower });
+        Assert.False((await runner.ScopeAsync(overruled, scoped)).Fencing[0].LeavesPower);
+        Assert.Equal(unfences, (await AskAgent(PowerAction.Off, agent)).Reason.Contains("restart Ocf here"));
     }
 
     [Theory]
@@ -130,15 +148,17 @@ public sealed class FenceRunnerTests : IDisposable
         0, "pdu", agent, NodeSet.FirstNodes(2), [.. parameters.Select(p => KeyValuePair.Create(p.Key, p.Value))],
         TimeSpan.FromSeconds(1), [TimeSpan.Zero, TimeSpan.Zero]);
 
+    private static ClusterConfiguration ClusterOf(FencingDevice device) => new(
+        "c", [new NodeConfiguration("alice"), new NodeConfiguration("bob")], new QuorumOptions(),
+        TimingOptions.Default, ClusterProperties.Default, [device], []);
+
     private Task<PowerReply> Ask(PowerAction action, string body, params (string Key, string Value)[] parameters) =>
         AskAgent(action, _folder.Script("fence_test", body), parameters);
 
     private async Task<PowerReply> AskAgent(
         PowerAction action, string agent, params (string Key, string Value)[] parameters)
     {
-        var cluster = new ClusterConfiguration(
-            "c", [new NodeConfiguration("alice"), new NodeConfiguration("bob")], new QuorumOptions(),
-            TimingOptions.Default, ClusterProperties.Default, [Device(agent, parameters)], []);
+        var cluster = ClusterOf(Device(agent, parameters));
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
         runner.Ask(0, new PowerCall(1, cluster.Fencing[0], new NodeId(1), action, _timeout));

@@ -239,12 +239,12 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
         attempt.IsExecuting = true;
-        attempt.CutsPower = level.Devices.Any(device => !device.IsWatchdog && !device.LeavesPower);
+        attempt.CutsPower = level.Switches.Any(device => !device.IsWatchdog && !device.LeavesPower);
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
             view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, attempt.Reason);
         effects.Send(executor, order, staleAfter: configuration.Timing.Heartbeat);
-        var limit = level.Timeout + level.Timeout + configuration.Timing.Token;
+        var limit = level.AttemptTimeout + configuration.Timing.Token;
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
     }
 

@@ -10,8 +10,9 @@ internal sealed record FenceResult(
     FenceExecute Order, NodeId Coordinator, FenceOutcome Outcome, TimeSpan Took, string Text, long At);
 
 /// <summary>
-/// One attempt with the devices of a level: all turn the node off, and when all say that they have, all are asked for
-/// its state, as far as they can show it. If an answer is missing, the result is unknown.
+/// One attempt with the devices of a level. When its heuristics have succeeded, all switches turn the node off, and
+/// when all say that they have, all are asked for its state, as far as they can show it. If an answer is missing, the
+/// result is unknown.
 /// </summary>
 internal sealed class FenceExecution(Absences absences, Detachments detachments, ClusterConfiguration configuration)
 {
@@ -39,24 +40,28 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         var running = new Running(order, coordinator, level, now);
         if (level is null || _calls.Count + level.Devices.Count > MaxCalls)
             return running.End(now, FenceOutcome.Failed, "this node cannot use that fencing device");
-        if (configuration.WhyNoReset(level) is { } why) return running.End(now, FenceOutcome.Failed, why);
+        if ((configuration.WhyNoReset(level) ?? AgentScopes.WhyTooLittle(configuration, level)) is { } why)
+            return running.End(now, FenceOutcome.Failed, why);
         if (level.Devices.Any(device => device.IsWatchdog) && detachments.Away.Nodes.Contains(order.Target))
             return running.End(now, FenceOutcome.Failed, WatchdogStopped);
         var watchdog = configuration.WatchdogOf(order.Target);
-        running.ToAsk.AddRange(level.Devices.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
+        running.ToAsk.AddRange(level.Switches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
+        running.Guards.AddRange(level.Guards);
         AskAll(running, PowerAction.Off, effects);
         return null;
     }
 
     /// <summary>The result, once there is one.</summary>
-    /// <param name="view">What this node knows now of the target's lives.</param>
-    public FenceResult? OnReply(Instant now, PowerReply reply, View? view, Effects effects)
+    /// <param name="off">What this node knows now of its quorum, and of the target's lives.</param>
+    public FenceResult? OnReply(Instant now, PowerReply reply, OffKnowledge off, Effects effects)
     {
         if (!_calls.Remove(reply.Id, out var call)) return null;
         if (call.IsToWait && reply.Outcome == PowerOutcome.Off) return OnPillWritten(now, call, reply, effects);
         call.Running.At = reply.At;
         switch (reply.Outcome)
         {
+            case PowerOutcome.Off when call.Running.Guards.Count > 0:
+                return OnGuardPassed(now, call.Running, off, effects);
             case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Contains(call.Device)
                 && !reply.IsStateless:
                 call.Running.ToAsk.Remove(call.Device);
@@ -67,7 +72,7 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
                 if (reply.IsStateless) call.Running.ToAsk.Remove(call.Device);
                 if (call.Running.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
                     call.Running.ToSwitchOn.Add(call.Device);
-                return OnOff(now, call.Running, view, effects);
+                return OnOff(now, call.Running, off.View, effects);
             case PowerOutcome.On:
                 return End(now, call, FenceOutcome.Failed, "the device says that it is still on");
             case PowerOutcome.Failed:
@@ -115,6 +120,18 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         return null;
     }
 
+    /// <summary>A heuristic pings for seconds, in which this node may lose its quorum, or the target return.</summary>
+    private FenceResult? OnGuardPassed(Instant now, Running running, OffKnowledge off, Effects effects)
+    {
+        Invariant.That(running.Open > 0 && running.Action == PowerAction.Off);
+        if (--running.Open > 0) return null;
+        if (off is not { IsQuorate: true, View: { } view } || (view.Id != running.View && !running.GoesOnIn(view, now)))
+            return running.End(now, FenceOutcome.Failed, "the members changed while the heuristics ran");
+        running.Guards.Clear();
+        AskAll(running, PowerAction.Off, effects);
+        return null;
+    }
+
     private FenceResult? OnOff(Instant now, Running running, View? view, Effects effects)
     {
         Invariant.That(running.Open > 0);
@@ -128,7 +145,7 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         // A switch may be so slow that the node has had another life meanwhile. If it is off when it is asked for its
         // state, every life that was known before the first question is over. That needs an answer from each device.
         var order = running.Order;
-        if (running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Devices.Count)
+        if (running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Switches.Count)
             running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
         AskAll(running, PowerAction.Status, effects);
         return null;
@@ -181,17 +198,18 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         return null;
 
         FenceResult? Reply(PowerOutcome outcome, string reason) =>
-            OnReply(now, new PowerReply(due.Call, outcome, reason), view, effects);
+            OnReply(now, new PowerReply(due.Call, outcome, reason), off, effects);
     }
 
     private void AskAll(Running running, PowerAction action, Effects effects)
     {
         Invariant.That(running is { Open: 0, Level: not null } && action != PowerAction.On);
         running.Action = action;
-        running.Open = running.ToAsk.Count;
+        var devices = running.Guards.Count > 0 ? running.Guards : running.ToAsk;
+        running.Open = devices.Count;
         // A late question for the state does no harm; a late cut may hit a node that is back and well.
         var staleAfter = action == PowerAction.Off ? configuration.Timing.Heartbeat : TimeSpan.Zero;
-        foreach (var device in running.ToAsk)
+        foreach (var device in devices)
         {
             var id = ++_nextCall;
             var isToWait = device.IsPoisonPill && action == PowerAction.Off;
@@ -231,12 +249,15 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         /// Power supplies must be off at the same time. A node that keeps its power stops its resources and unfences
         /// itself, which it may do at one device before a slower one has answered.
         /// </summary>
-        public bool ChecksEachAlone => !IsAlone && Level?.Devices.All(device => device.LeavesPower) == true;
+        public bool ChecksEachAlone => Level?.Switches is { Count: > 1 } all && all.All(each => each.LeavesPower);
 
         public PowerAction Action { get; set; }
 
         /// <summary>The view in which the wait for a watchdog is being counted.</summary>
         public ViewId View { get; set; } = order.View;
+
+        /// <summary>The heuristics of the level; empty once all have succeeded.</summary>
+        public List<FencingDevice> Guards { get; } = [];
 
         public List<FencingDevice> ToAsk { get; } = [];
 
@@ -251,7 +272,7 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         /// <summary>The coordinator still waits for this attempt, and the same incarnation is still lost.</summary>
         public bool GoesOnIn(View view, Instant now) =>
             view.Level >= AbsenceReport.Level && view.Coordinator == coordinator
-            && now - since < Level?.Timeout + Level?.Timeout
+            && now - since < Level?.AttemptTimeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
 
         public PowerCall CallOf(long id, FencingDevice device, PowerAction action) =>

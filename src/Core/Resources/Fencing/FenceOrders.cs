@@ -5,6 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// What operators ask of fencing on this node (paper 4.4.3): to cut a node off, or to take their word that it is off.
+/// An agent may ask for the end of this node itself.
 /// </summary>
 internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configuration)
 {
@@ -14,6 +15,11 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
     private readonly List<Order> _waiting = [];
     private ulong _last;
     private bool _isArmed;
+
+    // Who wants this incarnation fenced. That stands until it ends.
+    private string? _terminatedBy;
+
+    public IEnumerable<string> Warnings => _terminatedBy is { } by ? [$"is to be fenced, as {by} has asked"] : [];
 
     public void Take(ClusterConfiguration next) => configuration = next;
 
@@ -52,6 +58,18 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         return null;
     }
 
+    public void OnTerminate(TerminateNode request, Effects effects)
+    {
+        var refusal = configuration.LevelsOf(off.Self).Count == 0 ? "no fence device reaches this node"
+            : (configuration.MemberNodes - off.Self).IsEmpty ? "there is no other node that could fence this one"
+            : off.View is { Level: < FenceOrdered.Level } ? "a member runs an older release, which lacks this command"
+            : "";
+        effects.Answer(request.Call, new TerminationAccepted(refusal));
+        if (refusal != "") return;
+        _terminatedBy ??= request.By;
+        Forward(effects);
+    }
+
     public void OnDue(Effects effects)
     {
         Invariant.That(_isArmed);
@@ -79,11 +97,13 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
 
     private void Forward(Effects effects)
     {
-        if (_waiting.Count == 0 || _isArmed) return;
+        if ((_waiting.Count == 0 && _terminatedBy is null) || _isArmed) return;
         _isArmed = true;
         Invariant.That(_waiting.TrueForAll(order => order.Target != off.Self));
         effects.After(configuration.Timing.Token, new OrdersDue());
         if (off.View is not { Level: >= FenceOrdered.Level } view || !off.IsQuorate) return;
+        if (_terminatedBy is { } by)
+            effects.Send(view.Coordinator, new FenceOrdered(view.Id, off.Self, view.LastLifeOf(off.Self), by));
         foreach (var order in _waiting)
             effects.Send(
                 view.Coordinator, new FenceOrdered(view.Id, order.Target, order.Life, order.Request.Operator));

@@ -36,6 +36,24 @@ public sealed partial record NodeFenced(
     internal override string Audited => Worded(Outcome, Why);
 }
 
+/// <summary>An agent wants this incarnation of its own node fenced by the others.</summary>
+/// <param name="By">Who says so, for the history.</param>
+[Wire(5, 18), Since(4)]
+internal sealed partial record TerminateNode([Max(255)] string By) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string Audited => "fence this node";
+}
+
+/// <summary>The answer comes at once, because the node cannot report its own end.</summary>
+/// <param name="Refusal">Empty if the node demands its fencing from now on.</param>
+[Wire(5, 19), Since(4)]
+internal sealed partial record TerminationAccepted([Max(FenceEntry.MaxText)] string Refusal) : ClientAnswer
+{
+    internal override string Audited => Refusal == "" ? "accepted" : $"refused: {Refusal}";
+}
+
 /// <summary>An operator on another node wants a node cut off, told to the coordinator until it is.</summary>
 /// <param name="Life">The newest life of the target that was known when the operator said so.</param>
 [Wire(5, 4), Since(2)]

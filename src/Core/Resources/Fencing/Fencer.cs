@@ -25,6 +25,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
             NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
+            TerminateNode.Wire, TerminationAccepted.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
@@ -40,7 +41,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded), typeof(TakeoverBegun),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
-        Commands = [typeof(FenceNode)],
+        Commands = [typeof(FenceNode), typeof(TerminateNode)],
     };
 
     private readonly NodeId _self;
@@ -77,7 +78,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
 
     public string Reason => _attempts.Reason;
 
-    IEnumerable<string> IReported.Warnings => _off.Watchdogs.Warnings;
+    IEnumerable<string> IReported.Warnings => _off.Watchdogs.Warnings.Concat(_orders.Warnings);
 
     public void Step(in Input input, Effects effects)
     {
@@ -165,6 +166,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                     && _configuration.FindNode(request.Node) is { } target
                     && _access.TryHold(request, target, _configuration, effects);
                 if (!isHeld) OnFenceNode(input.Now, request, effects);
+                break;
+            case TerminateNode request:
+                _orders.OnTerminate(request, effects);
                 break;
             case FenceDue due:
                 _attempts.OnDue(input.Now, due, effects);
@@ -328,7 +332,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 OnFenceNode(now, request, effects);
                 break;
             default:
-                Conclude(now, _execution.OnReply(now, reply, _off.View, effects), effects);
+                Conclude(now, _execution.OnReply(now, reply, _off, effects), effects);
                 break;
         }
     }

@@ -37,7 +37,8 @@ internal sealed class QuorumLoss(ManagerView view)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
             .ElementAtOrDefault(due.Attempt);
         if (level is null) return;
-        foreach (var device in level.Devices)
+        // A heuristic protects healthy peers from a node like this one, so it must not hold this back.
+        foreach (var device in level.Switches)
             effects.Ask(
                 new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),
                 view.Configuration.Timing.Token);

@@ -80,6 +80,7 @@ internal sealed class Readiness(ManagerView view)
         from level in view.Configuration.LevelsOf(target)
         let executors = (members & view.Configuration.MemberNodes) - target
         where view.Configuration.WhyNoReset(level) is null && !level.Devices.Any(device => device.IsKdump)
+            && AgentScopes.WhyTooLittle(view.Configuration, level) is null
             && !level.Devices.Aggregate(executors, (able, device) => UsersOf(device, able)).IsEmpty
         select level;
 

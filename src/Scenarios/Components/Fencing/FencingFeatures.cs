@@ -28,6 +28,7 @@ internal static class FencingFeatures
             Excludes = NeedFencing,
         },
         new("storage fencing", 8, draft => Use(draft, "id: san, agent: fence_scsi")),
+        new("an agent that asks for unfencing", 20, draft => Use(draft, "id: lun, agent: 'sim:unfencing'")),
         new("network fencing", 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
         new("a poison pill", 8, draft => Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}"))
         {
@@ -71,6 +72,11 @@ internal static class FencingFeatures
             Use(draft, "id: dump, agent: fence_kdump, timeout: 5s", "id: pdu, agent: 'sim:power-switch'");
             draft.Set("fencing-topology", "{all: [dump, pdu]}");
         }),
+        new("a fencing heuristic", 16, draft =>
+        {
+            Use(draft, "id: pdu, agent: 'sim:power-switch'", "id: ping, agent: fence_heuristics_ping");
+            draft.Set("fencing-topology", "{all: [[pdu, ping]]}");
+        }),
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
@@ -88,6 +94,11 @@ internal static class FencingFeatures
             Excludes = ["a pair"],
         },
         new("changes of fence devices", 5, ChangeDevice),
+        new("a node that an agent terminates", 16, draft =>
+            draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.OneOf(draft.Nodes)}"))
+        {
+            Excludes = ["no fencing", "an upgrade", "an upgrade by clean restarts"],
+        },
         // A node that loses its power takes its resources with it, so S1 and S2 hold without fencing.
         Unfenced("failover without fencing", LoseLiveNodes, draft => draft.SuggestToChaos(
             "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with

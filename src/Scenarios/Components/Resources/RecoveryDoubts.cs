@@ -73,7 +73,7 @@ internal sealed class RecoveryDoubts(
         {
             if (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
                 return true;
-            if (!device.IsKdump)
+            if (!device.IsKdump && !device.IsHeuristic)
                 targets |= device.Targets - ((truth as IExactTruth)?.UnregisteredOn(device.Index) ?? NodeSet.Empty);
         }
 

@@ -50,6 +50,13 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         _ => _parameters.WordFor("status") is { } word ? new FenceStep(word, IsStateless: true) : Monitor,
     };
 
+    /// <summary>A node that could not read the meta-data at its start has not unfenced itself.</summary>
+    internal FenceStep StepOfNodeFor(PowerCall call) => abilities.Unfences && AgentScopes.IsAssumed(device)
+        ? new FenceStep(
+            "status",
+            Refusal: "the agent asks for unfencing, which this node did not know at its start; restart Ocf here")
+        : StepFor(call);
+
     /// <summary>The options for the standard input. The action is always named: an agent without one reboots.</summary>
     public string InputFor(string action, string node)
     {

@@ -40,7 +40,11 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     public IReadOnlyList<DeviceHealth> Health => _table.Health;
 
-    public IEnumerable<string> Warnings => _table.Problems(self);
+    public IEnumerable<string> Warnings => _table.Problems(self).Concat(
+        from level in configuration.LevelsOf(self)
+        let why = AgentScopes.WhyTooLittle(configuration, level)
+        where why is not null
+        select $"cannot be fenced by one of its levels: {why}");
 
     public void Step(in Input input, Effects effects)
     {

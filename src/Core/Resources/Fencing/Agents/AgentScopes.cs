@@ -1,0 +1,60 @@
+using Ocf.Configuration;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A device whose agent asks for unfencing cuts storage, whatever the agent is called (paper 4.4.3). Taken for a power
+/// switch it would never let a node in, and then confirm each fencing without cutting anything.
+/// </summary>
+internal static class AgentScopes
+{
+    /// <summary>Whether the device counts as a power switch only for want of its meta-data.</summary>
+    public static bool IsAssumed(FencingDevice device) =>
+        device is { Origin: ScopeOrigin.Configured, LeavesPower: false, IsWatchdog: false, IsKdump: false }
+        && !device.IsHeuristic && FencingScopes.Of(device.Agent) == FencingScope.Power;
+
+    /// <summary>The devices whose meta-data <see cref="Apply"/> needs.</summary>
+    public static IEnumerable<FencingDevice> ToDescribe(ClusterConfiguration next, ClusterConfiguration? running) =>
+        next.Fencing.Where(device => IsAssumed(device) && FormerOf(device, running) is null);
+
+    /// <summary>The configuration with which a node runs.</summary>
+    /// <param name="running">
+    /// Its devices keep their scope. Otherwise an agent that was updated on one node would make that node alone restart
+    /// for some later change, and be fenced.
+    /// </param>
+    public static ClusterConfiguration Apply(
+        ClusterConfiguration next, ClusterConfiguration? running, Func<FencingDevice, FenceAbilities> describe)
+    {
+        if (!next.Fencing.Any(Unfences)) return next;
+        return next with
+        {
+            Fencing = [.. next.Fencing.Select(Scoped)],
+            Topology = [.. next.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(Scoped)]))],
+        };
+
+        bool Unfences(FencingDevice device) =>
+            IsAssumed(device) && (FormerOf(device, running)?.LeavesPower ?? describe(device).Unfences);
+
+        FencingDevice Scoped(FencingDevice device) =>
+            Unfences(device) ? device with { Cuts = FencingScope.Storage, Origin = ScopeOrigin.MetaData } : device;
+    }
+
+    /// <summary>
+    /// Why a level that the check of the cluster file has accepted leaves a resource able to do harm; null if it does
+    /// not. That check takes a heuristic, and an agent that it does not know, for a power switch.
+    /// </summary>
+    public static string? WhyTooLittle(ClusterConfiguration cluster, FencingLevel level)
+    {
+        if (!level.Devices.Any(device => device.IsHeuristic || device.Origin == ScopeOrigin.MetaData)) return null;
+        var switches = level.Switches;
+        var exposed = cluster.Resources.FirstOrDefault(each =>
+            (each.MaxActive < cluster.AllNodes.Count || each.IsPromotable) && !switches.Any(at => at.Covers(each)));
+        return exposed is null
+            ? null
+            : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";
+    }
+
+    private static FencingDevice? FormerOf(FencingDevice device, ClusterConfiguration? running) =>
+        running?.Fencing.FirstOrDefault(each => each.Id == device.Id && each.Agent == device.Agent
+            && (IsAssumed(each) || each.Origin == ScopeOrigin.MetaData));
+}

@@ -1,0 +1,47 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>An agent sets the attribute <c>terminate</c> of its own node.</summary>
+internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
+{
+    internal static VerbKind Word { get; } = new(
+        "terminate", VerbFamily.Operator,
+        """
+        description: >-
+          An agent on each of the nodes has its own node fenced. They are switched on at the end of for, but not
+          before that has happened.
+        $ref: "#/definitions/nodes"
+        examples:
+          - n2
+        """,
+        (reading, value) => reading.Nodes(value) is { } nodes ? new Terminate(nodes) : null)
+    {
+        For = UseOfFor.Allowed,
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => Lasting.UntilBoot;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower];
+
+    internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Terminate(choose.Up(Nodes))];
+
+    internal override Action Do(IStage stage)
+    {
+        var undo = Nothing;
+        foreach (var node in stage.Targets(Nodes, Word.Name))
+        {
+            var life = stage.Acts.LifeOf(node);
+            stage.Tell("command", node, "is to be fenced, as an agent there has asked");
+            stage.Acts.Ask(node, new TerminateNode("an agent"), _ => { });
+            undo += () => stage.When(
+                () => !stage.Facts.IsUp(node) || stage.Acts.LifeOf(node) != life, () => Restart.SwitchOn(stage, node));
+        }
+
+        return undo;
+    }
+}
