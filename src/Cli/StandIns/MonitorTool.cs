@@ -21,7 +21,10 @@ internal static class MonitorTool
         };
         if (!call.Has("as-xml") && call["output-as"] != "xml")
         {
-            WriteNodes(status, [.. status.Nodes.Where(node => IsSelected(node.Name))], output);
+            // Without fencing a lost node counts as off.
+            var fences = CibXml.IsTrue(CibXml.ValueOf(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
+            var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && fences });
+            WriteNodes(status, [.. nodes.Where(node => IsSelected(node.Name))], output);
             return;
         }
 

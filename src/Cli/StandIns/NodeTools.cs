@@ -57,8 +57,12 @@ internal static class NodeTools
             return;
         }
 
-        var (parts, _) = await store.Cluster.CallAsync<TerminationAccepted>(new TerminateNode(by), limit);
-        if (parts[0].Refusal is not "" and var why) throw new CommandFailure(ExitCode.Unsatisfied, why);
+        var told = await TerminateAsync(null);
+        if (told.Life is not null) told = await TerminateAsync(told.Life);
+        if (told.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, told.Why);
+
+        async Task<NodeFenced> TerminateAsync(ulong? life) =>
+            (await store.Cluster.CallAsync<NodeFenced>(new TerminateNode(by, life), limit)).Parts[0];
     }
 
     private static string Answer(ToolCall call, AttributesListed view)

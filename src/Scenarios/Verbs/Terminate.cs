@@ -35,11 +35,17 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         var undo = Nothing;
         foreach (var node in stage.Targets(Nodes, Word.Name))
         {
-            var life = stage.Acts.LifeOf(node);
+            var (life, isRefused) = (stage.Acts.LifeOf(node), false);
             stage.Tell("command", node, "is to be fenced, as an agent there has asked");
-            stage.Acts.Ask(node, new TerminateNode("an agent"), _ => { });
+            stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
+            {
+                if (answer is NodeFenced { Life: { } own })
+                    stage.Acts.Ask(node, new TerminateNode("an agent", own), _ => { });
+                else isRefused = true;
+            });
             undo += () => stage.When(
-                () => !stage.Facts.IsUp(node) || stage.Acts.LifeOf(node) != life, () => Restart.SwitchOn(stage, node));
+                () => isRefused || !stage.Facts.IsUp(node) || stage.Acts.LifeOf(node) != life,
+                () => Restart.SwitchOn(stage, node));
         }
 
         return undo;

@@ -132,7 +132,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     {
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
             NoteFencing(target, isConfirmation: fence.IsOff);
-        if (request is TerminateNode) NoteFencing(node, isConfirmation: false);
+        if (request is TerminateNode { Life: not null }) NoteFencing(node, isConfirmation: false);
         foreach (var each in request is StopCluster ? world.Configuration.AllNodes : NodeSet.Empty)
             world.Truth.Orders.Add(OperatorAction.Leave, each, 0);
         // The answer comes within a step of the node, which a verb must not disturb.

@@ -112,7 +112,7 @@ public sealed class FenceRunnerTests : IDisposable
         var scoped = await runner.ScopeAsync(assumed, none);
         Assert.Equal(unfences, scoped.Fencing[0].LeavesPower);
         // Nodes must not differ by what is installed, and a running node keeps its scope.
-        Assert.Equal(SettingList.Of(assumed), SettingList.Of(scoped));
+        Assert.Equal(SettingList.Of(assumed).All, SettingList.Of(scoped).All);
         Assert.False((await runner.ScopeAsync(assumed, assumed)).Fencing[0].LeavesPower);
         var overruled = ClusterOf(assumed.Fencing[0] with { Origin = ScopeOrigin.ExplicitPower });
         Assert.False((await runner.ScopeAsync(overruled, scoped)).Fencing[0].LeavesPower);

@@ -16,7 +16,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
     private static readonly string[] NotAmongThem =
     [
         "upgrade", "chaos", "lock-node", "wait", "stop", "leave", "fence", "fence-confirm", "reconfigure", "edit",
-        "maintenance-mode", "cluster-stop", "fail-witness",
+        "maintenance-mode", "cluster-stop", "fail-witness", "terminate",
     ];
 
     [Fact]

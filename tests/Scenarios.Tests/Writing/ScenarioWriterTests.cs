@@ -70,6 +70,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, for: 5s, copy-cluster: cloned}
         - {after: 1s, maintenance-mode: false}
         - {after: 1s, fence: dc}
+        - {after: 1s, terminate: dc}
         - {after: 1s, fence-confirm: {node: any, how: lie}}
         - {after: 1s, upgrade: any}
         - {after: 1s, reconfigure: {prefer: {resource: web, node: bob}, reversed: true, monitor: 1s}, for: 9s}

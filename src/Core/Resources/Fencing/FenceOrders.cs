@@ -60,12 +60,21 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
 
     public void OnTerminate(TerminateNode request, Effects effects)
     {
+        var life = off.View?.LastLifeOf(off.Self);
         var refusal = configuration.LevelsOf(off.Self).Count == 0 ? "no fence device reaches this node"
             : (configuration.MemberNodes - off.Self).IsEmpty ? "there is no other node that could fence this one"
-            : off.View is { Level: < FenceOrdered.Level } ? "a member runs an older release, which lacks this command"
-            : "";
-        effects.Answer(request.Call, new TerminationAccepted(refusal));
-        if (refusal != "") return;
+            : off.View is null ? "this node has just started; try again in a moment"
+            : off.View.Level < FenceOrdered.Level ? "a member runs an older release, which lacks this command"
+            : null;
+        if (refusal is not null || request.Life != life)
+        {
+            effects.Answer(request.Call, refusal is null
+                ? new NodeFenced(FenceOutcome.Failed, $"name the incarnation of this node: {life}", life)
+                : new NodeFenced(FenceOutcome.Failed, refusal));
+            return;
+        }
+
+        effects.Answer(request.Call, new NodeFenced(FenceOutcome.Unknown, "the other members are asked to do it"));
         _terminatedBy ??= request.By;
         Forward(effects);
     }

@@ -36,22 +36,18 @@ public sealed partial record NodeFenced(
     internal override string Audited => Worded(Outcome, Why);
 }
 
-/// <summary>An agent wants this incarnation of its own node fenced by the others.</summary>
+/// <summary>
+/// An agent wants its own node fenced by the others. The node cannot report its own end, so it answers at once: with
+/// the outcome unknown if it demands its fencing from now on.
+/// </summary>
 /// <param name="By">Who says so, for the history.</param>
+/// <param name="Life">The incarnation that is meant. Absent: nothing is done, and the answer names it.</param>
 [Wire(5, 18), Since(4)]
-internal sealed partial record TerminateNode([Max(255)] string By) : ClientRequest
+internal sealed partial record TerminateNode([Max(255)] string By, ulong? Life = null) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 
-    internal override string Audited => "fence this node";
-}
-
-/// <summary>The answer comes at once, because the node cannot report its own end.</summary>
-/// <param name="Refusal">Empty if the node demands its fencing from now on.</param>
-[Wire(5, 19), Since(4)]
-internal sealed partial record TerminationAccepted([Max(FenceEntry.MaxText)] string Refusal) : ClientAnswer
-{
-    internal override string Audited => Refusal == "" ? "accepted" : $"refused: {Refusal}";
+    internal override string? Audited => Life is null ? null : "fence this node";
 }
 
 /// <summary>An operator on another node wants a node cut off, told to the coordinator until it is.</summary>
