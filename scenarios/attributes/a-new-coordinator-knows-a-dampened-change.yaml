@@ -7,7 +7,7 @@ limit: 5m
 
 cluster:
   nodes: [n1, n2, n3]
-  timing: {token: 5s, consensus: 6s}
+  timing: {token: 5s, consensus: 6s, fast-detection: true}
   fencing:
     - {id: pdu, agent: "sim:power-switch", off-takes: 100ms}
   resources:

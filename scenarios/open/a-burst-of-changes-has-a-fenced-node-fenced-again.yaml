@@ -9,7 +9,7 @@ outcome: fail
 
 cluster:
   nodes: [n1, n2, n3, n4, n5]
-  timing: {token: 2s, consensus: 5s}
+  timing: {token: 2s, consensus: 5s, fast-detection: true}
   fencing:
     - {id: san, agent: fence_scsi, off-takes: 2.5s}
   resources:

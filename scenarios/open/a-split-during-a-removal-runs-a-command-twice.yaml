@@ -10,7 +10,7 @@ outcome: fail
 cluster:
   nodes: [n1, n2]
   quorum: {two-node: true}
-  timing: {token: 5s}
+  timing: {token: 5s, fast-detection: true}
   fencing:
     - {id: pdu, agent: "sim:power-switch"}
   resources:

@@ -10,7 +10,7 @@ outcome: fail
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}
   quorum: {two-node: true}
-  timing: {token: 2s}
+  timing: {token: 2s, fast-detection: true}
   fencing:
     - {id: san, agent: fence_scsi, delay: {n1: 6s}}
   resources:

@@ -10,7 +10,7 @@ outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
-  timing: {token: 2s}
+  timing: {token: 2s, fast-detection: true}
   fencing:
     - {id: dog, agent: fence_watchdog, timeout: 40s}
   resources:

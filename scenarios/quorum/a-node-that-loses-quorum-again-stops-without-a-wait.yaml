@@ -8,7 +8,7 @@ limit: 3m
 
 cluster:
   nodes: [n1, n2, n3]
-  timing: {token: 3s}
+  timing: {token: 3s, fast-detection: true}
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 10s}
   resources:

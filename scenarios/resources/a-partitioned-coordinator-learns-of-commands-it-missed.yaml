@@ -11,7 +11,7 @@ cluster:
     n1: {}
     n2: {votes: 3}
     n3: {}
-  timing: {token: 2s, join: 500ms}
+  timing: {token: 2s, join: 500ms, fast-detection: true}
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s}
   resources:

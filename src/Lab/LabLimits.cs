@@ -59,6 +59,7 @@ public static class LabLimits
     {
         Act.ShapeLinks => "delaying, doubling, reordering and corrupting packets and narrowing links need the kernel's "
             + "netem; only loss can be made here, of all packets or of large ones",
+        Act.RejectPackets => "packets are filtered on the bridge, where nothing answers them; 'drop' can be done",
         Act.SetClock or Act.DriftClock => "the nodes share the machine's one clock, and live by its monotonic time",
         Act.FreezeClock => "the nodes share the machine's one clock, which goes on for all of them",
         Act.SuspendMachine =>

@@ -55,9 +55,10 @@ internal sealed class OptionsReader(ValueReader values)
                 $"'consensus' must be at least 1.2 times 'token', that is {TimeText.Write(token * 12 / 10)}");
         if (join >= consensus && joinNode is not null)
             values.Diagnostics.Error(joinNode.Place, Codes.OutOfBounds, "'join' must be shorter than 'consensus'");
+        bool? isFast = timing.Take("fast-detection") is { } fast ? values.Flag(fast, "'fast-detection'", false) : null;
         timing.NotYet("token-retransmits-before-loss-const", "merge", "hold", "knet-ping-interval", "max-messages");
         timing.Finish();
-        return new TimingOptions(token, consensus, join);
+        return new TimingOptions(token, consensus, join) { FastDetection = isFast };
     }
 
     public ClusterProperties ReadProperties(YamlNode? node)

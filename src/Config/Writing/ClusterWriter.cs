@@ -93,10 +93,12 @@ internal sealed class ClusterWriter(
     {
         var (token, consensus, join) = _cluster.Timing;
         var usual = TimingOptions.Default;
+        var isFast = _cluster.Timing.FastDetection;
         return new MappingBuilder()
             .AddTime("token", token, usual.Token)
             .AddTime("consensus", consensus, token * 12 / 10)
-            .AddTime("join", join, usual.Join);
+            .AddTime("join", join, usual.Join)
+            .AddUnless(isFast is null, "fast-detection", isFast == true ? "true" : "false");
     }
 
     private MappingBuilder Properties()

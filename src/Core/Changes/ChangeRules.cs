@@ -162,6 +162,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (context.Level < ClusterIdentity.Level && next.Properties.IsFounded && !_now.Properties.IsFounded)
             yield return new Objection(
                 $"'initial-cluster-state' needs protocol level {ClusterIdentity.Level}; first upgrade all nodes");
+        if (context.Level < KeepAlives.Level && next.Timing.FastDetection is not null
+            && _now.Timing.FastDetection is null)
+            yield return new Objection(
+                $"'fast-detection' needs protocol level {KeepAlives.Level}; first upgrade all nodes");
         if (context.Level < Electorate.Level && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
             yield return new Objection(
                 $"these quorum rules need protocol level {Electorate.Level}; first upgrade all nodes");

@@ -291,6 +291,15 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public static TimingOptions Default { get; } =
         new(TimeSpan.FromSeconds(1), TimeSpan.FromMilliseconds(1200), TimeSpan.FromMilliseconds(50));
 
+    /// <summary><c>fast-detection</c> as the file gives it; null for the default.</summary>
+    public bool? FastDetection { get; init; }
+
+    /// <summary>
+    /// A closed port or a lost carrier shortens the wait for a peer. A token is raised to outlast such outages, so then
+    /// the file has to ask for it (a-link-that-is-down-for-half-a-token-stops-nothing).
+    /// </summary>
+    internal bool DetectsFast => FastDetection ?? Token <= Default.Token;
+
     /// <summary>How often a node says that it lives: five times in a token, so that four may be lost.</summary>
     public TimeSpan Heartbeat => new(Token.Ticks / 5);
 

@@ -129,6 +129,7 @@ public sealed class SettingList
         Lesser("timing.token", Text(timing.Token));
         Lesser("timing.consensus", Text(timing.Consensus));
         Lesser("timing.join", Text(timing.Join));
+        if (timing.FastDetection is { } isFast) Lesser("timing.fast-detection", Text(isFast));
         Vital("properties.fencing-enabled", Text(properties.FencingEnabled));
         Vital("properties.no-quorum-policy", properties.NoQuorumPolicy.ToString().ToLowerInvariant());
         Lesser("properties.fencing-timeout", Text(properties.FencingTimeout));

@@ -67,6 +67,9 @@ internal sealed class Draft
     public void SetProperty(string key, string yaml) =>
         Cluster = Cluster.Put("properties", Part(Cluster, "properties").Put(key, Parse(yaml)));
 
+    public void SetTiming(string key, string yaml) =>
+        Cluster = Cluster.Put("timing", Part(Cluster, "timing").Put(key, Parse(yaml)));
+
     public void SetOnNode(string node, string key, string yaml)
     {
         var nodes = Part(Cluster, "nodes");

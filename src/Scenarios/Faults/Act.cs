@@ -6,6 +6,9 @@ internal enum Act
     /// <summary>Drop every packet of a link.</summary>
     CutLinks,
 
+    /// <summary>Answer packets with ICMP "port unreachable" while the daemon runs.</summary>
+    RejectPackets,
+
     /// <summary>Drop some packets of a link: by chance, or those that are large.</summary>
     ThinLinks,
 

@@ -20,6 +20,11 @@ internal sealed class LinkState(LinkQuality usual, int networks)
     /// <summary>The machines whose cables a fault on this link has pulled.</summary>
     public NodeSet Unplugged { get; private set; }
 
+    /// <summary>The machines whose firewalls reject what comes on this link, if nothing else cuts it.</summary>
+    public NodeSet Rejecting => _faults.Exists(fault => fault.Cut && fault.Rejects.IsEmpty)
+        ? NodeSet.Empty
+        : _faults.Aggregate(NodeSet.Empty, (all, fault) => all | fault.Rejects);
+
     /// <summary>No fault lies on it, or some network has none.</summary>
     public bool IsHealthy { get; private set; } = true;
 
@@ -96,6 +101,9 @@ internal sealed class LinkFault
 
     /// <summary>The machines that lose their carrier by it.</summary>
     public NodeSet Unplugs { get; init; }
+
+    /// <summary>The machines that answer packets as if their port were closed.</summary>
+    public NodeSet Rejects { get; init; }
 
     /// <summary>The fault is only that one of several networks loses packets.</summary>
     public (int Network, Probability Loss)? OfOneNetwork { get; init; }

@@ -11,6 +11,7 @@ public static class StandardVerbs
         Partition.Word,
         Drop.Word,
         Unplug.Word,
+        Reject.Word,
         LoseRoute.Word,
         Flap.Word,
         ChangeLink.Word,

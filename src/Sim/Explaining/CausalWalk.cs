@@ -217,7 +217,7 @@ internal sealed class CausalWalk(RecordedRun run)
         var content = EventWords.Inner(happened.Content);
         var text = content switch
         {
-            Heartbeat or Acknowledge or RunAction or BeatDue or SilenceDue => "",
+            Heartbeat or Acknowledge or RunAction or BeatDue or SilenceDue or KeepAlive or KeepAliveDue => "",
             Message message => $"gets {message.GetType().Name} from {run.NameOf(happened.From ?? default)}",
             Alarm alarm => Waited(happened, alarm),
             _ => "",

@@ -18,7 +18,7 @@ internal static class InVain
             var happened = run.EventAt(number);
             if (happened.Kind != RecordedKind.Message || happened.Node is null) continue;
             var content = EventWords.Inner(happened.Content);
-            if (content is Heartbeat or Acknowledge or SizeProbe or ProbesAsked or null) continue;
+            if (content is Heartbeat or KeepAlive or Acknowledge or SizeProbe or ProbesAsked or null) continue;
             var key = $"{content.GetType().Name} {happened.From} {happened.Node}";
             counts[key] = (counts.GetValueOrDefault(key).Count + 1, happened);
         }

@@ -19,7 +19,7 @@ public static class EventWords
 
     /// <summary>"I live", and being reminded to say so: most of a run, and they say nothing else.</summary>
     public static bool IsBeat(Event? content) =>
-        content is Heartbeat or BeatDue or SilenceDue or SizeProbe { IsRoutine: true };
+        content is Heartbeat or BeatDue or SilenceDue or KeepAlive or KeepAliveDue or SizeProbe { IsRoutine: true };
 
     /// <summary>A message that says something besides "I live" and "I heard you".</summary>
     public static bool IsTelling(Event? content) => content is Message and not Acknowledge && !IsBeat(content);

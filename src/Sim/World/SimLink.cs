@@ -20,7 +20,9 @@ internal sealed class SimLink(World world, string name, LinkState state)
     /// <summary>What looks at a packet's size and bits; null while all pass alike.</summary>
     public SimWire? Wire => SimWire.Matters(state.Quality) ? field ??= new SimWire(world, name) : null;
 
-    /// <summary>Routine probes have their own stream, so that they do not reshuffle all later messages.</summary>
+    /// <summary>Routine probes and keep-alives have their own stream, so they reshuffle no other messages.</summary>
     public Dice DiceFor(Message message) =>
-        message is SizeProbe { IsRoutine: true } ? _routineDice ??= new Dice(world.Choices, "probes", name) : Dice;
+        message is SizeProbe { IsRoutine: true } or KeepAlive
+            ? _routineDice ??= new Dice(world.Choices, "probes", name)
+            : Dice;
 }

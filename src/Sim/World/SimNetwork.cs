@@ -73,7 +73,7 @@ internal sealed class SimNetwork
     public void AnswerClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
-        if (link.IsCut || link.Dice.Happens(link.Quality.Loss)) return;
+        if ((link.IsCut && link.State.Rejecting != NodeSet.Of(machine)) || link.Dice.Happens(link.Quality.Loss)) return;
         foreach (var loss in link.State.Losses)
             if (link.Dice.Happens(loss))
                 return;
@@ -211,6 +211,8 @@ internal sealed class SimNetwork
         {
             Lost++;
             _world.Simulation.Recorder?.Lost(from, to, sent.Copy, link.IsCut);
+            if (link.IsCut && link.State.Rejecting == NodeSet.Of(to) && _world.Nodes[to.Index].HasBooted)
+                AnswerClosed(to, from);
             return;
         }
 

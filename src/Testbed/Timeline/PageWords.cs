@@ -24,7 +24,8 @@ internal static partial class PageWords
 
     public static string Class(Event? content) => content is null ? "outside" : EventWords.Inner(content) switch
     {
-        Nodes.Heartbeat or Acknowledge or BeatDue or SilenceDue or ResendDue or SizeProbe { IsRoutine: true } =>
+        Nodes.Heartbeat or Acknowledge or BeatDue or SilenceDue or ResendDue or SizeProbe { IsRoutine: true }
+            or KeepAlive or KeepAliveDue =>
             Heartbeat,
         Message message => Class(message.Tag / WireForm.FamilySize),
         PowerReply or FenceDue or FenceOverdue or NoticesDue => Fencing,

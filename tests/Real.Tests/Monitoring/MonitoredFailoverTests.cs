@@ -170,7 +170,7 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
         var configuration = $$"""
             name: watched
             key-file: ../key
-            timing: {token: 10s}
+            timing: {token: 10s, fast-detection: true}
             properties: {dc-deadtime: 10m}
             nodes: { {{string.Join(", ", nodes)}} }
             fencing: [{id: pdu, agent: fence_test, timeout: 10m}]

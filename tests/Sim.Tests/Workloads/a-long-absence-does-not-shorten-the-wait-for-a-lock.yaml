@@ -8,7 +8,7 @@ cluster:
   nodes: [n1, n2, n3]
   quorum:
     device: {host: arbiter, algorithm: lms}
-  timing: {token: 5s}
+  timing: {token: 5s, fast-detection: true}
   properties: {fencing-enabled: false}
 
 workload:

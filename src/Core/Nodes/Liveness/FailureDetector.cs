@@ -40,6 +40,9 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     public bool HasCarrier { get; set; } = true;
 
+    /// <inheritdoc cref="TimingOptions.DetectsFast"/>
+    public bool IsFast { get; set; } = timing.DetectsFast;
+
     public ProcessorWatch Processor { get; } = new(timing);
 
     private TimeSpan Shortest => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
@@ -56,7 +59,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     }
 
     /// <summary>How long a peer may be silent: a heartbeat and a bit after a hint that no more will come.</summary>
-    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed || this[peer].IsCutOff ? Shortest : UsualLimitOf(peer);
+    public TimeSpan LimitOf(NodeId peer) =>
+        IsFast && (this[peer].IsClosed || this[peer].IsCutOff) ? Shortest : UsualLimitOf(peer);
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
     public bool Hear(Instant now, NodeId from, Heartbeat heartbeat)
@@ -65,11 +69,16 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
         var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
         Invariant.That(wasHeard || peer.Detector is null); // Each life of a peer is learnt anew.
-        if (!peer.Hear(now, heartbeat.Round, Pace.Token)) return false;
+        if (!peer.Hear(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
         if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);
         else peer.Detector = detectors?.Invoke(from);
         return true;
+    }
+
+    public void Hear(Instant now, NodeId from, KeepAlive sign)
+    {
+        if (Hears.Contains(from) && this[from].Incarnation == sign.Incarnation) this[from].KeepAlive(now, Shortest);
     }
 
     /// <summary>This node has stood still for so long, and what its peers said meanwhile waits to be read.</summary>
@@ -104,7 +113,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         var (silent, late) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var peer in Hears)
         {
-            if (now - this[peer].LastHeard > LimitOf(peer)) silent += peer;
+            if (now - this[peer].SilentSince > LimitOf(peer)) silent += peer;
             else if (this[peer].IsLate(now, UsualLimitOf(peer))) late += peer;
         }
 
@@ -118,7 +127,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         Invariant.That(others.Contains(Hears));
         var first = now + Pace.Heartbeat;
         foreach (var peer in Hears)
-            if (this[peer].LastHeard + UsualLimitOf(peer) is var due && due < first)
+            if (this[peer].SilentSince + UsualLimitOf(peer) is var due && due < first)
                 first = due;
         var wait = first - now + new TimeSpan(1);
         if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));

@@ -64,6 +64,12 @@ public sealed class HeartbeatLiveness(
             case BeatDue:
                 OnBeatDue(input.Now, effects);
                 break;
+            case KeepAlive sign:
+                _peers.Hear(input.Now, input.From, sign);
+                break;
+            case KeepAliveDue due when !_farewell.HasBegun:
+                KeepAlives.Send(due, Hears, _heard, _incarnation, effects);
+                break;
             case NetworkBeat beat:
                 Reports.Hear(input.Now, input.From, beat);
                 break;
@@ -75,7 +81,7 @@ public sealed class HeartbeatLiveness(
                 NoteSilence(input.Now, effects);
                 break;
             case PortClosed closed when _farewell.HasBegun:
-                _farewell.Spare(closed.Node, input.Now, effects);
+                if (_peers.IsFast) _farewell.Spare(closed.Node, input.Now, effects);
                 break;
             case PortClosed closed when Hears.Contains(closed.Node):
                 _peers[closed.Node].IsClosed = true;
@@ -158,6 +164,7 @@ public sealed class HeartbeatLiveness(
         _trips.Take(next.AllNodes);
         Reports.Take(_others, _heard, next.Networks);
         _peers.Pace.Take(now, next.Timing, _fitness.Take(now, next));
+        _peers.IsFast = next.Timing.DetectsFast;
         _disk.Take(next.Timing);
         _farewell.Take(next.Timing);
         (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
@@ -276,7 +283,8 @@ public sealed class HeartbeatLiveness(
     private void OnHint(Instant now, NodeId node, Effects effects)
     {
         Invariant.That(_peers[node].IsHeard);
-        var due = _peers[node].LastHeard + _peers.LimitOf(node);
+        if (!_peers.IsFast) return;
+        var due = _peers[node].SilentSince + _peers.LimitOf(node);
         if (due < now) NoteSilence(now, effects);
         else effects.After(due - now + new TimeSpan(1), new SilenceDue(due));
     }
@@ -318,6 +326,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(!_farewell.HasBegun);
         _beatAt = now + _peers.Pace.Heartbeat;
         effects.After(_peers.Pace.Heartbeat, BeatDue.Instance);
+        if (!_peers.IsFast && _fitness.Speaks.Contains(KeepAlives.Level))
+            KeepAlives.Arm(_peers.Pace.Heartbeat, effects);
     }
 
     private void Beat(Instant now, Effects effects)

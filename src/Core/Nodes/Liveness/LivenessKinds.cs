@@ -15,7 +15,7 @@ public static class LivenessKinds
         Messages =
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
-            DetachGoodbye.Wire, SizeProbe.Wire, IncarnationTooLow.Wire, HistoryDiffers.Wire,
+            DetachGoodbye.Wire, SizeProbe.Wire, IncarnationTooLow.Wire, HistoryDiffers.Wire, KeepAlive.Wire,
         ],
         Hears =
         [

@@ -13,7 +13,7 @@ public enum PeerCondition
     /// <summary>The peer has been silent for half a token. It still counts as heard.</summary>
     Suspect,
 
-    /// <summary>The peer has been silent for a token, or its machine says that its process has ended.</summary>
+    /// <summary>The peer has been silent for a token, or for less with <c>fast-detection</c>.</summary>
     Dead,
 
     /// <summary>The peer is heard again after a silence, but not yet for long enough to count.</summary>

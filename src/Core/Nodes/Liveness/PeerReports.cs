@@ -121,7 +121,7 @@ internal sealed class PeerReports(
     {
         var (state, judged, isHeard) = (detector[peer], Judge(peer), detector.Hears.Contains(peer));
         Invariant.That(state.IsHeard == (judged.Condition != PeerCondition.Unknown));
-        var silence = state.IsHeard && state.LastHeard < now ? now - state.LastHeard : TimeSpan.Zero;
+        var silence = state.IsHeard && state.SilentSince < now ? now - state.SilentSince : TimeSpan.Zero;
         return new PeerEvidence(
             nameOf(peer), judged.Condition, silence, detector.SuspicionOf(peer, silence), state.Missed, state.IsClosed,
             judged.IsLossy, judged.IsLossyThere, judged.IsOneWay, judged.HasSlowDisk, judged.HasSlowProcessor,

@@ -15,13 +15,21 @@ internal struct PeerState
     private const int MissedToDoubt = 5;
     private const int MissedToTrust = 1;
 
+    // An outage is forgiven only if the last one has left the history of twenty heartbeats.
+    private const int TokensBetweenOutages = 4;
+
     private BeatHistory _beats;
+    private TimeSpan _keptAlive;
+    private Instant? _forgivenAt;
     private Instant _heardSince;
     private int _flaps;
 
     public ulong Incarnation { get; private init; }
 
     public Instant LastHeard { get; set; }
+
+    /// <summary>Its last heartbeat, or a later <see cref="KeepAlive"/>.</summary>
+    public readonly Instant SilentSince => LastHeard + _keptAlive;
 
     public bool IsHeard { get; private set; }
 
@@ -61,22 +69,28 @@ internal struct PeerState
     }
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
-    public bool Hear(Instant now, ulong round, TimeSpan token)
+    /// <param name="forgivesOutage">The heartbeats that one long silence has taken do not make the link lossy.</param>
+    public bool Hear(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
+        if (forgivesOutage && IsHeard && IsLate(now, token)) Forgive(now, token);
         if (!_beats.Add(round)) return false;
-        if (!IsHeard || now - LastHeard > token)
+        if (!IsHeard || now - SilentSince > token)
         {
             _heardSince = now;
             if (IsHeard) _flaps = Math.Min(_flaps + 1, MaxFlaps);
         }
 
-        LastHeard = now;
+        (LastHeard, _keptAlive) = (now, TimeSpan.Zero);
         IsHeard = true;
         IsClosed = IsCutOff = false;
         Invariant.That(_heardSince <= now);
         return true;
     }
+
+    /// <param name="most">A peer whose heartbeats are all lost must not stay alive by these alone.</param>
+    public void KeepAlive(Instant now, TimeSpan most) =>
+        _keptAlive = new TimeSpan(Math.Clamp((now - LastHeard).Ticks, 0, most.Ticks));
 
     public void ForgetLosses() => _beats.ForgetLosses();
 
@@ -107,5 +121,13 @@ internal struct PeerState
         // The first heartbeats that a cut takes say nothing of the quality of the link. Else a member would be excluded
         // as lossy at the start of a partition (a-node-that-reaches-both-partitions-is-not-fenced).
         return _beats.Missed >= MissedToDoubt && !IsLate(now, token) ? true : null;
+    }
+
+    private void Forgive(Instant now, TimeSpan token)
+    {
+        var without = _beats;
+        without.ForgetSilence();
+        if (without.Missed > MissedToTrust || now - _forgivenAt < TokensBetweenOutages * token) return;
+        (_beats, _forgivenAt) = (without, now);
     }
 }

@@ -10,11 +10,13 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Router(string address, Instant heardAt)
 {
-    private const int MissedToDie = 3;
+    public const int LeastMissedToDie = 3;
+
     private const int AnsweredToReturn = 3;
 
     // One bit for each ping, the newest lowest.
     private uint _missed;
+    private int _missedInRow;
     private (long Id, Instant At)? _asked;
     private TimeSpan? _roundTrip;
 
@@ -27,7 +29,9 @@ internal sealed class Router(string address, Instant heardAt)
     /// <inheritdoc cref="PingReply.Fault"/>
     public string Fault { get; private set; } = "";
 
-    private int MissedInRow => Math.Min(BitOperations.TrailingZeroCount(~_missed), MissedToDie);
+    public int MissedToDie { get; set; } = LeastMissedToDie;
+
+    private int MissedInRow => Math.Min(_missedInRow, MissedToDie);
 
     /// <summary>The last ping counts as missed if it is still open.</summary>
     public void OnAsked(Instant now, long id)
@@ -54,10 +58,13 @@ internal sealed class Router(string address, Instant heardAt)
     private void Count(bool isAnswered)
     {
         _missed = _missed << 1 | (isAnswered ? 0u : 1u);
+        _missedInRow = isAnswered ? 0 : MissedInRow + 1;
         var answeredInRow = BitOperations.TrailingZeroCount(_missed);
         Condition = Condition switch
         {
             _ when MissedInRow == MissedToDie => PeerCondition.Dead,
+            PeerCondition.Unknown when MissedInRow == LeastMissedToDie => PeerCondition.Dead,
+            PeerCondition.Dead when !isAnswered => PeerCondition.Dead,
             PeerCondition.Dead or PeerCondition.Returning when answeredInRow < AnsweredToReturn =>
                 PeerCondition.Returning,
             _ when isAnswered => PeerCondition.Alive,

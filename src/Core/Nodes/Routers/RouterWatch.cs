@@ -39,10 +39,10 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         switch (input.Event)
         {
             case Started when configuration.Properties.Routers.Count > 0:
-                Take(input.Now, configuration.Properties.Routers, effects);
+                Take(input.Now, configuration, effects);
                 break;
             case Reconfigured changed:
-                Take(input.Now, changed.Next.Properties.Routers, effects);
+                Take(input.Now, changed.Next, effects);
                 break;
             case PingsDue:
                 Ping(input.Now, effects);
@@ -75,10 +75,14 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
     private RoutersTold All(Instant now) => new([.. _routers.Select(router => router.EvidenceAt(now))]);
 
-    private void Take(Instant now, IReadOnlyList<string> addresses, Effects effects)
+    private void Take(Instant now, ClusterConfiguration cluster, Effects effects)
     {
+        var (addresses, timing) = (cluster.Properties.Routers, cluster.Timing);
         Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
         _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
+        // An outage within a raised token must move nothing by way of the routers either.
+        var inToken = timing.DetectsFast ? 0 : (int)Math.Min((timing.Token.Ticks - 1) / Interval.Ticks + 2, 1 << 20);
+        foreach (var router in _routers) router.MissedToDie = Math.Max(Router.LeastMissedToDie, inToken);
         if (!_isArmed && _routers.Length > 0) Ping(now, effects);
     }
 

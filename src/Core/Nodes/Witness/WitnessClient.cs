@@ -120,7 +120,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             case CarrierChanged carrier:
                 _hasCarrier = carrier.IsUp;
                 break;
-            case PortClosed closed:
+            case PortClosed closed when Timing.DetectsFast:
                 foreach (var disks in Links.All.OfType<QuorumDisks>())
                     disks.OnDaemonEnded(closed.Node, input.Now + Interval);
                 break;

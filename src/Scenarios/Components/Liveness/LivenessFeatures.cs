@@ -10,6 +10,8 @@ internal static class LivenessFeatures
         new("a noisy network", 3, draft =>
             draft.Suggest("network", "{default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}}")),
         new("a pulled cable", 10, draft => draft.AddStep("at: 5s..25s, for: 100ms..10s, unplug: any")),
+        new("a firewall that rejects", 10, draft => draft.AddStep("at: 5s..25s, for: 100ms..10s, reject: any")),
+        new("fast-detection", 4, draft => draft.SetTiming("fast-detection", draft.OneOf("true", "true", "false"))),
         new("routers", 12, draft =>
         {
             draft.SetProperty("routers", "[192.0.2.1]");

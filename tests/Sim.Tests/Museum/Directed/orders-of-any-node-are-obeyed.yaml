@@ -6,7 +6,7 @@ seeds: 1..20
 limit: 2m
 cluster:
   nodes: [n1, n2, n3]
-  timing: {token: 5s}
+  timing: {token: 5s, fast-detection: true}
   fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources: [{id: app, agent: "ocf:heartbeat:Dummy", monitor: 0s, prefer: {n1: 100}}]
 agents: [{agent: "ocf:heartbeat:Dummy", start: 1s, stop: 1s}]

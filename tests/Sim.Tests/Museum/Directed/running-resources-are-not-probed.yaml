@@ -6,7 +6,7 @@ seeds: 1..20
 limit: 1m
 cluster:
   nodes: [n1, n2, n3]
-  timing: {token: 3s}
+  timing: {token: 3s, fast-detection: true}
   fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
 steps:

@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-link-that-is-down-for-half-a-token-stops-nothing
+summary: The token is 10 s. The owner loses its carrier for 5 s, as when its network is restarted.
+tags: [network]
+seeds: 1..20
+limit: 2m
+
+cluster:
+  nodes: [n1, n2, n3]
+  timing: {token: 10s}
+  properties: {resource-stickiness: 100}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch", targets: all}
+  resources:
+    - {id: vip, agent: "ocf:heartbeat:Dummy", prefer: {n1: 10}}
+
+steps:
+  - {at: 60s..62s, id: blip, for: 5s, unplug: n1}
+
+expect:
+  always:
+    - {id: serves, that: "owner(vip) == n1 and up(all) and members == all", from: blip}

@@ -1,0 +1,48 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Fills the gaps between the heartbeats of a long token. Silence would else count from the last heartbeat before an
+/// outage to the first one after it, and 6 s without a link could get a node fenced in spite of a token of 10 s
+/// (an-outage-of-nearly-a-token-stops-nothing).
+/// </summary>
+internal static class KeepAlives
+{
+    public const int Level = 4;
+
+    private const int MostInBeat = 10;
+
+    /// <summary>The heartbeat of the default token, so no token causes more packets than that one.</summary>
+    private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Called with each regular heartbeat.</summary>
+    public static void Arm(TimeSpan heartbeat, Effects effects)
+    {
+        Invariant.That(heartbeat > TimeSpan.Zero, heartbeat);
+        var parts = (int)Math.Min((heartbeat.Ticks - 1) / Gap.Ticks + 1, MostInBeat);
+        var interval = new TimeSpan(heartbeat.Ticks / parts);
+        if (parts > 1) effects.After(interval, new KeepAliveDue(interval, parts - 1));
+    }
+
+    /// <param name="heard">By node index: the last heartbeat of each peer.</param>
+    public static void Send(KeepAliveDue due, NodeSet peers, Heartbeat[] heard, ulong incarnation, Effects effects)
+    {
+        Invariant.That(due.Left > 0, due.Left);
+        foreach (var peer in peers)
+            if (heard[peer.Index].Newest < Level)
+                peers -= peer;
+        effects.Send(peers, new KeepAlive(incarnation));
+        if (due.Left > 1) effects.After(due.Interval, due with { Left = due.Left - 1 });
+    }
+}
+
+/// <summary>Sent between two heartbeats of a long token. It dates the beginning and the end of a silence.</summary>
+[Wire(1, 32), Since(KeepAlives.Level)]
+internal sealed partial record KeepAlive(ulong Incarnation) : Message
+{
+    internal override int PeerLevel => KeepAlives.Level;
+}
+
+/// <param name="Left">How many are to be sent until the next heartbeat, with this one.</param>
+internal sealed record KeepAliveDue(TimeSpan Interval, int Left) : Alarm;
