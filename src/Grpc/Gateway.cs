@@ -1,8 +1,10 @@
 using System.Net.Sockets;
 using Grpc.AspNetCore.Server.Model;
 using Grpc.Reflection;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Ocf.Hosting;
+using Ocf.Monitor;
 
 namespace Ocf.Grpc;
 
@@ -21,6 +23,7 @@ internal static class Gateway
     /// <param name="tls">Null if <paramref name="listen"/> is the path of a Unix socket.</param>
     public static async Task RunAsync(string listen, TlsListener? tls, string? node, CancellationToken stop)
     {
+        if (tls is not null && !await ListenerArguments.WaitForAddressAsync(tls.Address, Console.Out, stop)) return;
         await using var server = await StartAsync(listen, tls, node);
         Console.WriteLine($"listening on {(tls is null ? listen : server.Urls.Single())}");
         await using var signalled = stop.Register(server.Lifetime.StopApplication);
@@ -43,6 +46,7 @@ internal static class Gateway
             if (tls is null) ListenLocally(kestrel, Path.GetFullPath(listen), node);
             else tls.Listen(kestrel, node);
         });
+        if (tls is null) builder.Services.AddSingleton<IConnectionListenerFactory, LocalTransport>();
         builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = MaxRequest);
         builder.Services.AddSingleton<IServiceMethodProvider<NodeCalls>, NodeMethods>();
         builder.Services.AddSingleton(new ReflectionServiceImpl(NodeMethods.Service));
@@ -52,8 +56,6 @@ internal static class Gateway
             server.MapGrpcService<NodeCalls>();
             server.MapGrpcService<ReflectionServiceImpl>();
             await server.StartAsync();
-            if (tls is null && !OperatingSystem.IsWindows())
-                File.SetUnixFileMode(listen, UnixFileMode.UserRead | UnixFileMode.UserWrite);
             return server;
         }
         catch (Exception fault) when (

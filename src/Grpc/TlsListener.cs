@@ -26,6 +26,8 @@ internal sealed class TlsListener(
     private readonly Dictionary<ClientConnection, (RemoteClient Client, X509Certificate2? Certificate)> _admitted = [];
     private volatile ClientCertificates _clients = clients;
 
+    public IPEndPoint Address => address;
+
     public void Listen(KestrelServerOptions kestrel, string? node)
     {
         // Kestrel sends a ping up to two seconds late. WatchedTransport waits for the answer.

@@ -37,15 +37,12 @@ internal static class ArbiterCommand
             var given = parsed.GetValue(address) ?? (Socket.OSSupportsIPv6 ? "::" : "0.0.0.0");
             if (!IPAddress.TryParse(given, out var own))
                 throw new CommandFailure(ExitCode.Usage, $"--address needs an IP address, not '{given}'");
-            // .NET looks for certificate stores in the home directory, and throws for a dynamic user without one.
-            if (Environment.GetEnvironmentVariable("HOME") is null or "")
-                Environment.SetEnvironmentVariable("HOME", "/nonexistent");
+            Accounts.SpareHomeLookup();
+            DescriptorLimit.Raise();
             using var log = new NodeLog(Console.OpenStandardError(), parsed.GetValue(format), "arbiter");
             using var signals = new StopSignals();
-            var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            signals.Follow(_ => stopped.TrySetResult());
             return await new ArbiterProcess(parsed.GetRequiredValue(data), new(own, parsed.GetValue(port)), log)
-                .RunAsync(stopped.Task);
+                .RunAsync(signals.Asked);
         });
         return command;
     }

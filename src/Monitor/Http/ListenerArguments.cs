@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -11,6 +12,18 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
 {
     private const int MaxFileLength = 65536;
     private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+
+    /// <summary>At a boot the address may come after the service has started.</summary>
+    /// <returns>False if the program was asked to stop meanwhile.</returns>
+    public static async Task<bool> WaitForAddressAsync(IPEndPoint own, TextWriter log, CancellationToken stop)
+    {
+        if (!IsAbsent(own.Address)) return true;
+        await log.WriteLineAsync(
+            $"waiting for an address: no interface of this machine has the address {own.Address} of --listen");
+        while (IsAbsent(own.Address) && !stop.IsCancellationRequested)
+            await Task.Delay(500, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return !stop.IsCancellationRequested;
+    }
 
     /// <summary>The parser alone would take <c>9664</c> for an address, and a missing port for port 0.</summary>
     public IPEndPoint ParseAddress(string text, int examplePort) =>
@@ -56,6 +69,20 @@ internal sealed class ListenerArguments(Func<string, Exception> failure)
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw failure($"cannot read {file} as user {Environment.UserName}: {fault.Message}");
+        }
+    }
+
+    private static bool IsAbsent(IPAddress address)
+    {
+        try
+        {
+            using var trial = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            trial.Bind(new IPEndPoint(address, 0));
+            return false;
+        }
+        catch (SocketException fault)
+        {
+            return fault.SocketErrorCode == SocketError.AddressNotAvailable;
         }
     }
 }

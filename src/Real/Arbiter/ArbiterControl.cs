@@ -16,18 +16,12 @@ internal static class ArbiterControl
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     /// <summary>The caller has locked the directory, so a socket in it is that of a dead arbiter.</summary>
-    public static Socket Listen(string directory)
-    {
-        var endPoint = EndPointIn(directory);
-        File.Delete($"{endPoint}");
-        var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        UnixListenerAddress.Bind(listener, $"{endPoint}");
-        listener.Listen();
-        return listener;
-    }
+    public static UnixListener Listen(string directory, NodeLog log) =>
+        new($"{EndPointIn(directory)}") { Warn = why => log.Warning("admin", why) };
 
     /// <summary>Serves until it is cancelled.</summary>
-    public static Task ServeAsync(Socket listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop) =>
+    public static Task ServeAsync(
+        UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop) =>
         Task.WhenAny(Enumerable.Range(0, MaxClients).Select(async _ =>
         {
             while (true)

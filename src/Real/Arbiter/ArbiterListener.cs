@@ -29,9 +29,10 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
                 var socket = await listener.AcceptAsync(stop).ConfigureAwait(false);
                 var from = (socket.RemoteEndPoint as IPEndPoint)?.Address;
                 var address = $"{(from is { IsIPv4MappedToIPv6: true } ? from.MapToIPv4() : from)}";
+                var hasRoom = DescriptorLimit.HasRoomFor(socket);
                 var connection = new ArbiterConnection(socket, time);
                 BeginHandshake(connection, address);
-                _ = Task.Run(() => ServeAsync(connection, address, stop), CancellationToken.None);
+                _ = Task.Run(() => ServeAsync(connection, address, hasRoom, stop), CancellationToken.None);
             }
             catch (SocketException fault)
             {
@@ -55,13 +56,13 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         }
     }
 
-    private async Task ServeAsync(ArbiterConnection connection, string address, CancellationToken stop)
+    private async Task ServeAsync(ArbiterConnection connection, string address, bool hasRoom, CancellationToken stop)
     {
         RealArbiter.Peer? attached = null;
         try
         {
             using var stopping = stop.Register(() => connection.Close("the arbiter stops"));
-            var peer = attached = await AuthenticateAsync(connection, address).ConfigureAwait(false);
+            var peer = attached = await AuthenticateAsync(connection, address, hasRoom).ConfigureAwait(false);
             connection.Send([]);
             var who = $"node {peer.Caller.Node.Index} of {peer.Caller.Cluster} at {address}";
             log.Notice("connection", $"{who} is connected");
@@ -79,16 +80,17 @@ internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity,
         connection.Dispose();
     }
 
-    private async Task<RealArbiter.Peer> AuthenticateAsync(ArbiterConnection connection, string address)
+    private async Task<RealArbiter.Peer> AuthenticateAsync(ArbiterConnection connection, string address, bool hasRoom)
     {
         try
         {
             using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
             var proved = await connection.AcceptAsync(identity).ConfigureAwait(false);
             var hello = ArbiterHello.Parse(await connection.ReadAsync().ConfigureAwait(false));
-            if (hello is not null && arbiter.Attach(connection, hello, proved, address) is { } peer) return peer;
-            var refusal = hello is null
-                ? $"the arbiter speaks only {ArbiterHello.Protocol}"
+            if (hasRoom && hello is not null && arbiter.Attach(connection, hello, proved, address) is { } peer)
+                return peer;
+            var refusal = hello is null ? $"the arbiter speaks only {ArbiterHello.Protocol}"
+                : !hasRoom ? "the arbiter keeps its last descriptors for its store; raise LimitNOFILE of its unit"
                 : $"cluster {hello.Cluster} is not admitted with this key; run 'ocf arbiter request' on a node";
             await connection.WriteAsync(Encoding.UTF8.GetBytes(refusal)).ConfigureAwait(false);
             throw new IOException(refusal);

@@ -48,8 +48,11 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
         using var data = new DataDirectory(directory, "arbiter");
         var identity = IdentityIn(directory);
         using var arbiter = new RealArbiter(directory, Time, log);
+        var wait = new AddressWait(log, stopped);
+        if (!await wait.UntilAsync(() => Task.FromResult(AddressWait.WhyAbsent(endPoint))).ConfigureAwait(false))
+            return;
         using var port = Listen();
-        using var control = ArbiterControl.Listen(directory);
+        using var control = ArbiterControl.Listen(directory, log);
         using var ending = new CancellationTokenSource();
         log.Notice("start", $"arbiter at {endPoint} with fingerprint {identity.Fingerprint}, data in {directory}");
         SystemdNotifier.Ready($"arbiter at {endPoint}");

@@ -29,6 +29,7 @@ internal sealed class PeerAccess
     /// </param>
     public PeerAccess(AccessOptions options, Action<string>? complain = null)
     {
+        Options = options;
         // The most that a user may is found first.
         (ClientAccess Access, string Group)[] named =
         [
@@ -36,11 +37,23 @@ internal sealed class PeerAccess
             (ClientAccess.Read, options.Read),
         ];
         foreach (var (access, group) in named.Where(each => each.Group != ""))
-            if (NumberOf(group) is { } number) _allowed.Add((access, number));
+        {
+            var found = Accounts.FindGroup(group);
+            if (found?.Number is { } number) _allowed.Add((access, number));
+            else if (found is null)
+                complain?.Invoke($"'access' names the group '{group}', and the directory service does not answer: it "
+                    + "grants nothing until it does");
             else
-                complain?.Invoke($"'access' names the group '{group}', which this machine lacks: it grants nothing. "
-                    + "Add the group, then start the node again or apply any change");
+                complain?.Invoke(
+                    $"'access' names the group '{group}', which this machine lacks: it grants nothing. Add the group");
+            LacksGroup |= found?.Number is null;
+        }
     }
+
+    public AccessOptions Options { get; }
+
+    /// <summary>Some group is unknown, and may be known later.</summary>
+    public bool LacksGroup { get; }
 
     /// <summary>Some users may connect besides that of the node.</summary>
     public bool IsForOthers => _allowed.Count > 0;
@@ -89,13 +102,6 @@ internal sealed class PeerAccess
             if (groups.Contains(group))
                 return access;
         return null;
-    }
-
-    private static uint? NumberOf(string group)
-    {
-        const int numberAt = 16; // struct group: name, password, number.
-        var found = Libc.FindGroup(group);
-        return found != 0 ? (uint)Marshal.ReadInt32(found, numberAt) : null;
     }
 }
 

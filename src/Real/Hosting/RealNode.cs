@@ -31,6 +31,9 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     /// <summary>The protocol levels that the node offers.</summary>
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
 
+    /// <summary>Remembers the addresses of arbiters.</summary>
+    public HostNames Hosts { get; init; } = new(null);
+
     /// <summary>The clock of its alarms and of its network.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -110,7 +113,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             IsCrowded = Pump.IsCrowded,
         };
-        Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply) { Time = place.Time };
+        Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply)
+        {
+            Time = place.Time, Hosts = place.Hosts,
+        };
         _host = CreateHost(place);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         Pump.Ended += () =>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
@@ -13,11 +12,19 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class HostNames
 {
+    /// <summary>Former arbiters are kept too, since a view may need their vote.</summary>
+    private const int MaxArbiters = 256;
+
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<string, IPAddress[]> _known = new();
     private readonly Dictionary<string, Task<IPAddress[]>> _lookups = [];
     private readonly string? _file;
+    private readonly Lock _saving = new();
+
+    // By HOST:PORT, the latest last. An arbiter may have the name of a node, whose address it must not change.
+    private volatile (string Key, IPAddress Address)[] _arbiters = [];
+    private string _ofNodes = "";
     private string _saved = "";
 
     /// <param name="dataDirectory">Null to remember nothing.</param>
@@ -27,12 +34,15 @@ internal sealed class HostNames
         if (File.Exists(_file)) _saved = File.ReadAllText(_file);
         // A damaged line costs only a lookup.
         foreach (var line in _saved.Split('\n'))
-            if (line.Split(' ') is [var name, .. [_, ..] addresses] && !addresses.Any(IsName))
-                _known[name] = [.. addresses.Select(IPAddress.Parse)];
+        {
+            if (line.Split(' ') is not [var name, .. [_, ..] addresses] || addresses.Any(IsName)) continue;
+            if (name.Contains(':')) _arbiters = [.. _arbiters, (name, IPAddress.Parse(addresses[0]))];
+            else (_known[name], _ofNodes) = ([.. addresses.Select(IPAddress.Parse)], $"{_ofNodes}{line}\n");
+        }
     }
 
     /// <summary>It may block for any time.</summary>
-    public Func<string, IPAddress[]> Resolver { get; init; } = Dns.GetHostAddresses;
+    public Func<string, IPAddress[]> Resolver { get; init; } = AddressInfo.Resolve;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -110,13 +120,48 @@ internal sealed class HostNames
     {
         var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_known.ContainsKey)
             .Select(name => $"{name} {string.Join(' ', AddressesOf(name).AsEnumerable())}\n"));
-        if (_file is not null && text != _saved) DurableFile.Replace(_file, Encoding.UTF8.GetBytes(text));
-        _saved = text;
+        lock (_saving)
+        {
+            _ofNodes = text;
+            Write();
+        }
     }
+
+    /// <summary>Where that arbiter has last proved its identity; null if it never has.</summary>
+    public IPAddress? LastOf(ArbiterAddress arbiter) =>
+        Array.Find(_arbiters, each => each.Key == KeyOf(arbiter)).Address;
+
+    /// <summary>Waits for the disk.</summary>
+    public void Remember(ArbiterAddress arbiter, IPAddress address)
+    {
+        if (!IsName(arbiter.Host) || address.Equals(LastOf(arbiter))) return;
+        lock (_saving)
+        {
+            var others = _arbiters.Where(each => each.Key != KeyOf(arbiter)).TakeLast(MaxArbiters - 1);
+            _arbiters = [.. others, (KeyOf(arbiter), address)];
+            try
+            {
+                Write();
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                // The next Save tries again, and reports it.
+            }
+        }
+    }
+
+    private static string KeyOf(ArbiterAddress arbiter) => $"{arbiter.Host}:{arbiter.Port}";
 
     private static bool IsName(string host) => !IPAddress.TryParse(host, out _);
 
     private static bool IsLocal(IPAddress[] addresses) => addresses is [var first, ..] && NodeSocket.IsLocal(first);
+
+    private void Write()
+    {
+        var text = _ofNodes + string.Concat(_arbiters.Select(each => $"{each.Key} {each.Address}\n"));
+        if (_file is not null && text != _saved) DurableFile.Replace(_file, Encoding.UTF8.GetBytes(text));
+        _saved = text;
+    }
 
     /// <summary>A network has one address family: that of its IP addresses, or else that of this node.</summary>
     private IPEndPoint?[] EndPointsIn(int network, ClusterConfiguration cluster, NodeId self)
@@ -144,22 +189,12 @@ internal sealed class HostNames
                 () => Resolve(name), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
 
-    private IPAddress[] Resolve(string name)
-    {
-        try
-        {
-            // Debian maps the name of a machine to 127.0.1.1, where no peer would reach it.
-            return
-            [
-                .. Resolver(name).Distinct()
-                    .Where(each => !each.IsIPv6LinkLocal && (!IPAddress.IsLoopback(each) || name == "localhost"))
-                    .OrderBy(each => each.AddressFamily)
-                    .ThenBy(each => Convert.ToHexString(each.GetAddressBytes()), StringComparer.Ordinal),
-            ];
-        }
-        catch (SocketException)
-        {
-            return [];
-        }
-    }
+    /// <summary>Debian maps the name of a machine to 127.0.1.1, where no peer would reach it.</summary>
+    private IPAddress[] Resolve(string name) =>
+    [
+        .. Resolver(name).Distinct()
+            .Where(each => !each.IsIPv6LinkLocal && (!IPAddress.IsLoopback(each) || name == "localhost"))
+            .OrderBy(each => each.AddressFamily)
+            .ThenBy(each => Convert.ToHexString(each.GetAddressBytes()), StringComparer.Ordinal),
+    ];
 }

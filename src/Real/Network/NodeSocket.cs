@@ -46,19 +46,24 @@ internal sealed class NodeSocket : IDisposable
     public PacketSender Sender { get; }
 
     /// <summary>Whether this machine has the address now.</summary>
-    public static bool IsLocal(IPAddress address)
+    public static bool IsLocal(IPAddress address) => TryBind(address) == SocketError.Success;
+
+    /// <summary>Whether this machine lacks the address now, and might get it.</summary>
+    public static bool IsAbsent(IPAddress address) => TryBind(address) == SocketError.AddressNotAvailable;
+
+    public void Dispose() => Socket.Dispose();
+
+    private static SocketError TryBind(IPAddress address)
     {
         try
         {
             using var trial = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
             trial.Bind(new IPEndPoint(address, 0));
-            return true;
+            return SocketError.Success;
         }
-        catch (SocketException)
+        catch (SocketException fault)
         {
-            return false;
+            return fault.SocketErrorCode;
         }
     }
-
-    public void Dispose() => Socket.Dispose();
 }

@@ -51,7 +51,7 @@ internal sealed class ClusterFilePort(
             reply = call switch
             {
                 ReadStartFile => Pack(
-                    call.Id, start.File, start.Settings, $"{Environment.UserName}@{Environment.MachineName}"),
+                    call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
                 ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
                 ParseRevision parse => Parse(parse),
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Sockets;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -29,46 +28,42 @@ internal sealed class ControlServer : IDisposable
     /// </summary>
     private const int MaxPrograms = 16_384;
 
-    /// <summary>Those further clients leave so many descriptors to other users, to the store and to agents.</summary>
-    private const int SpareDescriptors = 4096;
+    /// <summary>So many refused clients are waited for, to be told why. Each has a descriptor of the reserve.</summary>
+    private const int MaxRefusals = 32;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan GroupInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
     private readonly string _path;
     private readonly ControlCommands _commands;
-    private readonly Socket _listener;
+    private readonly UnixListener _listener;
+    private readonly Action<string>? _warn;
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<ControlSession> _sessions = [];
-    private readonly long _room = Math.Min(MaxPrograms, DescriptorLimit() - SpareDescriptors);
-    private PeerAccess _access;
+    private volatile PeerAccess _access;
+    private int _refusals;
+    private long _quietUntil;
 
-    public ControlServer(string path, ControlCommands commands, PeerAccess access)
+    /// <param name="warn">Is told of refused clients, and of a socket that was removed.</param>
+    public ControlServer(string path, ControlCommands commands, PeerAccess access, Action<string>? warn = null)
     {
         if (System.Text.Encoding.UTF8.GetByteCount(path) > MaxPath)
             throw new ConfigurationFault(
                 $"{path}: a socket's path has at most {MaxPath} bytes; name a shorter one with --socket");
-        _path = path;
-        _commands = commands;
-        _access = access;
-        _listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        (_path, _commands, _access, _warn) = (path, commands, access, warn);
         try
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path) ?? "/");
-
-            // Left by a crash: the data directory's lock says that no other process of this node is alive.
-            File.Delete(path);
-            UnixListenerAddress.Bind(_listener, path);
-            SetMode();
-            _listener.Listen(MaxClients);
+            // The data directory's lock says that no other process of this node is alive.
+            _listener = new UnixListener(path, ModeFor(access), makesFolder: true) { Warn = warn };
         }
-        catch (Exception fault) when (
-            fault is SocketException or IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception fault) when (UnixListener.IsFault(fault))
         {
-            _listener.Dispose();
             throw new ConfigurationFault($"{path}: cannot make the control socket: {fault.Message}");
         }
 
         _ = Task.Run(AcceptAsync);
+        _ = FollowGroupsAsync();
     }
 
     /// <summary>
@@ -86,7 +81,7 @@ internal sealed class ControlServer : IDisposable
                     session.SendAway();
             try
             {
-                SetMode();
+                _listener.SetMode(ModeFor(access));
                 return null;
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -112,7 +107,6 @@ internal sealed class ControlServer : IDisposable
     {
         _stopping.Cancel();
         _listener.Dispose();
-        File.Delete(_path);
     }
 
     /// <param name="alike">How many clients have these rights.</param>
@@ -120,18 +114,27 @@ internal sealed class ControlServer : IDisposable
     internal static bool IsFull(ClientAccess? access, int alike, long spare) =>
         alike >= MinPrograms && (spare <= 0 || access != ClientAccess.Administer);
 
-    private static long DescriptorLimit() => long.Parse(
-        File.ReadLines("/proc/self/limits").First(line => line.StartsWith("Max open files", StringComparison.Ordinal))
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
-        CultureInfo.InvariantCulture);
-
-    private void SetMode()
+    private static UnixFileMode ModeFor(PeerAccess access)
     {
-        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         const UnixFileMode own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead
             | UnixFileMode.OtherWrite;
-        File.SetUnixFileMode(_path, _access.IsForOthers ? own | others : own);
+        return access.IsForOthers ? own | others : own;
+    }
+
+    /// <summary>A directory service may start after the node, or answer late.</summary>
+    private async Task FollowGroupsAsync()
+    {
+        while (true)
+        {
+            await Task.Delay(GroupInterval, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (_stopping.IsCancellationRequested) return;
+            if (_access is not { LacksGroup: true } seen) continue;
+            var next = new PeerAccess(seen.Options);
+            lock (_sessions)
+                if (_access == seen && Take(next) is { } why)
+                    _warn?.Invoke(why);
+        }
     }
 
     private async Task AcceptAsync()
@@ -145,8 +148,8 @@ internal sealed class ControlServer : IDisposable
                 lock (_sessions)
                 {
                     var session = new ControlSession(client, user, _access.Of(user), _commands, _stopping.Token);
-                    if (Admit(session)) _ = Task.Run(() => ServeAsync(session));
-                    else session.SendAway();
+                    if (Admit(session, client) is { } why) Refuse(client, why);
+                    else _ = Task.Run(() => ServeAsync(session));
                 }
             }
             catch (SocketException) when (!_stopping.IsCancellationRequested)
@@ -161,27 +164,49 @@ internal sealed class ControlServer : IDisposable
         }
     }
 
-    /// <summary>
-    /// False if every client is waiting for an answer. Administrators do not compete with other users for a place.
-    /// </summary>
-    private bool Admit(ControlSession session)
+    /// <summary>Administrators do not compete with other users for a place.</summary>
+    /// <returns>Why there is no room; null if the client is admitted.</returns>
+    private string? Admit(ControlSession session, Socket client)
     {
-        lock (_sessions)
+        if (!DescriptorLimit.HasRoomFor(client, session.Access == ClientAccess.Administer))
+            return $"the node has {_sessions.Count} connections, and keeps the rest of its {DescriptorLimit.Current} "
+                + "descriptors for agents and fencing; close connections, or raise LimitNOFILE of its unit";
+        var alike = _sessions.Count(each => each.Access == session.Access);
+        var isFull = IsFull(session.Access, alike, spare: MaxPrograms - _sessions.Count);
+        var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
+        if (isFull || rivals.Count >= MaxClients)
         {
-            var alike = _sessions.Count(each => each.Access == session.Access);
-            var isFull = IsFull(session.Access, alike, spare: _room - _sessions.Count);
-            var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
-            if (isFull || rivals.Count >= MaxClients)
-            {
-                var silent = rivals.Where(each => !each.IsBusy).MinBy(each => each.LastAsked);
-                if (silent is null) return false;
-                _sessions.Remove(silent);
-                silent.SendAway();
-            }
-
-            _sessions.Add(session);
-            return true;
+            if (rivals.Where(each => !each.IsBusy).MinBy(each => each.LastAsked) is not { } silent)
+                return $"the node has {alike} connections of clients with the same rights, and each holds something "
+                    + "or waits for an answer; close some, or try again later";
+            _sessions.Remove(silent);
+            silent.SendAway();
         }
+
+        _sessions.Add(session);
+        return null;
+    }
+
+    private void Refuse(Socket client, string why)
+    {
+        if (Environment.TickCount64 >= _quietUntil)
+        {
+            _quietUntil = Environment.TickCount64 + (long)WarningInterval.TotalMilliseconds;
+            _warn?.Invoke($"refused a client ({PeerAccess.Describe(client)}): {why}");
+        }
+
+        if (Volatile.Read(ref _refusals) >= MaxRefusals)
+        {
+            client.Dispose();
+            return;
+        }
+
+        Interlocked.Increment(ref _refusals);
+        _ = Task.Run(async () =>
+        {
+            await Refusal.SendAsync(client, why).ConfigureAwait(false);
+            Interlocked.Decrement(ref _refusals);
+        });
     }
 
     private async Task ServeAsync(ControlSession session)

@@ -15,22 +15,30 @@ internal static class Identity
         if (asked is not null)
             return configuration.FindNode(asked)
                 ?? throw new ConfigurationFault($"{configPath}: there is no node '{asked}'; there are {names}");
+        var found = FindAsync(configuration, dataDirectory, new HostNames(null)).GetAwaiter().GetResult();
+        return found.Count == 1 ? found.Lowest : throw new ConfigurationFault(
+            $"{configPath}: {WhyUnknown(configuration, found)}");
+    }
+
+    /// <summary>The nodes that have the name or else an address of this machine.</summary>
+    /// <param name="resolved">Looks up names if no remembered address is local.</param>
+    public static async Task<NodeSet> FindAsync(
+        ClusterConfiguration configuration, string? dataDirectory, HostNames resolved)
+    {
         var host = Environment.MachineName;
-        if ((configuration.FindNode(host) ?? configuration.FindNode(host.Split('.')[0])) is { } named) return named;
+        if ((configuration.FindNode(host) ?? configuration.FindNode(host.Split('.')[0])) is { } named)
+            return NodeSet.Of(named);
         var found = WithLocalAddress(
             configuration, node => new HostNames(dataDirectory ?? DataDirectory.UsualOf(configuration.Name, node)));
-        if (found.Count == 0)
-        {
-            var resolved = new HostNames(null);
-            resolved.LookUpAsync(resolved.UnknownOf(configuration)).GetAwaiter().GetResult();
-            found = WithLocalAddress(configuration, _ => resolved);
-        }
-
-        if (found.Count == 1) return found.Lowest;
-        throw new ConfigurationFault(
-            $"{configPath}: cannot tell which node this machine is: it is called '{host}' and has " +
-            $"{(found.Count == 0 ? "none" : "several")} of the addresses of {names}; say so with --node");
+        if (!found.IsEmpty) return found;
+        await resolved.LookUpAsync(HostNames.NamesOf(configuration, configuration.AllNodes)).ConfigureAwait(false);
+        return WithLocalAddress(configuration, _ => resolved);
     }
+
+    public static string WhyUnknown(ClusterConfiguration configuration, NodeSet found) =>
+        $"cannot tell which node this machine is: it is called '{Environment.MachineName}' and has "
+        + $"{(found.IsEmpty ? "none" : "several")} of the addresses of {string.Join(", ", configuration.Names)}; "
+        + "say so with --node";
 
     private static NodeSet WithLocalAddress(ClusterConfiguration configuration, Func<string, HostNames> namesOf)
     {

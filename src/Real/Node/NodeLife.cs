@@ -29,13 +29,16 @@ internal sealed class NodeLife(
     /// <inheritdoc cref="NodeHost.RefusedUpTo"/>
     public ulong RefusedUpTo { get; init; }
 
+    /// <summary>After its end: the node has run, and has not just found another file to begin with.</summary>
+    public bool HasStarted => _ended.Task.IsCompleted;
+
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">What it says.</param>
     /// <param name="agreed">The change that the file comes from; null if that is to be found out.</param>
-    public async Task<LifeEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed)
+    public async Task<LifeEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed, AddressWait wait)
     {
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
-        var self = Identity.Of(configuration, options.Node, options.ConfigPath, options.DataDirectory);
+        if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
         var name = configuration.NameOf(self);
         var key = options.LoadKey(settings, configuration);
         using var data = new DataDirectory(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
@@ -48,8 +51,9 @@ internal sealed class NodeLife(
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);
-        await hosts.PrepareAsync(configuration, self).ConfigureAwait(false);
-        var place = PlaceOf(name, data, hosts.EndPointsOf(configuration, self), key);
+        if (!await wait.UntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self)).ConfigureAwait(false))
+            return default;
+        var place = PlaceOf(name, data, hosts.EndPointsOf(configuration, self), key) with { Hosts = hosts };
         using var node = new RealNode(configuration, self, place, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
@@ -57,7 +61,8 @@ internal sealed class NodeLife(
         node.ClusterFile = port;
         var commands = new ControlCommands(node, events, () => port.Shown, read);
         (node.Clients.WriteCib, node.Clients.WriteConfiguredCib) = (options.WriteCib, options.WriteConfiguredCib);
-        using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
+        using var control = new ControlServer(
+            place.Socket, commands, RulesOf(settings.Access, log), why => log.Warning("clients", why));
         Listen(node, events, port, log);
         port.Installed += access =>
         {

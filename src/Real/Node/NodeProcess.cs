@@ -18,6 +18,8 @@ public static class NodeProcess
         options = options.WithFullPaths();
         using var early = new NodeLog(log, options.LogFormat, options.Node ?? "-");
         using var signals = new StopSignals();
+        DescriptorLimit.Raise();
+        Accounts.SpareHomeLookup();
         if (options.Realtime && MemoryLock.Lock() is { } why)
             early.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
         try
@@ -26,15 +28,23 @@ public static class NodeProcess
             var agreed = default(AgreedText);
             var last = default(byte[]);
             var refusedUpTo = 0UL;
+            var hasRun = false;
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
                 Tell(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
                 var life = new NodeLife(options, read, log, signals) { RefusedUpTo = refusedUpTo };
+                // A member whose new address is missing must not wait for it, since its resources run on.
+                var wait = new AddressWait(early, signals.Asked)
+                {
+                    HasFallback = hasRun && last is not null
+                        && !AddressesOf(read(last, options.ConfigPath)).SequenceEqual(AddressesOf(settings)),
+                };
                 try
                 {
-                    var end = await life.RunAsync(file, settings, agreed).ConfigureAwait(false);
+                    var end = await life.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
+                    hasRun |= life.HasStarted;
                     if (end.Next is not { } next) return end.Code;
                     (file, agreed, last, refusedUpTo) = (next.File, next.Agreed, next.Fallback, end.RefusedUpTo);
                 }
@@ -58,6 +68,9 @@ public static class NodeProcess
             return NodeExitCode.Store;
         }
     }
+
+    private static IEnumerable<string> AddressesOf(NodeSettings settings) =>
+        (settings.Cluster?.Nodes ?? []).SelectMany(node => node.Addresses);
 
     private static byte[] ReadFile(string path)
     {

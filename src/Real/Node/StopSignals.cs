@@ -10,6 +10,7 @@ internal sealed class StopSignals : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly PosixSignalRegistration[] _registrations;
+    private readonly TaskCompletionSource _asked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Action<int>? _heard;
     private int _count;
 
@@ -18,6 +19,9 @@ internal sealed class StopSignals : IDisposable
         PosixSignalRegistration.Create(PosixSignal.SIGTERM, On),
         PosixSignalRegistration.Create(PosixSignal.SIGINT, On),
     ];
+
+    /// <summary>Ends with the first signal.</summary>
+    public Task Asked => _asked.Task;
 
     /// <summary>Is told how often a stop has been asked for: each time, and at once if it has been already.</summary>
     public void Follow(Action<int>? heard)
@@ -37,6 +41,7 @@ internal sealed class StopSignals : IDisposable
     private void On(PosixSignalContext context)
     {
         context.Cancel = true;
+        _asked.TrySetResult();
         lock (_lock)
         {
             _count++;

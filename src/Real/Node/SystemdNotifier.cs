@@ -8,6 +8,8 @@ internal static class SystemdNotifier
 {
     public static void Ready(string status) => Send($"READY=1\nSTATUS={status}");
 
+    public static void Waiting(string status) => Send($"STATUS={status}");
+
     public static void Stopping() => Send("STOPPING=1");
 
     private static void Send(string state)

@@ -114,10 +114,6 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "geteuid")]
     public static partial uint EffectiveUser();
 
-    /// <summary>The entry of a group; zero if there is none. Good until the next call.</summary>
-    [LibraryImport("libc", EntryPoint = "getgrnam", StringMarshalling = StringMarshalling.Utf8)]
-    public static partial nint FindGroup(string name);
-
     /// <summary>Zero if there is no such user. Good until the next call.</summary>
     [LibraryImport("libc", EntryPoint = "getpwnam", StringMarshalling = StringMarshalling.Utf8)]
     public static partial nint FindUser(string name);

@@ -59,6 +59,7 @@ internal sealed class ChildRunner : IDisposable
     /// <param name="done">Called once, on the runner's thread.</param>
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
+        if (DescriptorLimit.ForChildren is { } soft) spec = Prologue.Before(spec, $"ulimit -Sn {soft} 2> /dev/null");
         var job = new Job(_notes?.Noting(spec) ?? spec, done);
         lock (_gate) (spec.IsUrgent ? _urgent : _waiting).Enqueue(job);
         Wake();

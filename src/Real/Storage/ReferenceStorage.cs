@@ -19,10 +19,7 @@ public static class ReferenceStorage
         using var log = new GuardedLog(file);
         await log.RecoverAsync().ConfigureAwait(false);
         // This process has the lock of the file, so a socket beside it is that of a dead server.
-        File.Delete(SocketOf(file));
-        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        UnixListenerAddress.Bind(listener, SocketOf(file));
-        listener.Listen();
+        using var listener = new UnixListener(SocketOf(file));
         await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(async _ =>
         {
             while (true)

@@ -10,8 +10,9 @@ namespace Ocf.Real;
 /// requests. Core decides when to try again.
 /// </summary>
 /// <param name="key">Returns the cluster's present key.</param>
-internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<ClusterKey> key, TimeProvider time)
-    : IDisposable
+/// <param name="memory">Keeps the arbiter's address, for a start at which the name service is down.</param>
+internal sealed class ArbiterClient(
+    ArbiterAddress arbiter, NodeId self, Func<ClusterKey> key, TimeProvider time, HostNames memory) : IDisposable
 {
     public const int MaxPending = 128;
 
@@ -26,13 +27,17 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _ended = new();
     private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
-    private readonly HostNames _names = new(null);
+    private readonly HostNames _names = new(null) { Resolver = memory.Resolver };
     private bool _isRunning;
     private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
 
     // These belong to the one running task.
-    private IPAddress[] _addresses = [];
+    private IPAddress? _proven = memory.LastOf(arbiter);
+    private IPAddress? _connected;
     private TlsIdentity? _accepted;
+
+    // The last handshake has failed, so another machine may have the proven address by now.
+    private bool _isDoubted;
 
     /// <returns>The answer, or why there is none.</returns>
     public async Task<(Message? Message, string Fault)> AskAsync(Message request)
@@ -116,6 +121,7 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
 
         if (connection is null) throw new IOException(refusal);
         _accepted = own;
+        if ((_proven = _connected) is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
         return connection;
     }
 
@@ -126,6 +132,7 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
         {
             using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
             await connection.ConnectAsync(own, arbiter.Fingerprint).ConfigureAwait(false);
+            _isDoubted = false;
             await connection.WriteAsync(hello.ToFrame()).ConfigureAwait(false);
             var refusal = await connection.ReadAsync().ConfigureAwait(false);
             if (refusal is []) return (connection, "");
@@ -134,6 +141,7 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
         }
         catch (Exception fault) when (ArbiterConnection.IsFault(fault))
         {
+            _isDoubted = true;
             connection.Dispose();
             throw new IOException(connection.ReasonOf(fault), fault);
         }
@@ -151,7 +159,7 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
                 socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
                 using var limit = new CancellationTokenSource(ConnectTimeout, time);
                 await socket.ConnectAsync(address, arbiter.Port, limit.Token).ConfigureAwait(false);
-                _addresses = [address];
+                _connected = address;
                 return socket;
             }
             catch (Exception fault) when (fault is SocketException or OperationCanceledException)
@@ -166,8 +174,9 @@ internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<Cl
 
     private async IAsyncEnumerable<IPAddress> AddressesAsync()
     {
-        foreach (var address in _addresses) yield return address;
+        if (_proven is not null && !_isDoubted) yield return _proven;
         if (!IPAddress.TryParse(arbiter.Host, out _)) await _names.LookUpAsync([arbiter.Host]).ConfigureAwait(false);
         foreach (var address in _names.AddressesOf(arbiter.Host)) yield return address;
+        if (_proven is not null) yield return _proven;
     }
 }

@@ -25,6 +25,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    public HostNames Hosts { get; init; } = new(null);
+
     public void Ask(int component, WitnessCall call) => _ = call switch
     {
         ArbiterCall asked => ReplyAsync(component, call, AskAsync(asked), why => new ArbiterReply(call.Id, null, why)),
@@ -65,7 +67,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     private async Task<Reply> AskAsync(ArbiterCall call)
     {
         if (!_clients.TryGetValue(call.Arbiter, out var client))
-            _clients[call.Arbiter] = client = new ArbiterClient(call.Arbiter, self, () => _key, Time);
+            _clients[call.Arbiter] = client = new ArbiterClient(call.Arbiter, self, () => _key, Time, Hosts);
         var (answer, fault) = await client.AskAsync(call.Request).WaitAsync(call.Timeout, Time).ConfigureAwait(false);
         return new ArbiterReply(call.Id, answer, fault);
     }

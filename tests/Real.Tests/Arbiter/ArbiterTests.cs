@@ -52,6 +52,17 @@ public sealed class ArbiterTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_node_finds_its_arbiter_by_memory_while_the_name_does_not_resolve()
+    {
+        var arbiter = new Configuration.ArbiterAddress("third.test", _endPoint.Port, Fingerprint);
+        using var data = new TemporaryFolder();
+        new HostNames(data.Path).Remember(arbiter, _endPoint.Address);
+        var memory = new HostNames(data.Path) { Resolver = _ => [] };
+        using var client = new ArbiterClient(arbiter, default, () => _web, _time, memory);
+        Assert.Equal("", (await client.AskAsync(Poll)).Fault);
+    }
+
+    [Fact]
     public async Task A_node_refuses_an_arbiter_with_another_fingerprint()
     {
         using var client = ClientOf(() => _web, new string('0', 64));
@@ -182,7 +193,7 @@ public sealed class ArbiterTests : IAsyncLifetime
         ExpectAsync(0, $"--fingerprint {Fingerprint}", $"admit {key.Name} {TlsIdentity.Of(key).Fingerprint}");
 
     private ArbiterClient ClientOf(Func<ClusterKey> key, string? pinned = null) =>
-        new(new($"{_endPoint.Address}", _endPoint.Port, pinned ?? Fingerprint), default, key, _time);
+        new(new($"{_endPoint.Address}", _endPoint.Port, pinned ?? Fingerprint), default, key, _time, new(null));
 
     private async Task<Socket> ConnectAsync()
     {

@@ -83,14 +83,16 @@ internal sealed class LocalNode : IDisposable
         using (program) await node.Clients.ServeAsync(program, access, _ => { }, default);
     }
 
-    public async Task<RawClient> ConnectAsync()
+    public Task<RawClient> ConnectAsync() => ConnectAsync(Socket);
+
+    public static async Task<RawClient> ConnectAsync(string path)
     {
         while (true)
         {
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             try
             {
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(Socket));
+                await socket.ConnectAsync(new UnixDomainSocketEndPoint(path));
                 return new RawClient(new NetworkStream(socket, ownsSocket: true));
             }
             catch (SocketException full) when (full.SocketErrorCode == SocketError.WouldBlock)

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Time.Testing;
 using Ocf.Configuration;
 using Ocf.Kernel;
@@ -24,6 +23,18 @@ public sealed class HostNamesTests : IDisposable
         (await StartAsync()).Save(_cluster);
         _answer = "192.0.2.99";
         Assert.Equal("192.0.2.2:5415", OfBob(await StartAsync()));
+    }
+
+    [Fact]
+    public async Task The_address_of_an_arbiter_is_remembered_apart_from_a_node_of_that_name()
+    {
+        var (arbiter, address) = (new ArbiterAddress("bob.test", 5416, ""), IPAddress.Parse("192.0.2.77"));
+        (await StartAsync()).Save(_cluster);
+        (await StartAsync()).Remember(arbiter, address);
+        _answer = null;
+        (await StartAsync()).Save(_cluster);
+        var hosts = await StartAsync();
+        Assert.Equal((address, "192.0.2.2:5415"), (hosts.LastOf(arbiter), OfBob(hosts)));
     }
 
     [Fact]
@@ -84,7 +95,7 @@ public sealed class HostNamesTests : IDisposable
         var hosts = new HostNames(_folder.Path)
         {
             Time = _time,
-            Resolver = _ => _answer?.Split(' ').Select(IPAddress.Parse).ToArray() ?? throw new SocketException(),
+            Resolver = _ => _answer?.Split(' ').Select(IPAddress.Parse).ToArray() ?? [],
         };
         await hosts.PrepareAsync(_cluster, Alice);
         return hosts;

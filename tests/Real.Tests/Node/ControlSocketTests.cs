@@ -25,6 +25,20 @@ public sealed class ControlSocketTests : IDisposable
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path));
 
     [Fact]
+    public async Task It_returns_when_it_is_removed()
+    {
+        File.Delete(Path);
+        await Patience.UntilAsync(
+            async () =>
+            {
+                using var client = await ControlClient.ConnectAsync(Path, CancellationToken.None);
+                return client is not null;
+            },
+            "the node listens again");
+        Assert.NotNull((await Ask(new ControlRequest("status"))).Status);
+    }
+
+    [Fact]
     public async Task The_status_names_the_node_and_its_cluster()
     {
         var answer = await Ask(new ControlRequest("status"));

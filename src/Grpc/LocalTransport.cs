@@ -1,0 +1,123 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Options;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// Kestrel's transport for a Unix socket. It makes the socket again when its file is removed, and admits a client only
+/// while descriptors are free for the connections of those that are there.
+/// </summary>
+internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, ILoggerFactory logs)
+    : IConnectionListenerFactory
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+
+    public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    {
+        var sockets = new SocketTransportFactory(options, logs);
+        return new Listener(sockets, await Listener.BindAsync(sockets, endpoint));
+    }
+
+    private sealed class Listener(SocketTransportFactory sockets, IConnectionListener present) : IConnectionListener
+    {
+        // Each client needs a second one for its connection to the node.
+        private readonly long _room = DescriptorLimit() / 2;
+        private readonly SemaphoreSlim _turn = new(1);
+        private bool _isUnbound;
+        private bool _isFull;
+
+        public EndPoint EndPoint { get; } = present.EndPoint;
+
+        public static async Task<IConnectionListener> BindAsync(SocketTransportFactory sockets, EndPoint path)
+        {
+            var listener = await sockets.BindAsync(path);
+            if (!OperatingSystem.IsWindows())
+                File.SetUnixFileMode($"{path}", UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            return listener;
+        }
+
+        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken)
+        {
+            while (await NextAsync(cancellationToken) is { } client)
+            {
+                // The kernel gives out the lowest free number.
+                var wasFull = _isFull;
+                _isFull = client.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Handle >= _room;
+                if (!_isFull) return client;
+                if (!wasFull) Console.WriteLine("refused a client: too few descriptors are free; raise LimitNOFILE");
+                await client.DisposeAsync();
+            }
+
+            return null;
+        }
+
+        public async ValueTask UnbindAsync(CancellationToken cancellationToken)
+        {
+            await _turn.WaitAsync(CancellationToken.None);
+            _isUnbound = true;
+            _turn.Release();
+            await present.UnbindAsync(cancellationToken);
+        }
+
+        public ValueTask DisposeAsync() => present.DisposeAsync();
+
+        private static long DescriptorLimit() => long.Parse(
+            File.ReadLines("/proc/self/limits")
+                .First(line => line.StartsWith("Max open files", StringComparison.Ordinal))
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
+            CultureInfo.InvariantCulture);
+
+        /// <summary>Null once Kestrel has unbound the socket.</summary>
+        private async Task<ConnectionContext?> NextAsync(CancellationToken stop)
+        {
+            while (true)
+            {
+                var next = present.AcceptAsync(stop).AsTask();
+                do
+                {
+                    await ((Task)next).WaitAsync(CheckInterval, CancellationToken.None)
+                        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    if (next.IsCompleted) return await next;
+                }
+                while (Path.Exists($"{EndPoint}"));
+
+                // This comes first, because it deletes the file. The open connections still use the listener's memory.
+                await present.UnbindAsync(stop);
+                while (await TryRenewAsync() is not true and var isRenewed)
+                {
+                    if (isRenewed is null) return null;
+                    await Task.Delay(CheckInterval, stop);
+                }
+            }
+        }
+
+        /// <returns>Null if the gateway stops.</returns>
+        private async Task<bool?> TryRenewAsync()
+        {
+            await _turn.WaitAsync();
+            try
+            {
+                if (_isUnbound) return null;
+                present = await BindAsync(sockets, EndPoint);
+                Console.WriteLine($"the socket {EndPoint} was removed, and is made again");
+                return true;
+            }
+            catch (Exception fault) when (
+                fault is IOException or SocketException or UnauthorizedAccessException or AddressInUseException)
+            {
+                // Its folder may be gone too, and only its owner knows the mode for that.
+                return false;
+            }
+            finally
+            {
+                _turn.Release();
+            }
+        }
+    }
+}

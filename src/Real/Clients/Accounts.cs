@@ -1,0 +1,106 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The users and groups of this machine. They may come from a directory service such as LDAP, whose lookups can hang
+/// and cannot be cancelled. So each has its own thread, and a caller gets the last answer if the next one is late.
+/// </summary>
+internal static unsafe partial class Accounts
+{
+    /// <summary>In <c>struct group</c> and <c>struct passwd</c>: after the name and the password.</summary>
+    private const int NumberAt = 16;
+
+    private const int MaxEntry = 16 << 20;
+    private const int TooSmall = 34;
+
+    private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LaterTimeout = TimeSpan.FromMilliseconds(200);
+    private static readonly Dictionary<string, Question> Questions = [];
+
+    private delegate int Query(byte* entry, byte* buffer, nuint length, out byte* found);
+
+    /// <summary>The name of this process's user, or else its number.</summary>
+    public static string OwnName => Ask("own", () => new(Name: Environment.UserName))?.Name is { Length: > 0 } name
+        ? name
+        : $"{Libc.EffectiveUser()}";
+
+    /// <summary>
+    /// For TLS .NET looks for certificate stores in the home directory. Without <c>HOME</c> it asks the directory
+    /// service for that, and throws for a dynamic user.
+    /// </summary>
+    public static void SpareHomeLookup()
+    {
+        if (Environment.GetEnvironmentVariable("HOME") is null or "")
+            Environment.SetEnvironmentVariable("HOME", "/nonexistent");
+    }
+
+    /// <summary>Null if the directory service has never answered.</summary>
+    public static Account? FindGroup(string name) => Ask($"group {name}", () => Read(
+        (byte* entry, byte* buffer, nuint length, out byte* found) =>
+            GetGroup(name, entry, buffer, length, out found)));
+
+    /// <inheritdoc cref="FindGroup"/>
+    public static Account? FindUser(string name) => Ask($"user {name}", () => Read(
+        (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(name, entry, buffer, length, out found)));
+
+    /// <summary>A question has one thread at most, and is waited for only in the first moments of that.</summary>
+    /// <param name="lookUp">Returns null if it has failed.</param>
+    internal static Account? Ask(string key, Func<Account?> lookUp)
+    {
+        Question? question;
+        lock (Questions)
+        {
+            if (!Questions.TryGetValue(key, out question)) question = Questions[key] = new Question();
+            if (question.Lookup.IsCompleted) question.Begin(lookUp);
+        }
+
+        var left = (question.Last is null ? FirstTimeout : LaterTimeout) - Stopwatch.GetElapsedTime(question.Began);
+        if (left > TimeSpan.Zero) Task.WaitAny([question.Lookup], left);
+        return question.Last;
+    }
+
+    private static Account? Read(Query query)
+    {
+        var entry = stackalloc byte[64];
+        for (var length = 4096; length <= MaxEntry; length *= 4)
+        {
+            fixed (byte* buffer = new byte[length])
+            {
+                var error = query(entry, buffer, (nuint)length, out var found);
+                if (error == 0) return new Account(found is null ? null : *(uint*)(found + NumberAt));
+                if (error != TooSmall) break;
+            }
+        }
+
+        return null;
+    }
+
+    [LibraryImport("libc", EntryPoint = "getgrnam_r", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int GetGroup(string name, byte* entry, byte* buffer, nuint length, out byte* found);
+
+    [LibraryImport("libc", EntryPoint = "getpwnam_r", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int GetUser(string name, byte* entry, byte* buffer, nuint length, out byte* found);
+
+    private sealed class Question
+    {
+        public Task Lookup { get; private set; } = Task.CompletedTask;
+
+        public long Began { get; private set; }
+
+        public Account? Last { get; private set; }
+
+        public void Begin(Func<Account?> lookUp)
+        {
+            Began = Stopwatch.GetTimestamp();
+            Lookup = Task.Factory.StartNew(
+                () => Last = lookUp() ?? Last, CancellationToken.None, TaskCreationOptions.LongRunning,
+                TaskScheduler.Default);
+        }
+    }
+}
+
+/// <summary>What a directory service has answered.</summary>
+/// <param name="Number">Null if there is no such user or group.</param>
+internal sealed record Account(uint? Number = null, string Name = "");

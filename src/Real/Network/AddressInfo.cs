@@ -1,0 +1,47 @@
+using System.Net;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Resolves a host name by <c>getaddrinfo</c> alone. For the machine's own name .NET adds the addresses of all
+/// interfaces, so a node would listen on a container bridge or a service's address, where no peer looks for it.
+/// </summary>
+internal static unsafe partial class AddressInfo
+{
+    private const int Internet = 2;
+    private const int Internet6 = 10;
+    private const int Datagram = 2;
+
+    /// <summary>Empty if the name does not resolve. It may block for any time.</summary>
+    public static IPAddress[] Resolve(string name)
+    {
+        var hints = new Entry { SocketType = Datagram };
+        if (Get(name, 0, &hints, out var first) != 0) return [];
+        var found = new List<IPAddress>();
+        for (var each = first; each is not null; each = each->Next)
+        {
+            if (each->Family == Internet) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 4, 4)));
+            if (each->Family == Internet6) found.Add(new IPAddress(new ReadOnlySpan<byte>(each->Address + 8, 16)));
+        }
+
+        Free(first);
+        return [.. found];
+    }
+
+    [LibraryImport("libc", EntryPoint = "getaddrinfo", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Get(string name, nint service, Entry* hints, out Entry* first);
+
+    [LibraryImport("libc", EntryPoint = "freeaddrinfo")]
+    private static partial void Free(Entry* first);
+
+    /// <summary><c>struct addrinfo</c> of a 64-bit Linux.</summary>
+    [StructLayout(LayoutKind.Explicit, Size = 48)]
+    private struct Entry
+    {
+        [FieldOffset(4)] public int Family;
+        [FieldOffset(8)] public int SocketType;
+        [FieldOffset(24)] public byte* Address;
+        [FieldOffset(40)] public Entry* Next;
+    }
+}

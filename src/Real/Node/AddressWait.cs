@@ -1,0 +1,72 @@
+using System.Net;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Waits at the start of a daemon for its address. At a boot that may come late, by DHCP, hot plugging, duplicate
+/// address detection or a name service. A daemon that ended instead would stay down until an operator starts it.
+/// </summary>
+/// <param name="stopped">Ends the wait.</param>
+internal sealed class AddressWait(NodeLog log, Task stopped)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>The daemon has other addresses to go on with, so what is missing is a fault.</summary>
+    public bool HasFallback { get; init; }
+
+    /// <summary>Null if the machine has one of them.</summary>
+    public static string? WhyAbsent(params IPEndPoint[] own) => own.All(each => NodeSocket.IsAbsent(each.Address))
+        ? $"no interface of this machine has the address {string.Join(" or ", own.Select(each => each.Address))}"
+        : null;
+
+    /// <summary>Looks up the node's names if need be; null if it can listen.</summary>
+    public static async Task<string?> WhyAbsentAsync(HostNames hosts, ClusterConfiguration cluster, NodeId self)
+    {
+        await hosts.PrepareAsync(cluster, self).ConfigureAwait(false);
+        return HostNames.NamesOf(cluster, NodeSet.Of(self)).Intersect(hosts.UnknownOf(cluster)).FirstOrDefault()
+            is { } name
+            ? HostNames.NotResolved(name)
+            : WhyAbsent(hosts.EndPointsOf(cluster, self).Of(self));
+    }
+
+    /// <summary>Which node this machine is; null if the daemon was asked to stop meanwhile.</summary>
+    public async Task<NodeId?> IdentifyAsync(ClusterConfiguration cluster, NodeProcessOptions options)
+    {
+        if (options.Node is not null) return Identity.Of(cluster, options.Node, options.ConfigPath);
+        var (resolved, found) = (new HostNames(null), NodeSet.Empty);
+        if (!await UntilAsync(FindAsync).ConfigureAwait(false)) return null;
+        return found.Count == 1
+            ? found.Lowest
+            : throw new ConfigurationFault($"{options.ConfigPath}: {Identity.WhyUnknown(cluster, found)}");
+
+        async Task<string?> FindAsync()
+        {
+            found = await Identity.FindAsync(cluster, options.DataDirectory, resolved).ConfigureAwait(false);
+            return found.IsEmpty ? Identity.WhyUnknown(cluster, found) : null;
+        }
+    }
+
+    /// <param name="check">Says what is missing; null for nothing.</param>
+    /// <returns>False if the daemon was asked to stop meanwhile.</returns>
+    public async Task<bool> UntilAsync(Func<Task<string?>> check)
+    {
+        string? last = null;
+        while (await check().ConfigureAwait(false) is { } why)
+        {
+            if (HasFallback) throw new ConfigurationFault(why);
+            if (why != last)
+            {
+                log.Warning("start", $"waiting for an address: {why}");
+                SystemdNotifier.Waiting($"waiting for an address: {why}");
+            }
+
+            last = why;
+            if (await Task.WhenAny(stopped, Task.Delay(Interval)).ConfigureAwait(false) == stopped) return false;
+        }
+
+        if (last is not null) log.Notice("start", "the address has come");
+        return true;
+    }
+}

@@ -1,0 +1,59 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// How many files this process may have open. systemd gives a service a soft limit of 1,024, and leaves it to the
+/// program to raise that. A node without a free descriptor cannot stop a resource, and is fenced.
+/// </summary>
+internal static partial class DescriptorLimit
+{
+    /// <summary>Clients leave so many to agents, fencing and the store, or half of a low limit.</summary>
+    private const int Reserve = 4096;
+
+    /// <summary>Administrators may use this part of the reserve, since agents and operators are among them.</summary>
+    private const int AdministratorsShare = 8;
+
+    /// <summary>FD_SETSIZE: a program that calls <c>select</c> fails with a higher descriptor.</summary>
+    private const ulong UsualSoft = 1024;
+
+    private const int OpenFiles = 7;
+
+    /// <summary>The soft limit with which this process began; null if it has not raised that.</summary>
+    public static ulong? ForChildren { get; private set; }
+
+    public static long Current => Read() is { } own ? (long)Math.Min(own.Soft, int.MaxValue) : (long)UsualSoft;
+
+    /// <summary>Raises the soft limit to the hard one.</summary>
+    public static void Raise()
+    {
+        if (ForChildren is not null || Read() is not { } own) return;
+        // The runtime of a program that is not native has raised it already.
+        var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
+        ForChildren = isNative ? own.Soft : Math.Min(own.Soft, UsualSoft);
+        Set(0, OpenFiles, own with { Soft = own.Hard }, 0);
+    }
+
+    /// <summary>
+    /// The kernel gives out the lowest free number. So a high number shows that few are free, and if no client keeps
+    /// one, the highest numbers are always there for the rest of the process.
+    /// </summary>
+    public static bool HasRoomFor(Socket client, bool isAdministrator = false)
+    {
+        var limit = Current;
+        var reserve = Math.Min(Reserve, limit / 2);
+        return client.Handle < limit - reserve + (isAdministrator ? reserve / AdministratorsShare : 0);
+    }
+
+    private static Limits? Read() => Get(0, OpenFiles, 0, out var limits) == 0 ? limits : null;
+
+    [LibraryImport("libc", EntryPoint = "prlimit")]
+    private static partial int Get(int process, int resource, nint next, out Limits former);
+
+    [LibraryImport("libc", EntryPoint = "prlimit")]
+    private static partial int Set(int process, int resource, in Limits next, nint former);
+
+    /// <summary><c>struct rlimit</c> of a 64-bit Linux.</summary>
+    private readonly record struct Limits(ulong Soft, ulong Hard);
+}

@@ -1,0 +1,164 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Listens at a path, and makes the socket again when its file is removed, as by a cleaner of temporary files. The
+/// process could else not be reached until it is restarted. Connections that are open stay so.
+/// </summary>
+internal sealed partial class UnixListener : IDisposable
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+    private readonly PeriodicTimer _checks = new(CheckInterval);
+    private readonly string _path;
+    private readonly bool _makesFolder;
+    private volatile Socket _socket;
+    private FileId? _file;
+    private UnixFileMode? _mode;
+    private bool _isDisposed;
+
+    /// <summary>The caller holds a lock by which a file at that path is that of a dead process.</summary>
+    /// <param name="mode">Null leaves it to the umask.</param>
+    /// <param name="makesFolder">False for a folder whose mode matters.</param>
+    public UnixListener(string path, UnixFileMode? mode = null, bool makesFolder = false)
+    {
+        (_path, _mode, _makesFolder) = (path, mode, makesFolder);
+        _socket = Bind();
+        _ = CheckAsync();
+    }
+
+    /// <summary>Is told in a sentence that the socket was made again, or why it cannot be.</summary>
+    public Action<string>? Warn { get; init; }
+
+    public static bool IsFault(Exception fault) =>
+        fault is SocketException or IOException or UnauthorizedAccessException or ArgumentException;
+
+    public void SetMode(UnixFileMode mode)
+    {
+        lock (_lock)
+        {
+            _mode = mode;
+            if (IdOf(_path) == _file) ApplyMode();
+        }
+    }
+
+    public async Task<Socket> AcceptAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            var socket = _socket;
+            try
+            {
+                return await socket.AcceptAsync(stop).ConfigureAwait(false);
+            }
+            catch (Exception end) when (end is SocketException or ObjectDisposedException && socket != _socket)
+            {
+                // It has been replaced.
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        _checks.Dispose();
+        lock (_lock)
+        {
+            if (!_isDisposed && _file is not null && IdOf(_path) == _file) Unlink(_path);
+            _isDisposed = true;
+            _socket.Dispose();
+        }
+    }
+
+    /// <summary>A bound socket keeps its inode, so no other file gets that number.</summary>
+    private static FileId? IdOf(string path)
+    {
+        const int workingFolder = -100;
+        const uint inode = 0x100;
+        Span<ulong> status = stackalloc ulong[32];
+        return Describe(workingFolder, path, 0, inode, status) < 0 ? null : new FileId(status[17], status[4]);
+    }
+
+    private Socket Bind()
+    {
+        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            if (_makesFolder) Directory.CreateDirectory(Path.GetDirectoryName(_path) ?? "/");
+            File.Delete(_path);
+            UnixListenerAddress.Bind(socket, _path);
+            ApplyMode();
+            socket.Listen();
+            _file = IdOf(_path);
+            return socket;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private void ApplyMode()
+    {
+        if (_mode is { } mode && !OperatingSystem.IsWindows()) File.SetUnixFileMode(_path, mode);
+    }
+
+    private async Task CheckAsync()
+    {
+        for (string? last = null; await _checks.WaitForNextTickAsync().ConfigureAwait(false);)
+        {
+            string? why = null;
+            try
+            {
+                if (TryRenew()) Warn?.Invoke($"the socket {_path} was removed, and is made again");
+            }
+            catch (Exception fault) when (IsFault(fault))
+            {
+                why = fault.Message;
+                if (why != last) Warn?.Invoke($"the socket {_path} was removed, and cannot be made again: {why}");
+            }
+
+            last = why;
+        }
+    }
+
+    private bool TryRenew()
+    {
+        lock (_lock)
+        {
+            if (_isDisposed || (IdOf(_path) is { } found && found == _file)) return false;
+            // Two processes with one path would take it from each other by turns.
+            if (IsAnswered()) throw new IOException("another process listens there");
+            var former = _socket;
+            _socket = Bind();
+            former.Dispose();
+            return true;
+        }
+    }
+
+    private bool IsAnswered()
+    {
+        using var trial = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        trial.Blocking = false;
+        try
+        {
+            trial.Connect(new UnixDomainSocketEndPoint(_path));
+            return true;
+        }
+        catch (SocketException fault)
+        {
+            return fault.SocketErrorCode == SocketError.WouldBlock;
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<ulong> status);
+
+    [LibraryImport("libc", EntryPoint = "unlink", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial void Unlink(string path);
+
+    private readonly record struct FileId(ulong Device, ulong Inode);
+}
