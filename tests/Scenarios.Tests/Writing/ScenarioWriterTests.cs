@@ -28,6 +28,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, link: {to: bob, corrupt: 3%, bandwidth: 9600bit, queue: 2kB, drop-larger: 1200B}}
         - {after: 1s, partition: bridge}
         - {after: 1s, unplug: bob, for: 2s}
+        - {after: 1s, reject: bob, for: 2s}
         - {after: 1s, lose-route: bob, for: 2s}
         - {after: 1s, fail-witness: {how: slow, name: arbiter, from: bob, takes: 1s}, for: 2s}
         - {after: 1s, lock-node: bob, for: 2s}

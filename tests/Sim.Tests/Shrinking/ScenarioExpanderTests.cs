@@ -51,6 +51,7 @@ public sealed class ScenarioExpanderTests
           - {at: 211s, attribute: {node: any, name: warm}}
           - {at: 212s, maintenance: any, for: 1s..2s}
           - {at: 212s, lose-route: any, for: 1s..2s}
+          - {at: 212s, reject: any, for: 1s..2s}
           - {at: 212s, lock-node: any, for: 1s..2s}
           - {at: 212s, unmanage: vip, for: 1s..2s}
           - {at: 213s, grant: {ticket: site-a, node: any}, for: 1s..2s}

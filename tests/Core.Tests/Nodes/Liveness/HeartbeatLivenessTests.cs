@@ -31,6 +31,23 @@ public sealed class HeartbeatLivenessTests
         Assert.Contains(Raised(), raised => raised is ConnectivityChanged);
     }
 
+    [Theory]
+    [InlineData(1, 1200, true)]
+    [InlineData(1, 1400, false)]
+    [InlineData(2, 1200, false)]
+    public void Keep_alives_of_the_same_incarnation_prolong_a_heartbeat_by_a_quarter_of_a_token_at_most(
+        ulong incarnation, int until, bool isHeard)
+    {
+        Beat(0);
+        for (var now = 200; now <= until; now += 200)
+        {
+            Step(now - 100, new KeepAlive(incarnation), Peer);
+            BeatDue(now);
+        }
+
+        Assert.Equal(isHeard, _liveness.Hears.Contains(Peer));
+    }
+
     /// <summary>LV5: its own delay counts against no other node.</summary>
     [Fact]
     public void A_node_that_was_stalled_does_not_suspect_its_peers()
