@@ -31,8 +31,8 @@ internal static class ResourceFeatures
         new("a node without the software", 20, draft =>
         {
             var (node, code) = (draft.OneOf(draft.Nodes), draft.OneOf("2", "5"));
-            draft.Add("resources", $"id: local, {Dummy}, avoid: {{{node}: INFINITY}}");
-            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: local, node: {node}, action: monitor, rc: {code}}}");
+            draft.Add("resources", $"id: picky, {Dummy}, avoid: {{{node}: INFINITY}}");
+            draft.AddStep($"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {code}}}");
         }),
         new("a virtual machine", 16, draft =>
         {
