@@ -32,6 +32,7 @@ internal sealed class AgentHost(
 
     // A shell runs an empty file without complaint, and every action of such an agent would succeed.
     private const string CheckFile = $$"""
+        [ -e "$1" ] || [ ! -h "$1" ] || { echo "$0: $1 is a link to nothing" >&2; exit 1; }
         [ -f "$1" ] || { echo "$0: $1 {{Missing}}" >&2; exit 1; }
         [ -s "$1" ] || { echo "$0: $1 is empty" >&2; exit 1; }
         shift
