@@ -1,6 +1,15 @@
 using Ocf.Cli;
+using Ocf.Real;
 
+if (args is [DiskServer.Argument, var disk, var lockFile, var memory])
+    return DiskServer.Run(disk, lockFile, locksMemory: memory != "");
 var terminal = Terminal.OfProcess();
+if (Processors.Refusal is { } refusal)
+{
+    terminal.Error.WriteLine($"error: {refusal}");
+    return ExitCode.Unavailable;
+}
+
 if (StandInProgram.ToolOfProcess() is { } tool)
     return await new StandInProgram(terminal, Environment.GetEnvironmentVariable).RunAsync(tool, args);
 try

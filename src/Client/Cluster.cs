@@ -54,7 +54,7 @@ public sealed class Cluster : ICluster
     public ClusterTickets Tickets => field ??= new ClusterTickets(this);
 
     /// <summary>The clock of the leases of elections.</summary>
-    internal TimeProvider Time { get; init; } = TimeProvider.System;
+    internal TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>Decodes the answers; null for those of all components.</summary>
     internal Ocf.Hosting.Codec? Codec { get; init; }

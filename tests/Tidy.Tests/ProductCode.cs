@@ -21,6 +21,7 @@ internal static class ProductCode
         global using System.Threading.Tasks;
         global using Microsoft.AspNetCore.Http;
         global using ChildProcess = Ocf.Real.ChildProcess;
+        global using LeaseClock = Ocf.Real.LeaseClock;
         """;
 
     private static readonly Dictionary<SyntaxTree, SemanticModel> Models = [];

@@ -49,8 +49,8 @@ internal sealed class FileCib(string path, string self) : ICibStore
         edit(_cib);
         if (!XNode.DeepEquals(before, _cib.Ensure("configuration")))
             _cib.SetAttributeValue("epoch", _cib.GetNumber("epoch") + 1L);
-        await File.WriteAllTextAsync(path + ".new", CibXml.Format(_cib) + "\n");
-        File.Move(path + ".new", path, overwrite: true);
+        var content = System.Text.Encoding.UTF8.GetBytes(CibXml.Format(_cib) + "\n");
+        Real.TemporaryFile.Replace(path, stream => stream.Write(content));
     }
 
     private async Task<FileStream> LockAsync()

@@ -49,5 +49,8 @@ internal static class StatusOneLine
         var state = status.Details.Components.FirstOrDefault(section => section.Component == "state");
         if (state?.NumberOf(StateLimits.PercentUsed) is >= StateLimits.WarningPercent and var percent)
             yield return $"replicated state {percent}% full";
+        var manager = status.Details.Components.FirstOrDefault(section => section.Component == "manager");
+        if (manager?.NumberOf(ShortDisks.StatusName) is { } count)
+            yield return $"{Words.Count((int)count, "node")} short of disk space";
     }
 }

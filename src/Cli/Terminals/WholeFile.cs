@@ -1,3 +1,5 @@
+using Ocf.Real;
+
 namespace Ocf.Cli;
 
 /// <summary>An output file of which no reader ever sees a part, and of which a failure leaves nothing behind.</summary>
@@ -12,31 +14,11 @@ internal static class WholeFile
             if (Directory.Exists(path) || Path.EndsInDirectorySeparator(path))
                 throw new IOException("this is a folder; name a file");
             if (Path.GetDirectoryName(path) is { Length: > 0 } folder) Directory.CreateDirectory(folder);
-            Replace(path, write);
+            TemporaryFile.Replace(path, write);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
-        }
-    }
-
-    private static void Replace(string path, Action<Stream> write)
-    {
-        var unfinished = path + ".unfinished";
-        try
-        {
-            using (var stream = File.Create(unfinished))
-            {
-                if (!OperatingSystem.IsWindows() && File.Exists(path))
-                    File.SetUnixFileMode(unfinished, File.GetUnixFileMode(path));
-                write(stream);
-            }
-
-            File.Move(unfinished, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(unfinished);
         }
     }
 }

@@ -10,6 +10,7 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class Allegiance(ChangeContext context)
 {
+    private readonly EvidenceKeeper _evidence = new(context);
     private Started _started = new(0, []);
     private bool _hasHistory;
     private bool _isServing;
@@ -19,6 +20,9 @@ internal sealed class Allegiance(ChangeContext context)
 
     /// <summary>The change is written, and this incarnation only waits for its end.</summary>
     public bool IsRestarting => _ending is not null;
+
+    /// <inheritdoc cref="EvidenceKeeper.Warning"/>
+    public string Warning => _evidence.Warning;
 
     private bool MustYield =>
         context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
@@ -44,13 +48,10 @@ internal sealed class Allegiance(ChangeContext context)
                 effects.Raise(new RevisionProgress(
                     $"change {context.Revision} in the cluster file is of another history than that of "
                     + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
-                var evidence = new Evidence(peer.Cluster, context.GenerationNumber);
-                effects.Ask(new KeepEvidence(context.NextId(), evidence) { DropsRevision = true });
+                _evidence.Keep(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
                 return;
-            case EvidenceKept { Error: not "" } failed:
-                effects.Raise(new RevisionProgress(
-                    "cannot note beside the cluster file that this cluster exists, so with an empty data directory "
-                    + $"this node could found another one; set 'initial-cluster-state: existing': {failed.Error}"));
+            case EvidenceKept kept:
+                _evidence.OnKept(kept, effects);
                 return;
             case QuorumDecided decided:
                 _hasHistory |= decided.Quorate && !context.IsRemote;
@@ -67,6 +68,9 @@ internal sealed class Allegiance(ChangeContext context)
                 return;
             case ChangeTimer timer when timer.Id == _timer:
                 Yield(effects);
+                return;
+            case ChangeTimer timer:
+                _evidence.OnTimer(timer, effects);
                 return;
             default:
                 return;
@@ -87,7 +91,7 @@ internal sealed class Allegiance(ChangeContext context)
     {
         var (former, evidence) = (_started.Evidence.Cluster, new Evidence(cluster.Id, context.GenerationNumber));
         if (evidence == _started.Evidence) return;
-        effects.Ask(new KeepEvidence(context.NextId(), evidence));
+        _evidence.Keep(evidence, dropsRevision: false, effects);
         if (cluster.IsOriginal && former != 0 && former != cluster.Id)
             effects.Raise(new RevisionProgress(
                 $"this node was in cluster {ClusterIdentity.TextOf(former)}, and is now in cluster "

@@ -11,7 +11,7 @@ namespace Ocf.Changes;
 /// the other (<see cref="ChangeAttempt"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
 /// It does not receive the end of a call, so the death of a client cannot affect a change.
 /// </summary>
-internal sealed class Reconfiguration : IComponent, IDescribed
+internal sealed class Reconfiguration : IComponent, IDescribed, IReported
 {
     /// <summary>The most requests of each kind that wait at one node.</summary>
     private const int MaxWaiting = 64;
@@ -42,6 +42,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed
 
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
     public string? Obstacle => _follower.Obstacle;
+
+    public IEnumerable<string> Warnings => _allegiance.Warning == "" ? [] : [_allegiance.Warning];
 
     public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
     {

@@ -17,11 +17,12 @@ public interface IReported
 public sealed partial record StatusSection(
     [Max(255)] string Component,
     [Max(StatusSection.MaxValues)] IReadOnlyList<StatusValue> Values,
-    [Max(StatusSection.MaxWarnings, 1000)] IReadOnlyList<string> Warnings)
+    [Max(StatusSection.MaxWarnings, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings)
 {
     // A section with so many fits a frame.
     internal const int MaxValues = 500;
     internal const int MaxWarnings = 200;
+    internal const int MaxWarning = 1000;
 
     /// <summary>A number that the component tells; null if there is none of that name.</summary>
     public long? NumberOf(string name) => Values.FirstOrDefault(value => value.Name == name)?.Number;

@@ -127,6 +127,9 @@ internal sealed class FeedJournal : IDisposable
         return rest.IsEmpty;
     }
 
+    /// <summary>The folder has one writer, so the same name serves each time, and nothing piles up.</summary>
+    private string Temporary => Path.Combine(Path.GetDirectoryName(_path) ?? "", $".{Path.GetFileName(_path)}.ocf-0-0");
+
     private void Keep(FeedEntry entry)
     {
         if (_entries.Count == ChangeFeed.Capacity) _entries.Dequeue();
@@ -139,10 +142,10 @@ internal sealed class FeedJournal : IDisposable
         {
             try
             {
-                Write(appends ? _path : _path + ".new", appends ? FileMode.Append : FileMode.Create, entries);
+                Write(appends ? _path : Temporary, appends ? FileMode.Append : FileMode.Create, entries);
                 if (!appends)
                 {
-                    File.Move(_path + ".new", _path, overwrite: true);
+                    File.Move(Temporary, _path, overwrite: true);
                     FileSync.Entry(_path);
                 }
 

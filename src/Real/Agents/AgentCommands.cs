@@ -68,9 +68,8 @@ internal sealed class AgentCommands
         var present = new FileInfo(path).LinkTarget;
         if (present is null) File.CreateSymbolicLink(path, target);
         if (present is null || present == target) return;
-        File.Delete(path + ".new");
-        File.CreateSymbolicLink(path + ".new", target);
-        File.Move(path + ".new", path, overwrite: true);
+        var next = TemporaryFile.Create(path, name => File.CreateSymbolicLink(name, target));
+        File.Move(next.FullName, path, overwrite: true);
     }
 
     private string NoteBoot()

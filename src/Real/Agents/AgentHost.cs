@@ -54,10 +54,17 @@ internal sealed class AgentHost(
     public void Run(AgentInvocation call, Action<AgentRun> done) => _files.Resolve(call.Parameters, parameters =>
     {
         // "Not installed" would make a probe say that nothing runs, so only a node without the agent may say it.
-        if (parameters.Fault is not { } why) Start(call with { Parameters = parameters.All }, parameters, done);
+        if (parameters.Fault is not { } why) Begin(call with { Parameters = parameters.All }, parameters, done);
         else if (File.Exists(PathOf(call.Agent))) done(new(AgentOutcome.CouldNotRun, 0, why, "", TimeSpan.Zero));
         else done(NotInstalled(PathOf(call.Agent)));
     });
+
+    /// <summary>A new control group waits for a lock of the kernel, which the node's thread must not.</summary>
+    private void Begin(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
+    {
+        if (call.Process.HasCgroup) ThreadPool.QueueUserWorkItem(_ => Start(call, parameters, done));
+        else Start(call, parameters, done);
+    }
 
     private void Start(AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
     {

@@ -104,7 +104,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     private async Task ReloadAsync(int component, AgentCall call, Resource former)
     {
-        if (await CanReloadAsync(former, call.Definition)) Run(component, call);
+        if (await Task.Run(() => CanReloadAsync(former, call.Definition))) Run(component, call);
         else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, ""));
     }
 

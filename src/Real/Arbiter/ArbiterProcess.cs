@@ -9,7 +9,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
 {
     public const string UsualDirectory = "/var/lib/ocf-arbiter";
 
-    public TimeProvider Time { get; init; } = TimeProvider.System;
+    public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>Reads the key in an arbiter's directory, or makes the first one.</summary>
     public static TlsIdentity IdentityIn(string directory)

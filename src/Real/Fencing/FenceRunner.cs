@@ -34,7 +34,7 @@ internal sealed class FenceRunner(
     private readonly ParameterFiles _files = new();
 
     // Both by their path. A former watchdog is stopped once its successor runs, and an added node may bring a pill.
-    private readonly ConcurrentDictionary<string, HardwareWatchdog> _watchdogs = [];
+    private readonly ConcurrentDictionary<string, WatchdogThread> _watchdogs = [];
     private readonly ConcurrentDictionary<string, PoisonPill> _pills = [];
 
     public delegate void Answer(int component, PowerReply reply);
@@ -44,6 +44,9 @@ internal sealed class FenceRunner(
 
     /// <summary>Where fence agents are installed.</summary>
     public string Folder { get; init; } = DefaultFolder;
+
+    /// <summary>Null if this process opens the disk of a poison pill for each request.</summary>
+    public SharedDisks? Disks { get; init; }
 
     public FenceMetaData MetaData { get; init; } = new(children);
 
@@ -71,7 +74,7 @@ internal sealed class FenceRunner(
         {
             var pill = _pills.GetOrAdd(
                 ParameterOf(device, SharedDisk) ?? "",
-                disk => new PoisonPill(new SentenceFile(disk, configuration.Name, self)));
+                disk => new PoisonPill(() => new(disk, configuration.Name, self, Disks?.Add(disk, false))));
             _ = pill.AskAsync(call).ContinueWith(
                 asked => answer(component, asked.Result), TaskContinuationOptions.ExecuteSynchronously);
             return;
@@ -79,9 +82,7 @@ internal sealed class FenceRunner(
 
         if (device.IsWatchdog)
         {
-            var watchdog = _watchdogs.GetOrAdd(
-                FileOf(device), _ => new HardwareWatchdog(Libc.Control, HardwareWatchdog.UsualAttributes));
-            answer(component, watchdog.Do(call, FileOf(device)));
+            _watchdogs.GetOrAdd(FileOf(device), WatchdogThread.Of).Ask(call, reply => answer(component, reply));
             return;
         }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ocf.Hosting;
 
 namespace Ocf.Real;
@@ -5,11 +6,13 @@ namespace Ocf.Real;
 /// <summary>
 /// Asks a disk that the nodes share. A disk may be silent for ever, so nobody waits for it longer than the call allows.
 /// </summary>
-internal sealed class PoisonPill(SentenceFile disk)
+/// <param name="open">Each request that is under way has an opening of the disk to itself.</param>
+internal sealed class PoisonPill(Func<SentenceFile> open)
 {
     /// <summary>Requests that the disk has yet to end; while there are more, none is made.</summary>
     private const int MaxUnderWay = 8;
 
+    private readonly ConcurrentStack<SentenceFile> _idle = [];
     private int _underWay;
 
     public async Task<PowerReply> AskAsync(PowerCall call)
@@ -22,7 +25,10 @@ internal sealed class PoisonPill(SentenceFile disk)
 
         try
         {
-            return await Task.Run(() => Do(call)).WaitAsync(call.Timeout).ConfigureAwait(false);
+            // A disk may hang, so it gets no thread of the pool.
+            var request = Task.Factory.StartNew(
+                () => Do(call), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            return await request.WaitAsync(call.Timeout).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
@@ -32,6 +38,7 @@ internal sealed class PoisonPill(SentenceFile disk)
 
     private PowerReply Do(PowerCall call)
     {
+        var disk = _idle.TryPop(out var idle) ? idle : open();
         try
         {
             if (call.Action == PowerAction.Condemn)
@@ -45,6 +52,7 @@ internal sealed class PoisonPill(SentenceFile disk)
         }
         finally
         {
+            _idle.Push(disk);
             Interlocked.Decrement(ref _underWay);
         }
     }

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Text;
-using Microsoft.Win32.SafeHandles;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -13,7 +12,8 @@ namespace Ocf.Real;
 /// </summary>
 /// <remarks>Block: magic 8, life 8, length of the cluster's name 4, that name, crc 4. Little endian.</remarks>
 /// <param name="self">The node that writes.</param>
-internal sealed class SentenceFile(string path, string cluster, NodeId self)
+/// <param name="disk">Null to open the path for each request.</param>
+internal sealed class SentenceFile(string path, string cluster, NodeId self, ISharedDisk? disk = null)
 {
     /// <summary>A multiple of the sectors of every disk, so that a block is written as a whole or not at all.</summary>
     public const int BlockLength = DirectFile.BlockLength;
@@ -28,33 +28,31 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
 
     /// <param name="life">Registers as the reader of this disk, unless it is zero.</param>
     /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
-    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong life)
+    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong life) => DirectFile.Use(path, disk, file =>
     {
-        using var file = DirectFile.Open(path, mayCache: true);
         var (present, sentence) = Read(file, node);
         if (life > 0 && present != life) Write(file, node, 0, life);
         return (life > 0 ? life : present, sentence);
-    }
+    });
 
     /// <param name="life">Zero for the life that the node has said itself.</param>
     /// <returns>The life of that node which has registered; zero for none.</returns>
-    public ulong Condemn(NodeId node, ulong life)
+    public ulong Condemn(NodeId node, ulong life) => DirectFile.Use(path, disk, file =>
     {
-        using var file = DirectFile.Open(path, mayCache: true);
         var (present, sentence) = Read(file, node);
         if (life == 0) life = present;
         if (sentence < life) Write(file, node, 1 + self.Index, life);
         return present;
-    }
+    });
 
     /// <returns>The life that the node has written itself, and the last one that some node wants to end.</returns>
-    private (ulong Present, ulong Sentence) Read(SafeFileHandle file, NodeId node)
+    private (ulong Present, ulong Sentence) Read(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(Blocks);
         var content = buffer.Bytes;
         // A file system in use has something else in its first block, though its later ones may be empty.
-        LifeIn(content[..RandomAccess.Read(file, content[..BlockLength], 0)]);
-        var length = RandomAccess.Read(file, content, PlaceOf(node, 0));
+        LifeIn(content[..file.Read(content[..BlockLength], 0)]);
+        var length = file.Read(content, PlaceOf(node, 0));
         var sentence = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
             sentence = Math.Max(sentence, LifeIn(content[at..Math.Min(length, at + BlockLength)]));
@@ -74,7 +72,7 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
         return BinaryPrimitives.ReadUInt64LittleEndian(block[8..]);
     }
 
-    private void Write(SafeFileHandle file, NodeId node, int block, ulong life)
+    private void Write(ISharedDisk file, NodeId node, int block, ulong life)
     {
         using var buffer = new AlignedBlocks(1);
         var content = buffer.Bytes;
@@ -85,7 +83,7 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
         BinaryPrimitives.WriteInt32LittleEndian(content[16..], _name.Length);
         _name.CopyTo(content[NameAt..]);
         BinaryPrimitives.WriteUInt32LittleEndian(content[end..], Crc32.HashToUInt32(content[..end]));
-        RandomAccess.Write(file, content, PlaceOf(node, block));
+        file.Write(content, PlaceOf(node, block));
     }
 
     private static long PlaceOf(NodeId node, int block) => (long)(node.Index * Blocks + block) * BlockLength;

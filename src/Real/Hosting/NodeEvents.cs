@@ -159,6 +159,12 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case LeaveHeldUp held:
                 log.Notice("leave", $"this node {held.Text}");
                 break;
+            case DiskJudged { Warning: "" }:
+                log.Notice("store", "the data directory has space again");
+                break;
+            case DiskJudged judged:
+                log.Warning("store", $"this node {judged.Warning}");
+                break;
             case LockObeyed:
                 log.Notice("leave", "this node is locked and leaves; 'ocf node unlock' on a member lets it return");
                 break;

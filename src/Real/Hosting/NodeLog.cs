@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using System.Threading.Channels;
 
 namespace Ocf.Real;
 
@@ -14,7 +13,8 @@ public enum LogFormat
 
 /// <summary>
 /// One line for each event that an administrator must know of. The node's thread only drops a line in a queue: a log
-/// on a stalled terminal must not make a node look dead. When the queue is full, lines are dropped and counted.
+/// on a stalled terminal must not make a node look dead, nor hold a thread of the pool. When the queue is full, lines
+/// are dropped and counted.
 /// </summary>
 internal sealed class NodeLog : IDisposable
 {
@@ -25,13 +25,13 @@ internal sealed class NodeLog : IDisposable
         Environment.GetEnvironmentVariable("JOURNAL_STREAM")?.Split(':') is [_, var inode]
         && new FileInfo("/proc/self/fd/2").LinkTarget == $"socket:[{inode}]";
 
-    private readonly Channel<Line> _lines =
-        Channel.CreateBounded<Line>(new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
-
+    private readonly Queue<Line> _lines = new();
+    private readonly SystemGate _gate = new();
     private readonly Stream _target;
     private readonly LogFormat _format;
     private readonly string _node;
-    private readonly Task _writing;
+    private readonly Thread _writing;
+    private bool _isClosed;
     private long _dropped;
 
     public NodeLog(Stream target, LogFormat format, string node)
@@ -39,7 +39,8 @@ internal sealed class NodeLog : IDisposable
         _target = target;
         _format = format;
         _node = node;
-        _writing = Task.Run(WriteAllAsync);
+        _writing = new Thread(WriteAll) { Name = "log", IsBackground = true };
+        _writing.Start();
     }
 
     public void Notice(string kind, string text, LogFact? fact = null) => Add("notice", kind, text, fact);
@@ -51,40 +52,54 @@ internal sealed class NodeLog : IDisposable
     /// <summary>Writes what waits, but does not wait for a reader that is gone.</summary>
     public void Dispose()
     {
-        _lines.Writer.TryComplete();
-        _writing.Wait(TimeSpan.FromSeconds(1));
+        using (_gate.Hold())
+        {
+            _isClosed = true;
+            _gate.Pulse();
+        }
+
+        _writing.Join(TimeSpan.FromSeconds(1));
     }
 
     private void Add(string level, string kind, string text, LogFact? fact)
     {
-        if (!_lines.Writer.TryWrite(new Line(DateTimeOffset.UtcNow, level, kind, text, fact)))
-            Interlocked.Increment(ref _dropped);
+        using var hold = _gate.Hold();
+        if (_isClosed) return;
+        if (_lines.Count >= MaxWaiting) _dropped++;
+        else _lines.Enqueue(new Line(DateTimeOffset.UtcNow, level, kind, text, fact));
+        _gate.Pulse();
     }
 
-    private async Task WriteAllAsync()
+    private void WriteAll()
     {
-        await foreach (var line in _lines.Reader.ReadAllAsync().ConfigureAwait(false))
+        while (true)
         {
-            var dropped = Interlocked.Exchange(ref _dropped, 0);
-            if (dropped > 0)
-                await WriteAsync(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null })
-                    .ConfigureAwait(false);
-            await WriteAsync(line).ConfigureAwait(false);
+            Line line;
+            long dropped;
+            using (_gate.Hold())
+            {
+                while (_lines.Count == 0 && !_isClosed) _gate.Wait(Timeout.Infinite);
+                if (!_lines.TryDequeue(out line)) return;
+                (dropped, _dropped) = (_dropped, 0);
+            }
+
+            if (dropped > 0) Write(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null });
+            Write(line);
         }
     }
 
-    private async Task WriteAsync(Line line)
+    private void Write(Line line)
     {
         try
         {
             var bytes = _format == LogFormat.Json ? Json(line) : Text(line);
             if (IsJournal) bytes = [.. PriorityOf(line), .. bytes];
-            await _target.WriteAsync(bytes).ConfigureAwait(false);
-            await _target.FlushAsync().ConfigureAwait(false);
+            _target.Write(bytes);
+            _target.Flush();
         }
-        catch (IOException)
+        catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            // The log has no reader any more; the node goes on.
+            // The log has no reader any more, or no space; the node goes on.
         }
     }
 

@@ -4,11 +4,15 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The node's monotonic clock, which began when the process did, and its timers. Used by the node's own thread only.
+/// The node's clock (<see cref="LeaseClock"/>), which began when the process did, and its timers. Used by the node's
+/// own thread only.
 /// </summary>
 public sealed class RealClock : IClock
 {
     private const int FewTimers = 1024;
+
+    /// <summary>A wait counts the slewed time and no suspension, so a long one could end late.</summary>
+    private const int MaxWaitMilliseconds = 1000;
 
     private readonly TimeProvider _time;
     private readonly long _began;
@@ -17,7 +21,7 @@ public sealed class RealClock : IClock
     private int _sweepAt = FewTimers;
 
     public RealClock()
-        : this(TimeProvider.System)
+        : this(LeaseClock.OfMachine)
     {
     }
 
@@ -44,7 +48,8 @@ public sealed class RealClock : IClock
         if (!_timers.TryPeek(out _, out var next)) return Timeout.Infinite;
         var left = next.Due - Now.Ticks;
         if (left <= 0) return 0;
-        return (int)Math.Min(60_000, (left + TimeSpan.TicksPerMillisecond - 1) / TimeSpan.TicksPerMillisecond);
+        var milliseconds = (left + TimeSpan.TicksPerMillisecond - 1) / TimeSpan.TicksPerMillisecond;
+        return (int)Math.Min(MaxWaitMilliseconds, milliseconds);
     }
 
     /// <summary>

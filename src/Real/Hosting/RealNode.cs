@@ -35,7 +35,10 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     public HostNames Hosts { get; init; } = new(null);
 
     /// <summary>The clock of its alarms and of its network.</summary>
-    public TimeProvider Time { get; init; } = TimeProvider.System;
+    public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
+
+    /// <summary>The program of <see cref="DiskProcess"/>; null if this process uses shared disks itself.</summary>
+    public string? DiskProgram { get; init; }
 
     /// <inheritdoc cref="NodeHost.Evidence"/>
     public Evidence Evidence { get; init; }
@@ -63,6 +66,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly NodeHost _host;
     private readonly ChildRunner _children;
     private readonly FileDisk _disk;
+    private readonly SpaceWatch _space;
+    private readonly SharedDisks? _sharedDisks;
     private readonly AgentCommands _commands;
     private readonly AgentRunner _agents;
     private readonly FenceRunner _power;
@@ -92,12 +97,15 @@ internal sealed class RealNode : IClusterFile, IDisposable
         Migration = new StoreMigration(configuration, self);
         _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable, Migration);
         Pump.TurnEnded += _disk.Submit;
+        _space = new SpaceWatch(Reserve, Pump.PostCommand);
+        _sharedDisks = place.DiskProgram is { } program ? new SharedDisks(program, place.DataDirectory) : null;
+        using var loan = Reserve.Lend();
         var notes = new ChildNotes(place.DataDirectory);
         EndedLeftovers = notes.EndLeft();
         _children = new ChildRunner(place.AdoptsOrphans, notes);
         _power = new FenceRunner(self, configuration, _children, Pump.PostReply)
         {
-            Folder = place.FenceAgentFolder,
+            Folder = place.FenceAgentFolder, Disks = _sharedDisks,
         };
         _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name);
         var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
@@ -115,7 +123,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply)
         {
-            Time = place.Time, Hosts = place.Hosts,
+            Time = place.Time, Hosts = place.Hosts, Disks = _sharedDisks,
         };
         _host = CreateHost(place);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
@@ -161,6 +169,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     public ParameterValidator Parameters { get; }
 
+    public StoreReserve Reserve => _disk.Reserve;
+
     public int TornBytes => _disk.TornBytes;
 
     public StoreMigration Migration { get; }
@@ -182,6 +192,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
             Pump.PostCommand(new HistoryWanted());
         Network.Start(Pump.Poller);
         _carrier.Start();
+        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(DiskMeasured)))) _space.Start();
     }
 
     /// <summary>
@@ -277,6 +288,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _children.Dispose();
         _agents.Processes?.Dispose();
         _power.Dispose();
+        _sharedDisks?.Dispose();
+        _space.Dispose();
         _disk.Dispose();
     }
 

@@ -77,6 +77,7 @@ internal sealed class ClusterFilePort(
     public void Keep(NextConfiguration next)
     {
         var (number, text) = next.Agreed;
+        using var loan = node.Reserve.Lend();
         if (files.SaveIfForked(number, next.File) is { } saved)
             log.Warning("config", $"change {number} replaces changes that only this node had; its file is in {saved}");
         if (files.Write(number, text, next.File) is { } why)
@@ -151,8 +152,7 @@ internal sealed class ClusterFilePort(
         switch (call)
         {
             case KeepEvidence evidence:
-                if (evidence.DropsRevision) log.Notice("config", $"that file is in {files.DropRevision(Running.File)}");
-                new RevisionFile(options.ConfigPath).Write(evidence.Evidence);
+                Keep(evidence);
                 if (!evidence.DropsRevision) return new EvidenceKept(call.Id);
                 _isStopped = true;
                 RestartDue?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
@@ -169,12 +169,20 @@ internal sealed class ClusterFilePort(
                 Install(file, install.Next);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
-                hosts.Save(restart.Next);
+                using (node.Reserve.Lend()) hosts.Save(restart.Next);
                 RestartDue?.Invoke(new NextConfiguration(file.Bytes, restart.Next.Agreed) { Fallback = Running.File });
                 return null;
             default:
                 throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}");
         }
+    }
+
+    private void Keep(KeepEvidence call)
+    {
+        using var loan = node.Reserve.Lend();
+        var copy = call.DropsRevision ? files.DropRevision(Running.File) : null;
+        new RevisionFile(options.ConfigPath).Write(call.Evidence);
+        if (copy is not null) log.Notice("config", $"that file is in {copy}");
     }
 
     private void Install(Parsed file, ClusterConfiguration next)
@@ -184,6 +192,7 @@ internal sealed class ClusterFilePort(
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
+            using var loan = node.Reserve.Lend();
             hosts.Save(next);
             Keep(kept);
         }

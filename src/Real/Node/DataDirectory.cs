@@ -6,6 +6,8 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {
+    private static readonly Dictionary<string, DataDirectory> Kept = [];
+
     private readonly FileStream _lock;
 
     /// <param name="owner">What runs in it, for error messages.</param>
@@ -28,8 +30,9 @@ internal sealed class DataDirectory : IDisposable
 
         try
         {
-            _lock.SetLength(0);
+            // In place, because a full disk would not give the block back.
             _lock.Write(System.Text.Encoding.ASCII.GetBytes($"{Environment.ProcessId}\n"));
+            _lock.SetLength(_lock.Position);
             _lock.Flush();
         }
         catch (IOException fault)
@@ -42,6 +45,15 @@ internal sealed class DataDirectory : IDisposable
     public string Location { get; }
 
     public static string UsualOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
+
+    /// <summary>
+    /// Locks it until the process ends. A thread that hangs in a write may outlast every incarnation, and the kernel
+    /// drops the lock only after the last thread.
+    /// </summary>
+    public static DataDirectory Keep(string path)
+    {
+        lock (Kept) return Kept.TryGetValue(path, out var kept) ? kept : Kept[path] = new DataDirectory(path);
+    }
 
     public void Dispose() => _lock.Dispose();
 

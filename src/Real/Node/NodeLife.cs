@@ -8,7 +8,11 @@ namespace Ocf.Real;
 /// <summary>How a life of a node ended.</summary>
 /// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
 /// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
-internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0);
+internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
+{
+    /// <summary>The next life waits until this reserve is back; null if it begins at once.</summary>
+    public StoreReserve? Awaited { get; init; }
+}
 
 /// <param name="File">The content of the cluster file.</param>
 internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
@@ -21,6 +25,9 @@ internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 internal sealed class NodeLife(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
 {
+    /// <summary>For a write of the cluster file that is under way when the life ends.</summary>
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(10);
+
     // Null: the next life has the configuration that this one has at its end.
     private readonly TaskCompletionSource<LifeEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Departing? _departure;
@@ -41,7 +48,7 @@ internal sealed class NodeLife(
         if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
         var name = configuration.NameOf(self);
         var key = options.LoadKey(settings, configuration);
-        using var data = new DataDirectory(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
+        var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
         if (agreed is null && files.ReadInsteadOf(file) is { } kept)
             return new LifeEnd(0, kept with { Fallback = file });
@@ -87,10 +94,19 @@ internal sealed class NodeLife(
         TellFaults(node, log);
         var said = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
-        await port.StopAsync().ConfigureAwait(false);
-        var end = said ?? new LifeEnd(0, port.Running, _refusedUpTo);
+        var end = await StopFilesAsync(said, port, log).ConfigureAwait(false);
         if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
-        return end;
+        return end with { Awaited = _departure is { AwaitsSpace: true } ? node.Reserve : null };
+    }
+
+    /// <summary>A write that hangs could land in the files of the next life, so the process ends instead.</summary>
+    private async Task<LifeEnd> StopFilesAsync(LifeEnd? said, ClusterFilePort port, NodeLog log)
+    {
+        var stopped = port.StopAsync();
+        await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (stopped.IsCompleted) return said ?? new LifeEnd(0, port.Running, _refusedUpTo);
+        log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
+        return said is { Next: null } last ? last : new LifeEnd(NodeExitCode.Store, null);
     }
 
     private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
@@ -103,6 +119,7 @@ internal sealed class NodeLife(
             Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
             Evidence = new RevisionFile(options.ConfigPath).Evidence,
             RefusedUpTo = RefusedUpTo,
+            DiskProgram = DiskProcess.Program,
         };
 
     private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>

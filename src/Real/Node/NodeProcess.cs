@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 
 namespace Ocf.Real;
 
@@ -8,6 +9,12 @@ namespace Ocf.Real;
 /// </summary>
 public static class NodeProcess
 {
+    /// <summary>
+    /// A file that hangs holds a thread of the pool, which also runs timers and sockets. Below this number the pool
+    /// adds a thread at once, and above it only two in a second.
+    /// </summary>
+    private const int ReadyThreads = 16;
+
     /// <summary>Runs until the node has left the cluster, or cannot go on. Returns the exit code.</summary>
     /// <param name="read">Reads a cluster file: its bytes, and its name as remarks shall say it.</param>
     /// <param name="log">Standard error.</param>
@@ -17,18 +24,18 @@ public static class NodeProcess
         Scheduling.Disabled = !options.Realtime;
         options = options.WithFullPaths();
         using var early = new NodeLog(log, options.LogFormat, options.Node ?? "-");
+        if (Processors.Refusal is { } refusal)
+        {
+            early.Error("start", refusal);
+            return NodeExitCode.BadConfiguration;
+        }
+
         using var signals = new StopSignals();
-        DescriptorLimit.Raise();
-        Accounts.SpareHomeLookup();
-        if (options.Realtime && MemoryLock.Lock() is { } why)
-            early.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
+        Prepare(options, early);
         try
         {
-            var file = ReadFile(options.ConfigPath);
-            var agreed = default(AgreedText);
-            var last = default(byte[]);
-            var refusedUpTo = 0UL;
-            var hasRun = false;
+            var (file, refusedUpTo, hasRun) = (ReadFile(options.ConfigPath), 0UL, false);
+            var (agreed, last) = (default(AgreedText), default(byte[]));
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
@@ -46,6 +53,8 @@ public static class NodeProcess
                     var end = await life.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
                     hasRun |= life.HasStarted;
                     if (end.Next is not { } next) return end.Code;
+                    if (end.Awaited is { } reserve && !await AwaitSpaceAsync(reserve, signals.Asked, early))
+                        return NodeExitCode.Left;
                     (file, agreed, last, refusedUpTo) = (next.File, next.Agreed, next.Fallback, end.RefusedUpTo);
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
@@ -69,8 +78,27 @@ public static class NodeProcess
         }
     }
 
+    private static void Prepare(NodeProcessOptions options, NodeLog log)
+    {
+        ThreadPool.GetMinThreads(out var workers, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, ReadyThreads), ports);
+        DescriptorLimit.Raise();
+        Accounts.SpareHomeLookup();
+        if (options.Realtime && MemoryLock.Lock() is { } why)
+            log.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
+    }
+
     private static IEnumerable<string> AddressesOf(NodeSettings settings) =>
         (settings.Cluster?.Nodes ?? []).SelectMany(node => node.Addresses);
+
+    /// <returns>False if the process is asked to stop meanwhile.</returns>
+    private static async Task<bool> AwaitSpaceAsync(StoreReserve reserve, Task stop, NodeLog log)
+    {
+        log.Warning("store", "this node has left, and joins again when its data directory has space");
+        do await Task.WhenAny(stop, Task.Delay(DiskMeasured.Interval)).ConfigureAwait(false);
+        while (!stop.IsCompleted && reserve.Measure() is { AllowsReturn: false });
+        return !stop.IsCompleted;
+    }
 
     private static byte[] ReadFile(string path)
     {

@@ -3,9 +3,16 @@ using System.Text;
 
 namespace Ocf.Real;
 
-/// <summary>Tells systemd how the service stands (sd_notify(3)), where it runs one.</summary>
+/// <summary>
+/// Tells systemd how the service stands (sd_notify(3)), where it runs one. No caller waits: the socket of a manager
+/// that reloads is soon full, and a stop would not begin.
+/// </summary>
 internal static class SystemdNotifier
 {
+    private const int TimeoutMilliseconds = 90_000;
+
+    private static readonly TaskFactory InTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+
     public static void Ready(string status) => Send($"READY=1\nSTATUS={status}");
 
     public static void Waiting(string status) => Send($"STATUS={status}");
@@ -14,17 +21,21 @@ internal static class SystemdNotifier
 
     private static void Send(string state)
     {
-        var path = Environment.GetEnvironmentVariable("NOTIFY_SOCKET");
-        if (string.IsNullOrEmpty(path)) return;
+        if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 } path)
+            _ = InTurn.StartNew(() => Send(path, state));
+    }
 
-        // A leading @ stands for the null byte of an abstract address.
-        var endPoint = new UnixDomainSocketEndPoint(path[0] == '@' ? "\0" + path[1..] : path);
+    private static void Send(string path, string state)
+    {
         try
         {
+            // A leading @ stands for the null byte of an abstract address.
+            var endPoint = new UnixDomainSocketEndPoint(path[0] == '@' ? "\0" + path[1..] : path);
             using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+            socket.SendTimeout = TimeoutMilliseconds;
             socket.SendTo(Encoding.UTF8.GetBytes(state), endPoint);
         }
-        catch (SocketException)
+        catch (Exception fault) when (fault is SocketException or ArgumentException)
         {
             // The process that started this one does not listen; that is no reason not to run.
         }

@@ -3,33 +3,103 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Ocf.Real;
 
+/// <summary>A disk or file that several machines share. It takes one request at a time, and each may hang.</summary>
+internal interface ISharedDisk : IDisposable
+{
+    /// <summary>Begins an exchange with whatever the path names now.</summary>
+    /// <returns>Its length.</returns>
+    long Open();
+
+    /// <returns>Fewer bytes only at the end of the disk.</returns>
+    int Read(Span<byte> blocks, long at);
+
+    void Write(ReadOnlySpan<byte> blocks, long at);
+}
+
 /// <summary>
-/// A disk or file that several machines share. It is opened with O_DIRECT, because the page cache would hide what the
-/// others write, and with O_SYNC.
+/// A shared disk that this process reads and writes itself. It is opened with O_DIRECT, because the page cache would
+/// hide what the others write, and with O_SYNC.
 /// </summary>
-internal static class DirectFile
+/// <remarks>
+/// It stays open, because udev probes a device after each close. It is opened anew after an error and when its path
+/// names something else, so a device that returns after a failure works again.
+/// </remarks>
+internal sealed class DirectFile(string path) : ISharedDisk
 {
     /// <summary>A multiple of the sector size of every disk.</summary>
     public const int BlockLength = 4096;
 
-    private const int ReadAndWrite = 2;
     private const int Synchronous = 0x101000;
     private const int InvalidArgument = 22;
 
     private static readonly int Direct = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x4000 : 0x10000;
 
-    /// <param name="mayCache">Accepts a file system without O_DIRECT, which is right on a single machine.</param>
-    public static SafeFileHandle Open(string path, bool mayCache = false)
+    private SafeFileHandle? _file;
+    private (ulong Device, ulong Inode)? _identity;
+
+    private SafeFileHandle Handle => _file ?? throw new IOException($"{path} is closed after an error");
+
+    /// <summary>Runs one exchange.</summary>
+    /// <param name="kept">Null to open the disk for this exchange alone.</param>
+    public static T Use<T>(string path, ISharedDisk? kept, Func<ISharedDisk, T> exchange)
     {
-        const int flags = ReadAndWrite | Synchronous | Libc.CloseOnExec;
-        var descriptor = Libc.Open(path, flags | Direct);
-        if (descriptor < 0 && Marshal.GetLastPInvokeError() == InvalidArgument)
-            descriptor = mayCache
-                ? Libc.Open(path, flags)
-                : throw new IOException($"{path} has no direct I/O (O_DIRECT); use a block device");
+        using var once = new DirectFile(path);
+        (kept ?? once).Open();
+        return exchange(kept ?? once);
+    }
+
+    public long Open()
+    {
+        var identity = Libc.IdentityOf(path);
+        if (identity is null || identity != _identity) Dispose();
+        (_file, _identity) = (_file ?? OpenAnew(), identity);
+        return Libc.Seek(_file, 0, SeekOrigin.End);
+    }
+
+    public int Read(Span<byte> blocks, long at)
+    {
+        try
+        {
+            var length = RandomAccess.Read(Handle, blocks, at);
+            // This is all that a block device shows of its removal.
+            if (length == 0 && at == 0 && Libc.IsBlockDevice(path)) throw new IOException($"{path} is gone");
+            return length;
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    public void Write(ReadOnlySpan<byte> blocks, long at)
+    {
+        try
+        {
+            RandomAccess.Write(Handle, blocks, at);
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>A later <see cref="Open"/> opens it again.</summary>
+    public void Dispose()
+    {
+        _file?.Dispose();
+        _file = null;
+    }
+
+    private SafeFileHandle OpenAnew()
+    {
+        var descriptor = Libc.Open(path, Libc.ReadAndWrite | Synchronous | Libc.CloseOnExec | Direct);
         return descriptor >= 0
             ? new SafeFileHandle(descriptor, ownsHandle: true)
-            : throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
+            : throw new IOException(Marshal.GetLastPInvokeError() == InvalidArgument
+                ? $"{path} has no direct I/O (O_DIRECT); use a block device"
+                : $"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 }
 

@@ -17,7 +17,7 @@ internal static class DurableFile
     /// <summary>Makes a file that only its owner can read. Replaces none, and leaves none if it fails.</summary>
     public static void Create(string path, ReadOnlySpan<byte> content)
     {
-        WriteNew(path, content, like: null);
+        using (var file = OpenNew(path)) Fill(file, content, like: null, ahead: 0);
         OrUndo(() => SyncEntry(path), () => File.Delete(path));
     }
 
@@ -25,11 +25,22 @@ internal static class DurableFile
     /// After a crash or an exception the file has the old or the new content. Its mode stays, and so do owner and group
     /// as far as this user may give them.
     /// </summary>
-    public static void Replace(string path, ReadOnlySpan<byte> content)
+    /// <param name="ahead">Bytes that are allocated after the content, for later appends.</param>
+    /// <exception cref="NoSpaceException">Nothing has changed.</exception>
+    public static void Replace(string path, ReadOnlySpan<byte> content, long ahead = 0)
     {
-        var next = path + ".new";
-        File.Delete(next);
-        WriteNew(next, content, File.Exists(path) ? path : null);
+        string next;
+        try
+        {
+            using var file = TemporaryFile.Create(path, OpenNew);
+            next = file.Name;
+            Fill(file, content, File.Exists(path) ? path : null, ahead);
+        }
+        catch (IOException fault) when (Libc.IsNoSpace(fault.HResult))
+        {
+            throw new NoSpaceException($"{path}: {Marshal.GetPInvokeErrorMessage(fault.HResult)}");
+        }
+
         OrUndo(() => Check(Libc.Rename(next, path), path, "rename"), () => File.Delete(next));
         SyncEntry(path);
     }
@@ -88,18 +99,26 @@ internal static class DurableFile
         Check(Libc.Close(descriptor), directory, "close");
     }
 
-    private static void WriteNew(string path, ReadOnlySpan<byte> content, string? like)
+    private static FileStream OpenNew(string path)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
-        using var file = new FileStream(path, new FileStreamOptions
+        return new FileStream(path, new FileStreamOptions
         {
             Mode = FileMode.CreateNew,
             Access = FileAccess.Write,
             BufferSize = 0,
             UnixCreateMode = OwnerOnly,
         });
+    }
+
+    private static void Fill(FileStream file, ReadOnlySpan<byte> content, string? like, long ahead)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        var path = file.Name;
         try
         {
+            if (ahead > 0 && !FileSpace.TryAllocate(file.SafeFileHandle, path, 0, content.Length + ahead))
+                throw new NoSpaceException($"{path}: No space left on device");
             if (like is not null)
             {
                 CopyOwner(like, (int)file.SafeFileHandle.DangerousGetHandle());
@@ -135,8 +154,8 @@ internal static class DurableFile
     private static void Check(int result, string path, string call)
     {
         if (result >= 0) return;
-        var reason = Marshal.GetLastPInvokeErrorMessage();
-        throw new IOException($"{path}: {call}: {reason}");
+        var error = Marshal.GetLastPInvokeError();
+        throw new IOException($"{path}: {call}: {Marshal.GetPInvokeErrorMessage(error)}", error);
     }
 
     private static void OrUndo(Action step, Action undo)

@@ -10,6 +10,8 @@ internal static partial class Libc
     public const int Stop = 19;
     public const int Continue = 18;
     public const int ReadOnly = 0;
+    public const int ReadAndWrite = 2;
+    public const int Exists = 17;
     public const int CloseOnExec = 0x80000;
     public const int NonBlocking = 0x800;
     public const int TryAgain = 11;
@@ -55,14 +57,56 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Describe(int folder, string path, int flags, uint wanted, Span<uint> status);
 
-    /// <summary>By statx, whose structure is the same on all processors; null if that fails.</summary>
-    public static (uint User, uint Group)? OwnerOf(string path)
+    /// <summary>By statx, whose structure is the same on all processors.</summary>
+    private static bool TryDescribe(string path, Span<uint> status)
     {
         const int workingFolder = -100;
-        const uint userAndGroup = 0x18;
-        Span<uint> status = stackalloc uint[64];
-        return Describe(workingFolder, path, 0, userAndGroup, status) < 0 ? null : (status[5], status[6]);
+        const uint basics = 0x7ff;
+        return Describe(workingFolder, path, 0, basics, status) == 0;
     }
+
+    /// <summary>Null if it cannot be read.</summary>
+    public static (uint User, uint Group)? OwnerOf(string path)
+    {
+        Span<uint> status = stackalloc uint[64];
+        return TryDescribe(path, status) ? (status[5], status[6]) : null;
+    }
+
+    /// <summary>What tells a file from one that has taken its name; null if there is none.</summary>
+    public static (ulong Device, ulong Inode)? IdentityOf(string path)
+    {
+        Span<uint> status = stackalloc uint[64];
+        var wide = MemoryMarshal.Cast<uint, ulong>(status);
+        return TryDescribe(path, status) ? (wide[17], wide[4]) : null;
+    }
+
+    public static bool IsBlockDevice(string path)
+    {
+        Span<uint> status = stackalloc uint[64];
+        return TryDescribe(path, status) && (status[7] & 0xf000) == 0x6000;
+    }
+
+    /// <summary>Also those beyond its end; zero if there is no such file.</summary>
+    public static long AllocatedBytesOf(string path)
+    {
+        Span<uint> status = stackalloc uint[64];
+        return TryDescribe(path, status) ? MemoryMarshal.Cast<uint, long>(status)[6] * 512 : 0;
+    }
+
+    /// <summary>ENOSPC or EDQUOT.</summary>
+    public static bool IsNoSpace(int error) => error is 28 or 122;
+
+    /// <summary>F_OFD_SETLK: the lock ends with the last descriptor of this opening of the file.</summary>
+    public static bool TryLockByte(int descriptor, long at) => LockRange(descriptor, 37, [1, at, 1, 0]) == 0;
+
+    [LibraryImport("libc", EntryPoint = "fcntl")]
+    private static partial int LockRange(int descriptor, int command, ReadOnlySpan<long> range);
+
+    /// <summary>PR_SET_NAME. That of the first thread is what <c>ps</c> shows of the process.</summary>
+    public static void NameThread(string name) => _ = SetName(15, name);
+
+    [LibraryImport("libc", EntryPoint = "prctl", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int SetName(int option, string name);
 
     [LibraryImport("libc", EntryPoint = "pipe2", SetLastError = true)]
     public static partial int Pipe(Span<int> ends, int flags);

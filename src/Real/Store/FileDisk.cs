@@ -60,6 +60,8 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <summary>Bytes of a write that the last crash had torn; nothing had been promised on it.</summary>
     public int TornBytes => _files.TornBytes;
 
+    internal StoreReserve Reserve => _files.Reserve;
+
     internal SyncLatency Latency { get; } = new();
 
     public void Write(long sequence, Record record)

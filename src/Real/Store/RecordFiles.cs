@@ -12,6 +12,7 @@ namespace Ocf.Real;
 /// A snapshot replaces the old one by write, fsync, rename, fsync of the directory; only then is the journal emptied
 /// the same way. A crash between the two leaves batches in the journal that the snapshot has: their numbers say so.
 /// A migration is such a fold, so the rename of the snapshot is the one moment at which the format changes.
+/// On a full disk appends go to the <see cref="StoreReserve"/>, and a fold that finds no space is put off.
 /// </remarks>
 internal sealed class RecordFiles : IDisposable
 {
@@ -22,12 +23,21 @@ internal sealed class RecordFiles : IDisposable
     private long _batch;
     private long _snapshotLength;
 
+    // The journal has blocks up to here.
+    private long _allocated;
+
+    // After a fold without space: the length of the journal at which the next one is tried.
+    private long _foldAt;
+
     /// <param name="migration">Null refuses a store of format 1.</param>
     public RecordFiles(string directory, StoreMigration? migration = null)
     {
         _directory = directory;
         DurableFile.CreateDirectory(directory);
+        Reserve = new StoreReserve(directory);
+        // A crash of an earlier release may have left these.
         File.Delete(Snapshot + ".new");
+        File.Delete(Log + ".new");
         uint? snapshotVersion = Path.Exists(Snapshot) ? ReadSnapshot() : null;
         if (!File.Exists(Log) && _batch > 0)
             throw new StoreFault($"{Log}: missing, though there is a snapshot beside it");
@@ -40,12 +50,25 @@ internal sealed class RecordFiles : IDisposable
                 + "from one backup");
         foreach (var batch in journal.Batches) TakeNext(batch);
         TornBytes = bytes.Length - journal.GoodLength;
-        if (version != Journal.Version) Migrate(migration);
-        // A batch whose sync failed or never ran is read from the page cache like any other. Only a copy is known to
-        // be on the disk.
-        if (version == Journal.Version && journal.Version == version) StartJournal(bytes.AsSpan(0, journal.GoodLength));
-        else Fold();
+        Reserve.OnWritten(_records.Length, Reserve.Ahead);
+        using (Reserve.Lend())
+        {
+            if (version != Journal.Version) Migrate(migration);
+            // A batch whose sync failed or never ran is read from the page cache like any other. Only a copy is known
+            // to be on the disk.
+            if (version != Journal.Version || journal.Version != version
+                || !TryStartJournal(bytes.AsSpan(0, journal.GoodLength), Reserve.Ahead))
+            {
+                WriteSnapshot();
+                if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) StartJournal(Journal.Header(), 0);
+            }
+        }
+
+        Reserve.OnWritten(_records.Length, _allocated - (_journal?.Position ?? 0));
+        Reserve.Refill();
     }
+
+    public StoreReserve Reserve { get; }
 
     public StoredRecords Records => _records;
 
@@ -62,22 +85,53 @@ internal sealed class RecordFiles : IDisposable
         var journal = _journal ?? throw new StoreFault($"{Log}: closed");
         _buffer.SetLength(0);
         Journal.WriteBatch(_buffer, ++_batch, changes);
-        DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
+        var end = journal.Position + _buffer.Length;
+        if (_allocated - end < Reserve.Ahead * 7 / 8
+            && FileSpace.TryAllocate(journal.SafeFileHandle, Log, _allocated, end + Reserve.Ahead))
+            _allocated = end + Reserve.Ahead;
+        using (end > _allocated ? Reserve.Lend(isNeeded: true) : default)
+            DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
+        _allocated = Math.Max(_allocated, end);
         foreach (var change in changes) _records.Apply(change);
-        if (_records.IsOutgrownBy(_snapshotLength + journal.Length)) Fold();
+        // A new journal takes the blocks of the old one, so a disk that stays as full as it is serves for ever.
+        var isShort = _allocated - end < Reserve.Ahead * 3 / 4;
+        // Each loan may lose the space to another program, so none is taken only to tidy up.
+        if (end >= _foldAt && (isShort || (_records.IsOutgrownBy(_snapshotLength + end) && !Reserve.IsNeeded)))
+            Fold(isShort);
+        Reserve.OnWritten(_records.Length, _allocated - _journal.Position);
     }
 
-    public void Dispose() => _journal?.Dispose();
+    public void Dispose()
+    {
+        _journal?.Dispose();
+        Reserve.OnClosed();
+    }
 
-    /// <summary>Folds the journal into a new snapshot.</summary>
-    internal void Fold()
+    /// <summary>Folds the journal into a new snapshot, unless there is no space.</summary>
+    /// <param name="isShort">The journal could not grow. A quota does that on a file system with space.</param>
+    internal void Fold(bool isShort = false)
+    {
+        using var loan = Reserve.Lend(isShort);
+        _foldAt = (_journal?.Position ?? 0) + Reserve.Ahead / 8;
+        try
+        {
+            WriteSnapshot();
+        }
+        catch (NoSpaceException)
+        {
+            return;
+        }
+
+        if (!TryStartJournal(Journal.Header(), Reserve.Ahead)) OpenJournal();
+    }
+
+    private void WriteSnapshot()
     {
         _buffer.SetLength(0);
         _buffer.Write(Journal.Header());
         Journal.WriteBatch(_buffer, _batch, _records.Changes);
-        _snapshotLength = _buffer.Length;
         DurableFile.Replace(Snapshot, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
-        StartJournal(Journal.Header());
+        _snapshotLength = _buffer.Length;
     }
 
     /// <returns>Its format.</returns>
@@ -102,7 +156,21 @@ internal sealed class RecordFiles : IDisposable
             DurableFile.Replace(file + ".format-1", File.ReadAllBytes(file));
     }
 
-    private void StartJournal(ReadOnlySpan<byte> content)
+    /// <returns>False if there is no space; the journal is then closed, and as it was.</returns>
+    private bool TryStartJournal(ReadOnlySpan<byte> content, long ahead)
+    {
+        try
+        {
+            StartJournal(content, ahead);
+            return true;
+        }
+        catch (NoSpaceException)
+        {
+            return false;
+        }
+    }
+
+    private void StartJournal(ReadOnlySpan<byte> content, long ahead)
     {
         using (var former = _journal)
         {
@@ -110,7 +178,13 @@ internal sealed class RecordFiles : IDisposable
             if (former is not null) DurableFile.Close(former);
         }
 
-        DurableFile.Replace(Log, content);
+        DurableFile.Replace(Log, content, ahead);
+        (_allocated, _foldAt) = (content.Length + ahead, 0);
+        OpenJournal();
+    }
+
+    private void OpenJournal()
+    {
         _journal = new FileStream(Log, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
         _journal.Seek(0, SeekOrigin.End);
     }

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Text;
-using Microsoft.Win32.SafeHandles;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -9,13 +8,13 @@ namespace Ocf.Real;
 
 /// <summary>
 /// The layout of a quorum disk (paper 4.2.4): a header block, then a block for each node, which only that node writes.
-/// The device is opened for each request, so a path that returns after a failure works again.
 /// </summary>
 /// <remarks>
 /// Block: crc 4 of the rest of its first 512 bytes, length 4, the disk's identity 8, content, zeros. Little endian. So
 /// a write is atomic on every disk. The header's content is a magic text and the cluster's name.
 /// </remarks>
-internal sealed class QuorumDiskFile(string path, string cluster)
+/// <param name="disk">Null to open the path for each request.</param>
+internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? disk = null)
 {
     public const int MinBytes = 1 << 20;
 
@@ -36,8 +35,8 @@ internal sealed class QuorumDiskFile(string path, string cluster)
     /// <param name="replaces">Whether an existing quorum disk may be erased.</param>
     public void Initialise(bool replaces)
     {
-        using var file = DirectFile.Open(path);
-        var length = Libc.Seek(file, 0, SeekOrigin.End);
+        using var file = new DirectFile(path);
+        var length = file.Open();
         if (length < MinBytes) throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
         if (ReadHeader(file) is not { } header) CheckEmpty(file, length);
         else if (!replaces)
@@ -46,14 +45,13 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         Write(file, 0, 0, Header);
         using var zeros = new AlignedBlocks(NodeSet.Capacity);
         zeros.Bytes.Clear();
-        RandomAccess.Write(file, zeros.Bytes, Block);
+        file.Write(zeros.Bytes, Block);
         Write(file, 0, NewIdentity(), Header);
     }
 
     /// <inheritdoc cref="QuorumDiskCall"/>
-    public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call)
+    public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
-        using var file = DirectFile.Open(path);
         var identity = ReadIdentity(file);
         if (call.Identity == identity && call.Erases) Write(file, 0, identity = NewIdentity(), Header);
         else if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
@@ -65,7 +63,7 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         return ReadIdentity(file) == identity
             ? new QuorumDiskReply(call.Id, identity, sectors)
             : throw new IOException($"{path} has just been initialised again");
-    }
+    });
 
     private static ulong NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
@@ -78,7 +76,7 @@ internal sealed class QuorumDiskFile(string path, string cluster)
                 : null;
     }
 
-    private static void Write(SafeFileHandle file, int index, ulong identity, ReadOnlySpan<byte> content)
+    private static void Write(ISharedDisk file, int index, ulong identity, ReadOnlySpan<byte> content)
     {
         using var buffer = new AlignedBlocks(1);
         var block = buffer.Bytes;
@@ -87,10 +85,10 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         BinaryPrimitives.WriteUInt64LittleEndian(block[8..], identity);
         content.CopyTo(block[ContentAt..SectorLength]);
         BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32.HashToUInt32(block[4..SectorLength]));
-        RandomAccess.Write(file, block, index * Block);
+        file.Write(block, index * Block);
     }
 
-    private byte[] SectorOf(SafeFileHandle file, int node, Span<byte> block, ulong identity)
+    private byte[] SectorOf(ISharedDisk file, int node, Span<byte> block, ulong identity)
     {
         for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)
         {
@@ -104,7 +102,7 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         return [];
     }
 
-    private ulong ReadIdentity(SafeFileHandle file) => ReadHeader(file) switch
+    private ulong ReadIdentity(ISharedDisk file) => ReadHeader(file) switch
     {
         null or (0, _) => throw new IOException($"{path} is not initialised; run: ocf quorum disk init {path}"),
         var (identity, owner) => owner == cluster
@@ -112,7 +110,7 @@ internal sealed class QuorumDiskFile(string path, string cluster)
             : throw new IOException($"{path} is the quorum disk of cluster {owner}; each cluster needs its own"),
     };
 
-    private (ulong Identity, string Cluster)? ReadHeader(SafeFileHandle file)
+    private (ulong Identity, string Cluster)? ReadHeader(ISharedDisk file)
     {
         using var block = new AlignedBlocks(1);
         Read(file, block.Bytes, 0);
@@ -122,7 +120,7 @@ internal sealed class QuorumDiskFile(string path, string cluster)
     }
 
     /// <summary>RAID members and partition tables also have signatures at the end.</summary>
-    private void CheckEmpty(SafeFileHandle file, long length)
+    private void CheckEmpty(ISharedDisk file, long length)
     {
         using var part = new AlignedBlocks(MinBytes / Block);
         var last = length / Block * Block - MinBytes;
@@ -137,9 +135,9 @@ internal sealed class QuorumDiskFile(string path, string cluster)
         }
     }
 
-    private void Read(SafeFileHandle file, Span<byte> blocks, long at)
+    private void Read(ISharedDisk file, Span<byte> blocks, long at)
     {
-        if (RandomAccess.Read(file, blocks, at) < blocks.Length)
+        if (file.Read(blocks, at) < blocks.Length)
             throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
     }
 }

@@ -14,18 +14,22 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8"];
 
     /// <summary>
-    /// A write that hangs must also hold back the next incarnation in this process. The lock on the data directory
-    /// holds back the next process.
+    /// A write that hangs must also hold back the next incarnation in this process. The lock of
+    /// <see cref="DiskServer"/> holds back the next process.
     /// </summary>
     private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskTurns = new();
 
     private readonly Dictionary<ArbiterAddress, ArbiterClient> _clients = [];
+    private readonly ConcurrentDictionary<string, ISharedDisk?> _disks = [];
     private readonly CancellationTokenSource _ended = new();
     private volatile ClusterKey _key = key;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     public HostNames Hosts { get; init; } = new(null);
+
+    /// <summary>Null if this process opens a quorum disk for each request.</summary>
+    public SharedDisks? Disks { get; init; }
 
     public void Ask(int component, WitnessCall call) => _ = call switch
     {
@@ -111,7 +115,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         {
             try
             {
-                return new QuorumDiskFile(call.Device, _key.Name).Exchange(self, call);
+                var disk = _disks.GetOrAdd(call.Device, path => Disks?.Add(path, isExclusive: true));
+                return new QuorumDiskFile(call.Device, _key.Name, disk).Exchange(self, call);
             }
             finally
             {

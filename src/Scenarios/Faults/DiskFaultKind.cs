@@ -15,7 +15,10 @@ public enum DiskFaultKind
     /// <summary>No sync ends as long as this lasts; all of them do afterwards.</summary>
     Stall,
 
-    /// <summary>It is full: the next write fails, and so does the first write of every later start (ENOSPC).</summary>
+    /// <summary>
+    /// It is full where no reserve helps, as a thin volume is: the next write fails, and so does the first write of
+    /// every later start (ENOSPC).
+    /// </summary>
     Full,
 
     /// <summary>The next write or sync fails, and so does the first one of every later start (EIO).</summary>
@@ -65,4 +68,10 @@ public enum DiskFaultKind
 
     /// <summary>As <see cref="Replaced"/>, but the new disk has the last snapshot, if there is one.</summary>
     RolledBack,
+
+    /// <summary>Its file system has a twentieth of its space left.</summary>
+    LowSpace,
+
+    /// <summary>Its file system has no space left. The store has its reserve, and no other file is written.</summary>
+    NoSpace,
 }

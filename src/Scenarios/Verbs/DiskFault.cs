@@ -7,7 +7,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="Takes">How long a sync takes, for <see cref="DiskFaultKind.Slow"/>; after how long what was confirmed
 /// is kept in truth, for <see cref="DiskFaultKind.LoseSync"/>, and zero for never; how long the node is down for it,
-/// for <see cref="DiskFaultKind.Replaced"/>.</param>
+/// for <see cref="DiskFaultKind.Replaced"/>; when half of the reserve is spent, for
+/// <see cref="DiskFaultKind.NoSpace"/>.</param>
 public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistribution Takes) : DirectVerb
 {
     private static readonly (string Word, DiskFaultKind Value)[] Kinds =
@@ -17,7 +18,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         ("lose-sync", DiskFaultKind.LoseSync), ("bit-rot", DiskFaultKind.BitRot), ("rot-tail", DiskFaultKind.RotTail),
         ("misdirect", DiskFaultKind.Misdirect), ("replaced", DiskFaultKind.Replaced),
         ("reinstalled", DiskFaultKind.Reinstalled), ("snapshot", DiskFaultKind.Snapshot),
-        ("rolled-back", DiskFaultKind.RolledBack),
+        ("rolled-back", DiskFaultKind.RolledBack), ("low-space", DiskFaultKind.LowSpace),
+        ("no-space", DiskFaultKind.NoSpace),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -31,13 +33,13 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
           node: {$ref: "#/definitions/nodes", description: The nodes whose disks have the fault.}
           how:
             enum: [slow, stall, ok, full, eio, torn, lose-sync, bit-rot, rot-tail, misdirect, replaced, reinstalled,
-              snapshot, rolled-back]
+              snapshot, rolled-back, low-space, no-space]
             description: The kind of the fault.
             enumDescriptions:
               - Every sync is slow.
               - No sync ends while the fault lasts; all pending syncs end afterwards.
               - The disk works again. Permanent damage remains.
-              - The next write fails, and so does the first write of every later start (ENOSPC).
+              - The next write fails despite the reserve, and so does the first of every later start (ENOSPC).
               - The next write or sync fails, and so does the first one of every later start (EIO).
               - A crash leaves a record half written, which the next start removes.
               - >-
@@ -54,12 +56,17 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
               - As replaced, and the file with the cluster's id beside the cluster file is gone too.
               - An operator takes a snapshot of the disk, while the cluster process runs.
               - As replaced, but the new disk has the last snapshot, if there is one.
+              - The file system is 95 % full. Every node warns of it.
+              - >-
+                The file system is full, and the store lives on its reserve. Resources prefer other nodes. When
+                half of the reserve is spent, the node leaves until the disk works again.
           takes:
             $ref: "#/definitions/span"
             description: >-
               For slow: how long a sync takes. For lose-sync: how long after its confirmation a write is
               durable; without this key it never is. For replaced, reinstalled and rolled-back: how long the
-              node is down.
+              node is down. For no-space: when half of the reserve is spent; without this key only the
+              store's writes spend it.
           for:
             $ref: "#/definitions/span"
             description: >-
@@ -103,7 +110,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     internal override IReadOnlyList<Act> Needs => How switch
     {
         DiskFaultKind.None or DiskFaultKind.Slow or DiskFaultKind.Stall => [Act.SlowDisk],
-        DiskFaultKind.Full => [Act.FillDisk],
+        DiskFaultKind.Full or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace => [Act.FillDisk],
         DiskFaultKind.BitRot or DiskFaultKind.RotTail => [Act.DamageStore],
         DiskFaultKind.Replaced or DiskFaultKind.Reinstalled => [Act.ReplaceDisk],
         _ => [Act.BreakDisk],
@@ -157,6 +164,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
             DiskFaultKind.Slow => "becomes slow",
             DiskFaultKind.Stall => "stalls",
             DiskFaultKind.Full => "is full",
+            DiskFaultKind.LowSpace => "is short of space",
+            DiskFaultKind.NoSpace => "has no space but the store's reserve",
             DiskFaultKind.Eio => "answers with errors",
             DiskFaultKind.Torn => "tears what it writes in a crash",
             DiskFaultKind.LoseSync => "confirms what it has yet to keep",
@@ -178,7 +187,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         reading.TakeFor(disk);
         var nodes = reading.Nodes(disk.Require("node"), "'node'");
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
-        var takes = how == DiskFaultKind.LoseSync || Changes(how)
+        var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace || Changes(how)
             ? reading.Values.Span(disk.Take("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.TakeTakes(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();

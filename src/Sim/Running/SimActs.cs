@@ -77,7 +77,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes)
     {
         Machine(node).Disk.Fail(how, takes);
-        world.Truth.DiskChanged(node, how == DiskFaultKind.None);
+        // Want of space is a reason to move resources, and none to fence.
+        world.Truth.DiskChanged(node, how is DiskFaultKind.None or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace);
+        if (how == DiskFaultKind.NoSpace) world.Truth.Orders.Empty(node);
     }
 
     public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how) => Machine(node).ReplaceDisk(done, how);

@@ -19,6 +19,9 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
 
     public NodeSet Off(int group) => _off[group] | _emptied;
 
+    /// <summary>A disk without space is as good a reason as a standby.</summary>
+    public void Empty(NodeId node) => _emptied += node;
+
     /// <summary>An edit of the configuration may restart a group, or move those whose place it bears on.</summary>
     public void Add(ClusterConfiguration now, ClusterConfiguration next)
     {

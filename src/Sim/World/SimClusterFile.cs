@@ -8,6 +8,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// The cluster file of one machine. MODEL: each call takes milliseconds, and a write now and then up to three
 /// seconds. Keys, addresses and parameters are always right. The file outlives every crash and every disk.
+/// The cluster's id cannot be written while the disk is full or fails; a revision has the store's reserve.
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
@@ -67,6 +68,12 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (node.StandsStill)
         {
             world.Simulation.Schedule(EvidenceTakes.Ticks, occurrence);
+            return;
+        }
+
+        if (node.Disk.Error != "")
+        {
+            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(call.Id, node.Disk.Error));
             return;
         }
 

@@ -49,11 +49,22 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _drain = LyingDrain;
         _how = world.Options.DisksLie ? DiskFaultKind.LoseSync : DiskFaultKind.None;
         Latency = world.Options.DiskLatency;
+        Space = new SimSpace(world, node, _faultDice);
     }
 
     public NodeId? Owner => _node.Id;
 
     public SpanDistribution Latency { get; private set; }
+
+    public SimSpace Space { get; }
+
+    /// <summary>Why no file but the store can be written; empty if one can.</summary>
+    public string Error => _how switch
+    {
+        DiskFaultKind.Full or DiskFaultKind.NoSpace => "No space left on device",
+        DiskFaultKind.Eio => "Input/output error",
+        _ => "",
+    };
 
     public int Level
     {
@@ -116,10 +127,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
         // After an error the disk stays busy for ever: nothing more is confirmed in this life.
         if (occurrence.Life != _attempt) return;
-        if (_how is DiskFaultKind.Full or DiskFaultKind.Eio)
+        if (_how is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
-            var error = _how == DiskFaultKind.Full ? "No space left on device" : "Input/output error";
-            _node.Schedule(0, NodeInput.StoreFailed, 0, $"ends itself: the store failed: {error}");
+            _node.Schedule(0, NodeInput.StoreFailed, 0, $"ends itself: the store failed: {Error}");
             return;
         }
 
@@ -152,6 +162,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (how != DiskFaultKind.LoseSync) EmptyCache(_cache.Count);
         _attempt++;
         _busy = false;
+        Space.Set(how, takes);
         Work();
     }
 

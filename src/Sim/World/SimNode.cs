@@ -20,6 +20,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private int _departures;
     private ulong _refusedUpTo;
     private bool _isRestarting;
+    private bool _awaitsSpace;
     private NodeHost? _host;
     private SimClusterFile? _file;
 
@@ -128,6 +129,12 @@ internal sealed class SimNode : IWorldPart, IClock
         if (occurrence.Code == NodeInput.Boot)
         {
             if (occurrence.Life != PowerLife || !HasPower) return;
+            if (_awaitsSpace && !Disk.Space.Measured.AllowsReturn)
+            {
+                _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
+                return;
+            }
+
             (HasBooted, _isRestarting) = (true, false);
             StartDaemon();
             return;
@@ -156,7 +163,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (!HasPower) return;
         HasPower = false;
-        HasBooted = false;
+        HasBooted = _awaitsSpace = false;
         PowerLife++;
         _sleep.Break();
         if (IsRunning) EndLife(why);
@@ -179,7 +186,7 @@ internal sealed class SimNode : IWorldPart, IClock
         }
 
         if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
-        IsPaused = LeftCleanly = false;
+        IsPaused = LeftCleanly = _awaitsSpace = false;
         Programs = new SimPrograms { Ousted = Programs.Ousted };
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this))
         {
@@ -199,6 +206,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var byClock = Incarnations.ByClock(Clock.ExactDate(now));
         host.Start(_world.Records.Decode(store), byClock, $"{PowerLife}.{_departures}", Date);
         Disk.NoteStart(host.Incarnation);
+        Disk.Space.OnStart();
         new MembershipWatcher(_world, Id).Begin(_host, Programs);
         EndIfHalted(_host);
     }
@@ -330,7 +338,8 @@ internal sealed class SimNode : IWorldPart, IClock
             _world.Watcher.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
             if (endsBoot) _departures++;
-            if (Departure is { Restarts: true }) BeginAnew("waits for quorum");
+            _awaitsSpace = Departure is { Restarts: true, AwaitsSpace: true };
+            if (Departure is { Restarts: true }) BeginAnew(_awaitsSpace ? "waits for space" : "waits for quorum");
         }
 
         if (!host.IsHalted || _host != host) return;

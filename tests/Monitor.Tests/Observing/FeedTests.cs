@@ -71,7 +71,7 @@ public sealed class FeedTests : IDisposable
     [Fact]
     public async Task A_failed_write_is_logged_and_stops_nothing()
     {
-        Directory.CreateDirectory(Path.Combine(_folder, "events.new"));
+        Directory.CreateDirectory(Path.Combine(_folder, ".events.ocf-0-0"));
         var log = new StringWriter();
         using (var journal = new FeedJournal(_folder, log)) await journal.AppendAsync(Entries(1, 1));
         Assert.Contains("a restart would repeat events", log.ToString());

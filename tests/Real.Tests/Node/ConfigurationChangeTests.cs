@@ -209,8 +209,8 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     [Fact]
     public async Task A_node_that_cannot_write_its_file_never_goes_back_to_it()
     {
+        Directory.CreateDirectory(Folder.At("a/cluster.yaml.revision"));
         await StartAsync("a", Text("a", "web"));
-        Directory.CreateDirectory(Folder.At("a/cluster.yaml.new"));
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
         Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         await LeaveAsync("a");

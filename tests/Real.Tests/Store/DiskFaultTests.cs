@@ -25,14 +25,14 @@ public sealed class DiskFaultTests : IDisposable
         Assert.Equal(0, await WriteUntilTheNodeStopsAsync(Fault("a/data/journal", call, $"{error}:when=1")));
 
     [Theory]
-    [InlineData("a/data/snapshot.new", "pwrite", "ENOSPC")]
-    [InlineData("a/data/snapshot.new", "fsync", "EIO")]
-    [InlineData("a/data/snapshot.new", "close", "EIO")]
-    [InlineData("a/data/snapshot.new", "rename", "ENOSPC")]
+    [InlineData("a/data/snapshot~", "pwrite", "EIO")]
+    [InlineData("a/data/snapshot~", "fsync", "EIO")]
+    [InlineData("a/data/snapshot~", "close", "EIO")]
+    [InlineData("a/data/snapshot~", "rename", "ENOSPC")]
     [InlineData("a/data", "fsync", "EIO")]
     [InlineData("a/data/journal", "close", "EIO")]
-    [InlineData("a/data/journal.new", "fsync", "ENOSPC")]
-    [InlineData("a/data/journal.new", "rename", "EIO")]
+    [InlineData("a/data/journal~", "fsync", "EIO")]
+    [InlineData("a/data/journal~", "rename", "EIO")]
     [InlineData("a/data", "fsync", "EIO:when=2")]
     public async Task A_failed_compaction_stops_the_node_and_loses_nothing(string file, string call, string error) =>
         Assert.NotEqual(0, await WriteUntilTheNodeStopsAsync(Fault(file, call, error)));
@@ -56,17 +56,18 @@ public sealed class DiskFaultTests : IDisposable
     [Theory]
     [InlineData("a")]
     [InlineData("a/data")]
-    [InlineData("a/data/journal.new")]
-    [InlineData("a/data/agents/boot.new")]
+    [InlineData("a/data/journal~")]
+    [InlineData("a/data/agents/boot~")]
     public async Task A_node_that_cannot_sync_does_not_start(string file)
     {
         var node = _cluster.Start("a", Fault(file, "fsync", "EIO").Around(_cluster.CommandOf("a")));
         Assert.NotEqual(0, await node.EndAsync(60));
-        Assert.Contains($"{file}: fsync: Input/output error", node.Error);
+        var failed = DiskFault.PathIn(_cluster.At(file), $"{node.Id}");
+        Assert.Contains($"{failed}: fsync: Input/output error", node.Error);
     }
 
     [Theory]
-    [InlineData("a/cluster.yaml.new")]
+    [InlineData("a/cluster.yaml~")]
     [InlineData("a")]
     public async Task A_change_survives_a_cluster_file_that_was_not_synced(string file)
     {
@@ -129,7 +130,7 @@ public sealed class DiskFaultTests : IDisposable
         await stop.CancelAsync();
         Assert.NotNull(await writes);
         Assert.Contains("the store failed", _cluster["a"].Error);
-        Assert.Empty(Directory.GetFiles(_cluster.At("a/data"), "*.new"));
+        Assert.Empty(Directory.GetFiles(_cluster.At("a/data"), ".*.ocf-*"));
         await _cluster.StartAsync("a");
         Assert.InRange(int.Parse((await State.GetAsync("count"))!.Value!), acknowledged, acknowledged + 1);
         return acknowledged;

@@ -18,13 +18,13 @@ public sealed class StoreMigrationTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Theory]
-    [InlineData("a", "journal.format-1.new", "pwrite", "error=ENOSPC")]
-    [InlineData("a", "snapshot.new", "pwrite", "signal=KILL")]
-    [InlineData("a", "snapshot.new", "fsync", "error=EIO")]
-    [InlineData("a", "journal.new", "pwrite", "signal=KILL")]
-    [InlineData("a", "journal.new", "rename", "error=EIO")]
-    [InlineData("c", "snapshot.new", "rename", "signal=KILL")]
-    [InlineData("c", "journal.new", "fsync", "signal=KILL")]
+    [InlineData("a", "journal.format-1~", "pwrite", "error=ENOSPC")]
+    [InlineData("a", "snapshot~", "pwrite", "signal=KILL")]
+    [InlineData("a", "snapshot~", "fsync", "error=EIO")]
+    [InlineData("a", "journal~", "pwrite", "signal=KILL")]
+    [InlineData("a", "journal~", "rename", "error=EIO")]
+    [InlineData("c", "snapshot~", "rename", "signal=KILL")]
+    [InlineData("c", "journal~", "fsync", "signal=KILL")]
     [Needs(Need.Strace)]
     public async Task An_interrupted_migration_ends_as_an_undisturbed_one(
         string node, string file, string call, string effect)

@@ -31,6 +31,9 @@ public readonly partial record struct AttributeName(
     /// <summary>Begins the name of a transient attribute that reports a call which Ocf does not support.</summary>
     internal const string UnsupportedCall = "unsupported-call";
 
+    /// <summary>The values of <see cref="Disk"/>.</summary>
+    internal const string DiskIsLow = "low", DiskIsFull = "full";
+
     internal const int Longest = 128;
     private const string Promotion = "master-";
 
@@ -40,6 +43,9 @@ public readonly partial record struct AttributeName(
 
     /// <summary>The agent of a resource whose promoted instance is on that node.</summary>
     public static AttributeName Promoted(string node, string resource) => new(Transient, node, "promoted-" + resource);
+
+    /// <summary>That node's report of a disk that fills; absent while it has room.</summary>
+    internal static AttributeName Disk(string node) => new(Transient, node, "ocf-disk");
 
     /// <summary>Whether this cluster holds a ticket: <see cref="Granted"/>, in standby, or not at all.</summary>
     public static AttributeName Ticket(string ticket) => new("ticket", ticket, "state");

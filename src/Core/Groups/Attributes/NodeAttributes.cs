@@ -29,7 +29,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
     private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
     private readonly AttributeChanges _changes = new();
+    private readonly string _diskKey = AttributeName.Disk(configuration.NameOf(self)).Key;
     private HeldAttributes? _held;
+    private string? _disk;
     private string _boot = "";
     private bool _isBootTold;
     private bool _isBootRenewed;
@@ -58,7 +60,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
-            typeof(RoutersCounted), typeof(StateCurrent),
+            typeof(RoutersCounted), typeof(StateCurrent), typeof(DiskJudged),
         ],
         Raises = [typeof(ComponentCommand), typeof(AttributesChanged), typeof(AttributesCurrent)],
         Commands = [typeof(SetAttribute)],
@@ -118,6 +120,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 break;
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
+                break;
+            case DiskJudged { Level: var level }:
+                _disk = level == DiskLevel.Roomy ? null
+                    : level == DiskLevel.Low ? AttributeName.DiskIsLow
+                    : AttributeName.DiskIsFull;
+                Report(AttributeName.Disk(_self), _disk, effects);
                 break;
             case AttributeRests due:
                 _held?.OnDue(due, Find, effects);
@@ -247,8 +255,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
         Invariant.That(counted.Reached is not < 0);
-        var name = new AttributeName(AttributeName.Transient, _self, Routers);
-        var value = counted.Reached?.ToString();
+        Report(new AttributeName(AttributeName.Transient, _self, Routers), counted.Reached?.ToString(), effects);
+    }
+
+    /// <summary>Sets what this node has measured itself, unless that is known or under way.</summary>
+    private void Report(AttributeName name, string? value, Effects effects)
+    {
         var isKnown = _changes.Find(name.Key) is { } open
             ? value == open.Value
             : value == Find(name) && (value is null || IsOwnCopyGood);
@@ -325,5 +337,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
         if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
             ReportCurrent(current, effects);
+        // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.
+        if (_isCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
+            Report(AttributeName.Disk(_self), _disk, effects);
     }
 }

@@ -170,6 +170,9 @@ public abstract record Departing : Event
 
     /// <summary>The daemon does not end, but begins a new incarnation.</summary>
     internal bool Restarts { get; init; }
+
+    /// <summary>That incarnation begins only when <see cref="Hosting.DiskMeasured.AllowsReturn"/>.</summary>
+    internal bool AwaitsSpace { get; init; }
 }
 
 /// <summary>These peers are fenced but may run, and would take a goodbye for the right to go on alone.</summary>

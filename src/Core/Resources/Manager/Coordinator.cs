@@ -77,6 +77,8 @@ internal sealed class Coordinator
 
     public PromotionScores Scores => _said.Scores;
 
+    public ShortDisks Disks => _said.Disks;
+
     /// <summary>The last plan; what it says of groups is true on the coordinator only.</summary>
     public Plan Plan { get; private set; }
 
@@ -328,7 +330,7 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
-        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
+        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty) | Disks.Full,
         Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

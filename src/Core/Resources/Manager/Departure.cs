@@ -25,8 +25,11 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <summary>The others know how this node ends, or need not know it.</summary>
     public bool HasLeft { get; private set; }
 
-    /// <summary>It leaves only because of <see cref="QuorumEnding"/>, so a new incarnation follows.</summary>
+    /// <summary>It leaves only for <see cref="QuorumEnding"/> or its disk, so a new incarnation follows.</summary>
     public bool Restarts { get; set; }
+
+    /// <inheritdoc cref="Nodes.Departing.AwaitsSpace"/>
+    public bool AwaitsSpace { get; set; }
 
     /// <summary>See <see cref="MemberReport"/>.</summary>
     public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
@@ -113,7 +116,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         effects.Raise(new LeftCluster
         {
             Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !IsKnownToMajority, Restarts = Restarts,
-            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused),
+            EndsBoot = _mayLeave && (!_isCutOff || _isStorageUnused), AwaitsSpace = AwaitsSpace,
         });
         return true;
     }

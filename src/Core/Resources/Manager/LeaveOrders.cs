@@ -55,6 +55,16 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         coordinator.Departure.Restarts = restarts;
     }
 
+    /// <summary>An operator who has asked for the leave, or asks for it later, gets the end of the daemon.</summary>
+    public void LeaveForSpace(Effects effects)
+    {
+        var departure = coordinator.Departure;
+        if (departure.AwaitsSpace) return;
+        var restarts = departure.Restarts || !(_asksPrograms || departure.IsLeaving);
+        LeaveUnasked(effects);
+        (departure.Restarts, departure.AwaitsSpace) = (restarts, true);
+    }
+
     public void LeaveUnasked(Effects effects)
     {
         coordinator.Departure.Restarts = false;

@@ -55,7 +55,7 @@ internal static class OrderReasons
             && (wanted == target || order.Action == AgentAction.Demote))
             return $"an operator moved it to {names.NameOf(wanted)}";
         if (situation.Unsteady.Contains(order.Node) && target is { } steady && !situation.Unsteady.Contains(steady))
-            return $"{names.NameOf(order.Node)} is degraded, or was fenced repeatedly";
+            return $"{names.NameOf(order.Node)} is degraded, has a full disk, or was fenced repeatedly";
         if (target is { } better && better != order.Node) return $"{names.NameOf(better)} has the better score";
         return group.CloneOptions is null
             ? "a resource that it depends on, or competes with, stops or starts"

@@ -42,19 +42,19 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
-            typeof(StateBehind), typeof(RivalsChanged),
+            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(LeavingWithQuorum),
+            typeof(LeavingWithQuorum), typeof(DiskJudged),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
         [
             typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
         ],
-        Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
+        Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted), typeof(DiskMeasured)],
     };
 
     private readonly ManagerView _view;
@@ -69,6 +69,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly Readiness _readiness;
     private readonly SurvivalSurvey _survey;
     private readonly SurvivalCalls _survival;
+    private readonly OwnDisk _disk = new();
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
@@ -93,10 +94,16 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     internal bool HasLeft => _coordinator.Departure.HasLeft;
 
+    IEnumerable<StatusValue> IReported.Status => ShortOfSpace is { IsEmpty: false } nodes
+        ? [new(ShortDisks.StatusName, nodes.Count)]
+        : [];
+
     public IEnumerable<string> Warnings
     {
         get
         {
+            if (_disk.Warning != "") yield return _disk.Warning;
+            foreach (var warning in _coordinator.Disks.WarningsOn(_view.Self, _view.Members)) yield return warning;
             foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
             foreach (var warning in ScopeRules.Warnings(_view)) yield return warning;
             foreach (var node in _coordinator.Grants.Awaited)
@@ -141,6 +148,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
     private ClusterConfiguration Configuration => _view.Configuration;
+
+    private NodeSet ShortOfSpace => (((_coordinator.Disks.Low | _coordinator.Disks.Full) & _view.Members) - _view.Self)
+        | (_disk.Level == DiskLevel.Roomy ? NodeSet.Empty : NodeSet.Of(_view.Self));
 
     public ResourceStatus StatusOf(NodeId node, int resource) => _picture.Reports.Table[node, resource];
 
@@ -237,6 +247,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
+                break;
+            case DiskMeasured measured:
+                if (_disk.OnMeasured(measured, effects)) _leaveOrders.LeaveForSpace(effects);
                 break;
             case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged:
                 _coordinator.OnStateNews(input.Event, effects);

@@ -56,7 +56,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Those of <see cref="Standby"/> that an operator has locked.</summary>
     public NodeSet Locked { get; init; }
 
-    /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
+    /// <summary>Nodes that are degraded, out of space or often fenced, so that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
     /// <summary>Members whose links flap or lose large packets: the last choice among equally good places.</summary>

@@ -20,11 +20,13 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid?
 
     public PlacementLocks Locks { get; } = new(configuration, former?.Locks);
 
+    public ShortDisks Disks { get; } = new(configuration);
+
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         return Scores.Take(changed) | Facts.Take(changed) | Tickets.Take(changed) | Failures.Take(changed)
-            | Locks.Take(changed);
+            | Locks.Take(changed) | Disks.Take(changed);
     }
 }

@@ -41,6 +41,20 @@ internal static class HostingFeatures
         },
         new("a wrong clock", 8, draft =>
             draft.SetOnNode(draft.OneOf(draft.Nodes), "clock", $"{{offset: {draft.OneOf("-20s", "1h")}}}")),
+        new("a disk that fills", 10, draft =>
+        {
+            var node = draft.OneOf(draft.OneOf(draft.Nodes), "all");
+            draft.AddStep($"at: 0s..3s, disk: {{node: {node}, how: low-space}}");
+            draft.AddStep($"at: 3s..25s, for: 2s..20s, disk: {{node: {node}, how: no-space}}");
+        })
+        {
+            Excludes = ["a node that never starts"],
+        },
+        new("a disk whose reserve runs out", 16, draft => draft.AddStep(
+            $"at: 1s..25s, for: 5s..20s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: no-space, takes: 100ms..4s}}"))
+        {
+            Excludes = ["a node that never starts", "a disk that fills"],
+        },
     ];
 
     /// <summary>The faults may keep the node away until the run ends. L1 judges whether it should be back.</summary>

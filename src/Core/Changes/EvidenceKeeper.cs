@@ -1,0 +1,53 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Asks for the last <see cref="KeepEvidence"/> until it is done. A file system is often full or read-only for a while,
+/// and nothing else would write the file before the next incarnation.
+/// </summary>
+internal sealed class EvidenceKeeper(ChangeContext context)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    private (KeepEvidence Call, ulong Revision)? _open;
+    private long _timer;
+
+    /// <summary>A clause whose subject is this node; empty unless the last attempt has failed.</summary>
+    public string Warning { get; private set; } = "";
+
+    public void Keep(Evidence evidence, bool dropsRevision, Effects effects)
+    {
+        var call = new KeepEvidence(context.NextId(), evidence) { DropsRevision = dropsRevision };
+        (_open, _timer) = ((call, context.Revision), 0);
+        effects.Ask(call);
+    }
+
+    public void OnKept(EvidenceKept kept, Effects effects)
+    {
+        if (_open is not var (call, revision) || call.Id != kept.Id) return;
+        var warning = kept.Error == "" ? ""
+            : call.DropsRevision
+                ? $"cannot drop change {revision} of another history from its files, so it cannot join the cluster; "
+                    + $"it tries again every 10 s: {kept.Error}"
+                : "cannot write the cluster's id beside the cluster file, so with an empty data directory it could "
+                    + "found another cluster, unless 'initial-cluster-state' is 'existing'; it tries again every 10 s: "
+                    + kept.Error;
+        if (warning.Length > StatusSection.MaxWarning / 2) warning = warning[..(StatusSection.MaxWarning / 2)];
+        if (warning != Warning)
+            effects.Raise(warning == ""
+                ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")
+                : new RevisionProgress($"this node {warning}", IsError: true));
+        Warning = warning;
+        if (warning == "") _open = null;
+        else effects.After(RetryInterval, new ChangeTimer(_timer = context.NextId()));
+    }
+
+    public void OnTimer(ChangeTimer timer, Effects effects)
+    {
+        if (timer.Id != _timer || _open is not var (call, revision)) return;
+        // A revision that has come meanwhile is the cluster's own.
+        Keep(call.Evidence, call.DropsRevision && revision == context.Revision, effects);
+    }
+}

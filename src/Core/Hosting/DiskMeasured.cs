@@ -1,0 +1,60 @@
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>How much room the file system of a node's store has.</summary>
+internal enum DiskLevel
+{
+    Roomy,
+
+    /// <summary>Every node warns of it.</summary>
+    Low,
+
+    /// <summary>The store lives on its reserve, or soon will. Resources prefer other nodes.</summary>
+    Full,
+}
+
+/// <summary>
+/// The world's measurement of the file system that has the store. It comes at the start of an incarnation and after a
+/// change, but not while the disk stays <see cref="DiskLevel.Roomy"/>.
+/// </summary>
+/// <param name="Files">Inodes; zero where they are not counted.</param>
+/// <param name="HasReserve">At least half of the store's reserve is left.</param>
+internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long FreeFiles, bool HasReserve) : Event
+{
+    /// <summary>What the store allocates ahead of its journal, unless the file system is small.</summary>
+    public const long ReserveBytes = 8 << 20;
+
+    /// <summary>How often the world measures.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    /// <summary>No level before this measurement would outlast it.</summary>
+    public bool IsRoomy => After(DiskLevel.Full) == DiskLevel.Roomy;
+
+    /// <summary>A node that has left for want of space may begin its next incarnation.</summary>
+    public bool AllowsReturn => After(DiskLevel.Full) != DiskLevel.Full;
+
+    /// <summary>
+    /// A level ends only well above its limit. Else a file that comes and goes would move resources to and fro.
+    /// </summary>
+    public DiskLevel After(DiskLevel before)
+    {
+        var (full, low) = (before == DiskLevel.Full ? 4 : 1, before == DiskLevel.Roomy ? 4 : 5);
+        return !HasReserve || IsBelow(full * Math.Min(Bytes / 64, 16 << 20), full * Math.Min(Files / 64, 64))
+            ? DiskLevel.Full
+            : IsBelow(low * Math.Min(Bytes / 10, 2L << 30) / 4, low * Math.Min(Files / 10, 10_000) / 4)
+                ? DiskLevel.Low
+                : DiskLevel.Roomy;
+    }
+
+    public string Describe() => $"{TextOf(FreeBytes)} of {TextOf(Bytes)}"
+        + (Files > 0 ? $" and {FreeFiles} of {Files} inodes" : "") + " are free";
+
+    private static string TextOf(long bytes) => bytes < 10 << 20 ? $"{bytes >> 10} KiB" : $"{bytes >> 20} MiB";
+
+    private bool IsBelow(long bytes, long files) => FreeBytes < bytes || (Files > 0 && FreeFiles < Math.Max(1, files));
+}
+
+/// <summary>The level of this node's disk has changed, or its reserve is spent.</summary>
+/// <param name="Warning">A clause whose subject is this node; empty if the disk has room again.</param>
+internal sealed record DiskJudged(DiskLevel Level, string Warning) : Event;

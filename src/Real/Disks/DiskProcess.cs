@@ -1,0 +1,129 @@
+using System.Collections;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// A shared disk that a child process reads and writes (<see cref="DiskServer"/>). No signal ends a thread that waits
+/// for a disk, as under multipath's <c>queue_if_no_path</c>, and a process ends only with its last thread. So the node
+/// waits for a socket instead, and leaves the child behind.
+/// </summary>
+/// <param name="program">The file of <c>ocf</c>.</param>
+/// <param name="lockFile">See <see cref="DiskServer.Run"/>.</param>
+internal sealed class DiskProcess(string program, string path, string lockFile) : ISharedDisk
+{
+    private const int Unix = 1;
+    private const int Stream = 1;
+
+    private readonly Lock _lock = new();
+    private Socket? _child;
+    private bool _isDisposed;
+
+    /// <summary>This very program, also after a package has replaced its file; null if it is not <c>ocf</c>.</summary>
+    public static string? Program => AgentCommands.Program is var ocf && ocf == Environment.ProcessPath
+        && !RuntimeFeature.IsDynamicCodeSupported
+            ? "/proc/self/exe"
+            : File.Exists(ocf) ? ocf : null;
+
+    public long Open() => Ask(DiskRequest.Open, 0, [], []);
+
+    public int Read(Span<byte> blocks, long at) => (int)Ask(DiskRequest.Read, at, [], blocks);
+
+    public void Write(ReadOnlySpan<byte> blocks, long at) => Ask(DiskRequest.Write, at, blocks, []);
+
+    /// <summary>Ends a request that waits. The child ends when the disk has answered it.</summary>
+    public void Dispose()
+    {
+        lock (_lock) _isDisposed = true;
+        Disconnect();
+    }
+
+    private long Ask(DiskRequest request, long at, ReadOnlySpan<byte> written, Span<byte> read)
+    {
+        // An exchange must not go on with another child, which may find another device.
+        var child = Connect(mayStart: request == DiskRequest.Open);
+        string fault;
+        try
+        {
+            using var stream = new NetworkStream(child, ownsSocket: false);
+            using var reader = new BinaryReader(stream);
+            Span<byte> head = stackalloc byte[1 + sizeof(long) + sizeof(int)];
+            head[0] = (byte)request;
+            BitConverter.TryWriteBytes(head[1..], at);
+            BitConverter.TryWriteBytes(head[^sizeof(int)..], written.Length + read.Length);
+            stream.Write(head);
+            if (!written.IsEmpty) stream.Write(written);
+            if ((fault = reader.ReadString()) == "")
+            {
+                var number = reader.ReadInt64();
+                if (request == DiskRequest.Read) stream.ReadExactly(read[..(int)number]);
+                return number;
+            }
+        }
+        catch (Exception lost) when (lost is IOException or ObjectDisposedException)
+        {
+            Disconnect();
+            fault = $"the process that serves {path} has ended";
+        }
+
+        throw new IOException(fault);
+    }
+
+    private Socket Connect(bool mayStart)
+    {
+        lock (_lock)
+            if (_child is not null || _isDisposed || !mayStart)
+                return _child ?? throw new IOException($"{path} is closed");
+        var started = Start();
+        lock (_lock)
+            if (!_isDisposed)
+                return _child = started;
+        started.Dispose();
+        throw new IOException($"{path} is closed");
+    }
+
+    private void Disconnect()
+    {
+        Socket? child;
+        lock (_lock) (child, _child) = (_child, null);
+        child?.Dispose();
+    }
+
+    private Socket Start()
+    {
+        using var nothing = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
+        Span<int> ends = stackalloc int[2];
+        if (Libc.SocketPair(Unix, Stream | Libc.CloseOnExec, 0, ends) != 0)
+            throw new IOException($"cannot start the process for {path}: {Marshal.GetLastPInvokeErrorMessage()}");
+        string[] runtime =
+        [
+            .. from DictionaryEntry each in Environment.GetEnvironmentVariables()
+               where $"{each.Key}".StartsWith("DOTNET_", StringComparison.Ordinal)
+               select $"{each.Key}={each.Value}",
+        ];
+        string[] arguments =
+            [DiskServer.Argument, Path.GetFullPath(path), lockFile, Scheduling.Disabled ? "" : "lock-memory"];
+        var launch = new Launch(program, arguments, runtime) { Name = "ocf-disk" };
+        var discarded = (int)nothing.DangerousGetHandle();
+        Scheduling.Reset();
+        var process = Spawn.Detached(launch, ends[1], discarded, discarded);
+        _ = Libc.Close(ends[1]);
+        if (process > 0)
+        {
+            new Thread(() => Collect(process)) { Name = "disk child", IsBackground = true }.Start();
+            return new Socket(new SafeSocketHandle(ends[0], ownsHandle: true));
+        }
+
+        _ = Libc.Close(ends[0]);
+        throw new IOException($"cannot start the process for {path}: {Marshal.GetPInvokeErrorMessage(-process)}");
+    }
+
+    private static void Collect(int process)
+    {
+        int result;
+        do result = Libc.Wait(process, out _, 0);
+        while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
+    }
+}

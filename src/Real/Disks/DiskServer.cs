@@ -1,0 +1,95 @@
+using System.IO.Hashing;
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+
+namespace Ocf.Real;
+
+internal enum DiskRequest : byte
+{
+    Open,
+    Read,
+    Write,
+}
+
+/// <summary>The process <c>ocf-disk</c>: it reads and writes one shared disk for <see cref="DiskProcess"/>.</summary>
+/// <remarks>
+/// Request: kind 1, place 8, length 4, and the bytes of a write. Answer: an error text, which is empty on success, and
+/// then a number 8, and the bytes of a read.
+/// </remarks>
+internal static class DiskServer
+{
+    public const string Argument = "--serve-shared-disk";
+
+    /// <summary>A disk that the configuration has lost must not stay busy.</summary>
+    private const int IdleMilliseconds = 120_000;
+
+    /// <summary>Serves descriptor 0 until the node closes it.</summary>
+    /// <param name="lockFile">Empty if other processes of the node may write to the disk too.</param>
+    public static int Run(string path, string lockFile, bool locksMemory)
+    {
+        using var handle = new SafeFileHandle(0, ownsHandle: false);
+        using var node = new FileStream(handle, FileAccess.ReadWrite, bufferSize: 0);
+        using var reader = new BinaryReader(node);
+        using var disk = new DirectFile(path);
+        using var answer = new MemoryStream();
+        using var writer = new BinaryWriter(answer);
+        Libc.NameThread("ocf-disk");
+        if (locksMemory) _ = MemoryLock.Lock();
+        var (isLocked, idle) = (lockFile == "", new Libc.PollEntry { Wanted = Libc.Readable });
+        try
+        {
+            while (true)
+            {
+                if (Libc.Poll([idle], 1, IdleMilliseconds) == 0) disk.Dispose();
+                var (request, at, length) = ((DiskRequest)reader.ReadByte(), reader.ReadInt64(), reader.ReadInt32());
+                using var blocks = new AlignedBlocks(length / DirectFile.BlockLength);
+                if (request == DiskRequest.Write) node.ReadExactly(blocks.Bytes);
+                answer.SetLength(0);
+                try
+                {
+                    if (!isLocked) Lock(lockFile, path);
+                    isLocked = true;
+                    Do(disk, request, at, blocks.Bytes, writer);
+                }
+                catch (Exception fault) when (fault is not OutOfMemoryException)
+                {
+                    writer.Write(fault.Message);
+                }
+
+                answer.WriteTo(node);
+            }
+        }
+        catch (IOException)
+        {
+            return 0; // The incarnation has ended.
+        }
+    }
+
+    private static void Do(DirectFile disk, DiskRequest request, long at, Span<byte> blocks, BinaryWriter answer)
+    {
+        var number = 0L;
+        if (request == DiskRequest.Open) number = disk.Open();
+        else if (request == DiskRequest.Read) number = disk.Read(blocks, at);
+        else disk.Write(blocks, at);
+        answer.Write("");
+        answer.Write(number);
+        if (request == DiskRequest.Read) answer.Write(blocks[..(int)number]);
+    }
+
+    /// <summary>
+    /// A write of an earlier incarnation that still hangs would replace what this one writes. The lock is one byte for
+    /// each disk, and is held until the process ends.
+    /// </summary>
+    private static void Lock(string lockFile, string path)
+    {
+        if (!File.Exists(lockFile)) File.Create(lockFile).Dispose();
+        var descriptor = Libc.Open(lockFile, Libc.ReadAndWrite);
+        if (descriptor < 0) throw new IOException($"{lockFile} cannot be opened; remove it");
+        // The last process needs a moment to see that its node has ended.
+        for (var tries = 0; tries < 20; tries++, Thread.Sleep(25))
+            if (Libc.TryLockByte(descriptor, Crc32.HashToUInt32(Encoding.UTF8.GetBytes(path))))
+                return;
+        _ = Libc.Close(descriptor);
+        throw new IOException($"{path} has yet to end a request of this node's last incarnation");
+    }
+}

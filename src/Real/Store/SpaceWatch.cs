@@ -1,0 +1,53 @@
+using Ocf.Hosting;
+
+namespace Ocf.Real;
+
+/// <summary>Measures the store's file system on a thread of its own, because a disk that hangs holds it.</summary>
+internal sealed class SpaceWatch(StoreReserve reserve, Action<DiskMeasured> report) : IDisposable
+{
+    private readonly SystemGate _gate = new();
+    private Thread? _thread;
+    private DiskMeasured? _last;
+    private bool _isStopping;
+
+    /// <summary>The first report is made before this returns.</summary>
+    public void Start()
+    {
+        Measure();
+        _thread = new Thread(Loop) { Name = "disk space", IsBackground = true };
+        _thread.Start();
+    }
+
+    /// <summary>Waits for the thread, which writes to the data directory.</summary>
+    public void Dispose()
+    {
+        using (_gate.Hold())
+        {
+            _isStopping = true;
+            _gate.Pulse();
+        }
+
+        _thread?.Join();
+    }
+
+    private void Loop()
+    {
+        while (true)
+        {
+            using (_gate.Hold())
+            {
+                if (!_isStopping) _gate.Wait((int)DiskMeasured.Interval.TotalMilliseconds);
+                if (_isStopping) return;
+            }
+
+            Measure();
+        }
+    }
+
+    private void Measure()
+    {
+        if (reserve.Measure() is not { } measured) return;
+        if (measured != _last && !(measured.IsRoomy && _last is null or { IsRoomy: true })) report(measured);
+        _last = measured;
+    }
+}

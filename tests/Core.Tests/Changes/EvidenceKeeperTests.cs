@@ -1,0 +1,32 @@
+using Ocf.Changes;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Tests;
+
+public sealed class EvidenceKeeperTests
+{
+    private readonly Effects _effects = new();
+    private readonly EvidenceKeeper _keeper =
+        new(new ChangeContext(new(default, ChangingCluster.WithVotes(1)), (_, _, _) => []));
+
+    [Theory]
+    [InlineData(false, "cannot write the cluster's id"), InlineData(true, "cannot drop change 0")]
+    public void A_write_that_fails_is_shown_and_repeated_and_logged_once(bool drops, string warning)
+    {
+        _keeper.Keep(new Evidence(7, 0), drops, _effects);
+        for (var i = 0; i < 3; i++)
+        {
+            _keeper.OnKept(new EvidenceKept(All<KeepEvidence>()[i].Id, "read-only"), _effects);
+            Assert.StartsWith(warning, _keeper.Warning);
+            _keeper.OnTimer(All<ChangeTimer>()[i], _effects);
+        }
+
+        Assert.Single(All<RevisionProgress>());
+        Assert.Single(All<KeepEvidence>().DistinctBy(call => (call.Evidence, call.DropsRevision)));
+        _keeper.OnKept(new EvidenceKept(All<KeepEvidence>()[3].Id), _effects);
+        Assert.Equal("", _keeper.Warning);
+    }
+
+    private List<T> All<T>() => [.. Enumerable.Range(0, _effects.Count).Select(i => _effects[i].Event).OfType<T>()];
+}

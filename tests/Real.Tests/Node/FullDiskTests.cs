@@ -1,0 +1,39 @@
+namespace Ocf.Tests;
+
+/// <summary>Real nodes whose data directory, cluster file or quorum disk is in trouble.</summary>
+[Slow]
+public sealed class FullDiskTests
+{
+    [Fact]
+    [Needs(Need.Namespaces)]
+    public async Task A_node_warns_hands_over_and_comes_back()
+    {
+        using var cluster = new ReleaseCluster("a", "b");
+        using var disk = new SmallDisk(cluster.At("a/data"));
+        await cluster.StartAsync("a", "b");
+        await Patience.UntilAsync(() => cluster.Runs("httpd", "a") || cluster.Runs("batch", "a"), "a runs one", 60);
+
+        disk.FillBlocks(left: 500_000);
+        await UntilStatusAsync(cluster, "b", "knows that a is short of space");
+        disk.FillBlocks();
+        await Patience.UntilAsync(() => cluster.Runs("httpd", "b") && cluster.Runs("batch", "b"), "b runs all", 60);
+        await UntilStatusAsync(cluster, "a", "a has no space for its data directory");
+
+        disk.Free();
+        await cluster.UntilLoggedAsync("a", "has space again");
+        await Patience.UntilAsync(async () => !(await cluster.RunAsync("b", "status")).Contains("space"), "no warning");
+        Assert.False(cluster.HasFenced);
+    }
+
+    [Fact]
+    public async Task A_node_shows_that_it_cannot_write_the_id_of_its_cluster()
+    {
+        using var cluster = new ReleaseCluster("a");
+        Directory.CreateDirectory(cluster.At("a/cluster.yaml.revision"));
+        await cluster.StartAsync("a");
+        await UntilStatusAsync(cluster, "a", "a cannot write the cluster's id beside the cluster file");
+    }
+
+    private static Task UntilStatusAsync(ReleaseCluster cluster, string node, string text) =>
+        Patience.UntilAsync(async () => (await cluster.RunAsync(node, "status")).Contains(text), text, 60);
+}
