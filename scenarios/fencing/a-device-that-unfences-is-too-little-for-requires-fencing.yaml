@@ -8,7 +8,7 @@ seeds: 1..20
 cluster:
   nodes: [n1, n2, n3]
   fencing: [{id: lun, agent: "sim:unfencing"}, {id: pdu, agent: "sim:power-switch"}]
-  fencing-topology: {all: [lun, pdu]}
+  fencing-topology: {n3: [lun, pdu]}
   resources:
     - {id: vip, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}, meta: {requires: fencing}}
 
