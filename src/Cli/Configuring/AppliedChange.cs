@@ -36,7 +36,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         if (runs.Obstacle is { } why)
             throw new CommandFailure(
                 runs.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
-        while (await cluster.StatusAsync() is not { IsQuorate: true, IsComplete: true })
+        while (!await IsQuorateAsync())
         {
             if (cluster.IsOverdue)
                 throw new CommandFailure(
@@ -77,5 +77,18 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         if (failures.Length > 0)
             throw new CommandFailure(ExitCode.NotRunning, $"the change is in force, but {string.Join("; ", failures)}");
         return subject is null ? null : status.ShortfallOf(subject);
+    }
+
+    /// <summary>A node that unfences itself at a new device restarts once more, which is no failure.</summary>
+    private async Task<bool> IsQuorateAsync()
+    {
+        try
+        {
+            return await cluster.StatusAsync() is { IsQuorate: true, IsComplete: true };
+        }
+        catch (CommandFailure fault) when (fault.ExitCode == ExitCode.NotConnected)
+        {
+            return false;
+        }
     }
 }
