@@ -16,6 +16,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
 {
     private const int Unix = 1;
     private const int Stream = 1;
+    private const string Here = "/proc/self/cwd/";
 
     private readonly Lock _lock = new();
     private Socket? _child;
@@ -103,8 +104,9 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
                where $"{each.Key}".StartsWith("DOTNET_", StringComparison.Ordinal)
                select $"{each.Key}={each.Value}",
         ];
-        string[] arguments =
-            [DiskServer.Argument, Path.GetFullPath(path), lockFile, Scheduling.Disabled ? "" : "lock-memory"];
+        // The child has another working directory.
+        var full = Path.GetFullPath(path.StartsWith(Here, StringComparison.Ordinal) ? path[Here.Length..] : path);
+        string[] arguments = [DiskServer.Argument, full, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
         var launch = new Launch(program, arguments, runtime) { Name = "ocf-disk" };
         var discarded = (int)nothing.DangerousGetHandle();
         Scheduling.Reset();

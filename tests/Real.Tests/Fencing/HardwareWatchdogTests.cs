@@ -32,7 +32,7 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
     {
         await File.WriteAllBytesAsync(_folder.At("sentence"), []);
         new SentenceFile(_folder.At("sentence"), "alone", new NodeId(1)).Condemn(new NodeId(0), ulong.MaxValue);
-        const string pill = "{id: pill, agent: fence_poison_pill, timeout: 24s, params: {disk: /run/shared}}";
+        const string pill = "{id: pill, agent: fence_poison_pill, timeout: 24s, params: {disk: /dev/ram0}}";
         var console = await RunAsync("pill.sh", pill, _folder.At("sentence"));
         Assert.Contains("the node goes on while nothing is written", console);
         Assert.DoesNotContain("nothing has reset the machine", console);

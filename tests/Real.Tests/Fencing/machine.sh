@@ -21,7 +21,7 @@ take_modules() {
     done > "$to/order"
 }
 
-if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/storage" ]; then
+if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/storage" ] || [ "$0" -nt "$kernel/initrd" ]; then
     new=$(mktemp -d)
     cd "$new"
     # The package itself is empty, and names that of the newest kernel.
@@ -32,11 +32,12 @@ if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/storage" ]; then
     depmod -b . "$version"
     mkdir -p root/bin root/modules root/host root/proc root/sys root/dev storage
     cp /bin/busybox root/bin/
-    take_modules root/modules virtio_pci 9pnet_virtio 9p virtio_net i6300esb
+    take_modules root/modules virtio_pci 9pnet_virtio 9p virtio_net i6300esb brd
     take_modules storage crc32c_generic target_core_file iscsi_target_mod iscsi_tcp sd_mod
     cp "$here/init.sh" root/init
     (cd root && find . | cpio -o -H newc --quiet | gzip -1) > initrd
     mkdir -p "$kernel"
+    rm -rf "$kernel/storage"
     mv initrd storage "$kernel/"
     mv "boot/vmlinuz-$version" "$kernel/vmlinuz"
     cd / && rm -rf "$new"
