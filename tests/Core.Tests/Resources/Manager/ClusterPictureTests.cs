@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 
@@ -47,6 +48,24 @@ public sealed class ClusterPictureTests
         Assert.Empty(node.Raised.OfType<ClusterPictureTaken>());
         Assert.False(ResourceCluster.Manager(node).KnowsAll);
         _cluster.World.Heal();
+    }
+
+    [Fact]
+    public void A_member_that_does_not_coordinate_names_the_limit_for_which_an_action_waits()
+    {
+        var limits = ClusterProperties.Default with { NodeActionLimit = 1 };
+        var cluster = ResourceCluster.Up(TestResources.Cluster(3, limits, [.. Enumerable.Repeat(1, 30)]));
+        var node = cluster.World.Nodes.First(each => !ResourceCluster.Manager(each).IsCoordinator);
+        var said = new List<string>();
+        cluster.Command(0, OperatorAction.Standby, 2);
+        for (var i = 0; i < 30; i++)
+        {
+            node.Raise(new ClusterPictureWanted());
+            cluster.World.Run(TimeSpan.FromMilliseconds(7));
+            said.AddRange(Enumerable.Range(0, 30).Select(ResourceCluster.Manager(node).WhyNotRunning));
+        }
+
+        Assert.Contains(said, each => each.StartsWith("the stop of ") && each.EndsWith("node-action-limit is reached"));
     }
 
     private ResourceManager Ask(MiniNode node)
