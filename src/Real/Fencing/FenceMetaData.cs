@@ -11,20 +11,40 @@ internal sealed class FenceMetaData(ChildRunner children)
     private const int MaxBytes = 1 << 20;
 
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxVersionTime = TimeSpan.FromSeconds(1);
 
     private static readonly string[] UnfencingFlags = ["automatic", "on_target"];
 
     // Of the process, so that a node that restarts within it neither waits for its agents nor forgets an answer.
     private static readonly ConcurrentDictionary<string, Entry> Known = new();
 
-    /// <param name="agent">The call that needs them. An urgent one does not repeat a request that has failed.</param>
-    /// <param name="done">Called once: at once, or on the thread of the children.</param>
+    private static readonly ConcurrentDictionary<string, Task<DateTime>> Versions = new();
+
+    /// <param name="agent">
+    /// The call that needs them. An urgent one takes the last answer, also a failed one, and waits for no file.
+    /// </param>
+    /// <param name="done">Called once: at once, or on another thread.</param>
     public void Get(ChildSpec agent, Action<FenceAbilities> done)
     {
-        var file = new FileInfo(agent.Path);
-        var written = file.Exists ? file.LastWriteTimeUtc : default;
-        if (Known.TryGetValue(agent.Path, out var known) && known.Written == written
-            && (known.HasAnswered || agent.IsUrgent))
+        if (agent.IsUrgent && Known.TryGetValue(agent.Path, out var known)) done(known.Abilities);
+        else _ = GetCurrentAsync(agent, done);
+    }
+
+    /// <summary>The agent's file system may hang, which must hold neither the node's thread nor many others.</summary>
+    private static async Task<DateTime?> VersionOfAsync(string path)
+    {
+        var reading = Versions.AddOrUpdate(path, Begin, (_, last) => last.IsCompleted ? Begin(path) : last);
+        await ((Task)reading).WaitAsync(MaxVersionTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return reading.IsCompletedSuccessfully ? await reading.ConfigureAwait(false) : null;
+
+        static Task<DateTime> Begin(string file) => Task.Run(() => File.GetLastWriteTimeUtc(file));
+    }
+
+    private async Task GetCurrentAsync(ChildSpec agent, Action<FenceAbilities> done)
+    {
+        var written = await VersionOfAsync(agent.Path).ConfigureAwait(false);
+        if (Known.TryGetValue(agent.Path, out var known) && known.HasAnswered
+            && (written ?? known.Written) == known.Written)
         {
             done(known.Abilities);
             return;
@@ -80,5 +100,5 @@ internal sealed class FenceMetaData(ChildRunner children)
 
     private static string Text(XElement? element, string attribute) => element?.Attribute(attribute)?.Value ?? "";
 
-    private sealed record Entry(DateTime Written, FenceAbilities Abilities, bool HasAnswered);
+    private sealed record Entry(DateTime? Written, FenceAbilities Abilities, bool HasAnswered);
 }

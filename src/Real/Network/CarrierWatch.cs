@@ -33,6 +33,8 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
 
     private async Task WatchAsync(Socket socket)
     {
+        // To list the interfaces takes a lock of the kernel, for which the node's thread must not wait.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var ignored = new byte[1];
         for (var had = true; ;)
         {
