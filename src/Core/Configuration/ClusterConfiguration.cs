@@ -171,7 +171,7 @@ public sealed record ClusterConfiguration(
     internal FencingDevice? WatchdogOf(NodeId node) =>
         LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
 
-    /// <summary>Equal in two files if the node resets itself in the same way and time by both. Zero if by none.</summary>
+    /// <summary>Equal for two files that give the node the same kind of watchdog and timeout; 0 for none.</summary>
     internal ulong WatchdogKeyOf(NodeId node) =>
         WatchdogOf(node) is { } device ? (ulong)device.Timeout.Ticks * 4 + (device.IsPoisonPill ? 2UL : 1UL) : 0;
 

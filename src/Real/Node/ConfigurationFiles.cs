@@ -52,17 +52,14 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last || last.Number < number) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
-        var path = Path.Combine(dataDirectory, "replaced-cluster.yaml");
-        DurableFile.Replace(path, lost.File);
-        return path;
+        return SaveReplaced(lost.File);
     }
 
     /// <summary>The cluster file becomes one that was written by hand. The next revision will replace it.</summary>
     /// <returns>The path of a copy of it.</returns>
     public string DropRevision(byte[] content)
     {
-        var path = Path.Combine(dataDirectory, "replaced-cluster.yaml");
-        DurableFile.Replace(path, content);
+        var path = SaveReplaced(content);
         DurableFile.Delete(_agreed);
         DurableFile.Delete(_outdated);
         _copy.WriteRevision("");
@@ -111,4 +108,11 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     private AgreedText ReadAgreed() => TryRead(_agreed) ?? throw new StoreFault(
         $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");
+
+    private string SaveReplaced(byte[] content)
+    {
+        var path = Path.Combine(dataDirectory, "replaced-cluster.yaml");
+        DurableFile.Replace(path, content);
+        return path;
+    }
 }

@@ -10,7 +10,6 @@ namespace Ocf.Real;
 /// <summary>A live process, as <c>/proc</c> shows it. No later process has both its id and its start.</summary>
 internal sealed partial record ProcessEntry(int Id, int Parent, int Session, ulong Start)
 {
-    public const int Terminate = 15;
     public const int Kill = 9;
 
     /// <summary>Its terminal sends Ctrl-C to its process group.</summary>
