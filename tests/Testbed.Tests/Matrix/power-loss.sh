@@ -10,7 +10,7 @@ times=${1:-5}
 [ -n "${OCF-}" ] || OCF_NATIVE=1 "$root/ocf" --version > /dev/null
 ocf=${OCF:-$root/artifacts/native/current/ocf}
 nodes="1 2 3"
-totem= fast=300ms
+totem= fast=250ms
 . "$here/../network.sh"
 . "$here/stacks.sh"
 
