@@ -21,12 +21,18 @@ internal sealed partial class CommandGuard
 
     private const int KillAgainMs = 50;
 
+    /// <summary>The parent of a daemon exits a moment before the daemon has a session of its own.</summary>
+    private const int DetachMs = 100;
+
     private readonly Lock _lock = new();
     private readonly int _command;
     private readonly Timer _expiry;
     private readonly Timer _kill;
     private long? _killAt;
     private bool _hasCommandEnded;
+
+    // Once it is set, only the processes of that session are ended.
+    private int? _session;
 
     private CommandGuard(int command, int lostGraceMs)
     {
@@ -47,7 +53,7 @@ internal sealed partial class CommandGuard
 
     /// <param name="args">
     /// <see cref="Word"/>, the descriptors of the pipe and of the connection, the grace after a loss in milliseconds,
-    /// 1 if nothing may outlive the command, and the command.
+    /// 1 if only daemons may outlive the command, and the command.
     /// </param>
     /// <returns>The exit code of the command.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal)
@@ -61,13 +67,16 @@ internal sealed partial class CommandGuard
         using var signals = new EndSignals(signal => signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP);
         try
         {
+            var session = SessionOf(0);
             var command = ChildProcess.Start(Launch.Of([.. args.Skip(5)]));
             // The command stays with the terminal. The guard is out of reach of 'kill -9 %1' and 'killall -9 ocf'.
             _ = StartSession();
             _ = ControlProcess(setName, "command-guard", 0, 0, 0);
             var guard = new CommandGuard(command, numbers[2]);
             using var stopping = signals.Token.Register(() => guard.End(GraceMs));
-            return guard.Watch(numbers[0], numbers[2], endsRest: numbers[3] == 1);
+            var exitCode = guard.Watch(numbers[0], numbers[2]);
+            if (numbers[3] == 1) guard.EndJobs(session);
+            return exitCode;
         }
         catch (IOException fault)
         {
@@ -76,7 +85,8 @@ internal sealed partial class CommandGuard
         }
     }
 
-    private int Watch(int pipe, int lostGraceMs, bool endsRest)
+    /// <summary>Waits for the command. If that was told to end, also for the rest of the tree.</summary>
+    private int Watch(int pipe, int lostGraceMs)
     {
         new Thread(() => Obey(pipe, lostGraceMs)) { IsBackground = true }.Start();
         var exitCode = ExitCode.InternalError;
@@ -87,15 +97,33 @@ internal sealed partial class CommandGuard
             lock (_lock)
             {
                 _hasCommandEnded = true;
-                if (!endsRest && _killAt is null) break;
+                if (_killAt is null) break;
             }
-
-            // Most commands leave nothing, and then /proc need not be read.
-            if (Libc.Wait(-1, out _, Libc.WaitNoHang) >= 0) End(GraceMs);
         }
 
         return exitCode;
     }
+
+    /// <summary>
+    /// A background job that a script has forgotten would write beside the next holder. A daemon has left the session
+    /// to outlive its command, as when a service is restarted under a lock, and runs on.
+    /// </summary>
+    private void EndJobs(int session)
+    {
+        // Most commands leave nothing, and then /proc need not be read.
+        if (Libc.Wait(-1, out _, Libc.WaitNoHang) < 0) return;
+        lock (_lock) _session = session;
+        for (var waited = 0; Tree().Count > 0; waited += KillAgainMs)
+        {
+            if (waited == DetachMs) End(GraceMs);
+            Thread.Sleep(KillAgainMs);
+        }
+
+        while (Libc.Wait(-1, out _, Libc.WaitNoHang) > 0) continue;
+    }
+
+    private List<int> Tree() => ProcessEntry.Below(Environment.ProcessId)
+        .FindAll(each => _session is not { } session || SessionOf(each) == session);
 
     private void Obey(int pipe, int lostGraceMs)
     {
@@ -126,11 +154,14 @@ internal sealed partial class CommandGuard
     {
         lock (_lock)
         {
-            var tree = ProcessEntry.Below(Environment.ProcessId);
+            var tree = Tree();
             if (!_hasCommandEnded && !tree.Contains(_command)) tree.Add(_command);
             foreach (var signal in signals) ProcessEntry.Signal(tree, signal);
         }
     }
+
+    [LibraryImport("libc", EntryPoint = "getsid")]
+    private static partial int SessionOf(int process);
 
     [LibraryImport("libc", EntryPoint = "setsid")]
     private static partial int StartSession();

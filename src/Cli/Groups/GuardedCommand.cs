@@ -12,7 +12,7 @@ internal sealed class GuardedCommand : IDisposable
     private readonly SafePipeHandle _orders;
 
     /// <param name="held">Stays open for as long as the guard runs.</param>
-    /// <param name="lostGraceMs">If it is given, nothing that the command starts outlives it.</param>
+    /// <param name="lostGraceMs">If it is given, only a daemon outlives a command that exits by itself.</param>
     public GuardedCommand(
         IReadOnlyList<string> command, ulong token, Connection? held, int? lostGraceMs, (string, string)[] variables)
     {

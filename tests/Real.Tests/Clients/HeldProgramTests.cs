@@ -80,11 +80,21 @@ public sealed class HeldProgramTests : IDisposable
     }
 
     [Fact]
-    public async Task What_a_command_leaves_behind_ends_before_the_lock_is_released()
+    public async Task A_background_job_ends_before_the_lock_is_released()
     {
         using var ran = Start("lock", "--", "sh", "-c", "sleep 600 & echo $! > left; exit 3");
         Assert.Equal(3, await ran.EndAsync(120));
         Assert.True(Patience.IsGone(Read("left")));
+    }
+
+    [Fact]
+    public async Task A_daemon_outlives_a_command_that_exits_by_itself()
+    {
+        var script = $"exec > /dev/null 2>&1\nsleep 600 & echo $! > left\n{Daemon}";
+        using var ran = Start("lock", "--", "sh", "-c", script);
+        Assert.Equal(0, await ran.EndAsync(120));
+        await using var next = await new Cluster(_local.Socket).Locks.AcquireAsync("x").WaitAsync(Patience.Limit);
+        Assert.Equal((true, false), (Patience.IsGone(Read("left")), Patience.IsGone(Read("daemon"))));
     }
 
     [Fact]
