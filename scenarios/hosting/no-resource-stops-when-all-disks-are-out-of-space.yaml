@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: no-resource-stops-when-all-disks-are-out-of-space
-summary: The same logs fill the disks of both nodes. The stores live on their reserves, so the service goes on.
+summary: The same logs fill the disks of both nodes, and are deleted, a second apart. The stores live on their reserves, so the service goes on.
 tags: [disk]
 seeds: 1..50
 limit: 5m
@@ -14,8 +14,10 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n1: 100}}
 
 steps:
-  - {at: 20s, disk: {node: n2, how: no-space}}
-  - {at: 25s, id: full, disk: {node: n1, how: no-space}}
+  - {at: 20s, id: full, disk: {node: n1, how: no-space}}
+  - {at: 21s, disk: {node: n2, how: no-space}}
+  - {at: 40s, disk: {node: n2, how: ok}}
+  - {at: 41s, disk: {node: n1, how: ok}}
 
 expect:
   always:

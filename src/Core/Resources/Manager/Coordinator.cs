@@ -240,6 +240,7 @@ internal sealed class Coordinator
         var isNews = _said.Take(changed);
         Invariant.That(_said.Facts.All.Count == Configuration.Nodes.Count);
         Locks.ArmLimits(effects);
+        Disks.Arm(effects);
         if (isNews) Replan(effects);
     }
 
@@ -330,7 +331,7 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
-        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty) | Disks.Full,
+        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty) | Disks.Avoided,
         Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

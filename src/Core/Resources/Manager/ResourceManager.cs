@@ -251,6 +251,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case DiskMeasured measured:
                 if (_disk.OnMeasured(measured, effects)) _leaveOrders.LeaveForSpace(effects);
                 break;
+            case DisksSettled due:
+                if (_coordinator.Disks.OnSettled(due)) _coordinator.Replan(effects);
+                break;
             case AttributesCurrent or StateOverdue or StateBehind or RivalsChanged:
                 _coordinator.OnStateNews(input.Event, effects);
                 break;

@@ -1,18 +1,32 @@
 using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
 /// <summary>The nodes that have reported a disk that fills (<see cref="OwnDisk"/>).</summary>
-internal sealed class ShortDisks(ClusterConfiguration configuration)
+/// <param name="former">That of the last configuration in this incarnation.</param>
+internal sealed class ShortDisks(ClusterConfiguration configuration, ShortDisks? former)
 {
     /// <summary>The value of the manager's status that counts them. It is absent while there are none.</summary>
     public const string StatusName = "nodes short of disk space";
 
-    public NodeSet Low { get; private set; }
+    private static readonly TimeSpan SettleTime = 3 * DiskMeasured.Interval;
 
-    public NodeSet Full { get; private set; }
+    private bool _isKnown = former?._isKnown ?? false;
+    private bool _hasChanged;
+    private long _timer = former?._timer ?? 0;
+
+    public NodeSet Low { get; private set; } = former?.Low ?? NodeSet.Empty;
+
+    public NodeSet Full { get; private set; } = former?.Full ?? NodeSet.Empty;
+
+    /// <summary>
+    /// <see cref="Full"/>, once that has settled. Each node measures at its own moment, so disks that fill or empty
+    /// together would drive resources from one to the next (no-resource-stops-when-all-disks-are-out-of-space).
+    /// </summary>
+    public NodeSet Avoided { get => field & configuration.AllNodes; private set; } = former?.Avoided ?? NodeSet.Empty;
 
     /// <returns>False if no plan changes.</returns>
     public bool Take(AttributesChanged changed)
@@ -27,17 +41,40 @@ internal sealed class ShortDisks(ClusterConfiguration configuration)
             Full = value == AttributeName.DiskIsFull ? Full + node : Full - node;
         }
 
-        return Full != before;
+        _hasChanged |= Full != before;
+        if (_isKnown) return false;
+        _isKnown = changed.IsCurrent;
+        return Settle();
     }
+
+    public void Arm(Effects effects)
+    {
+        if (_hasChanged) effects.After(SettleTime, new DisksSettled(++_timer));
+        _hasChanged = false;
+    }
+
+    /// <returns>False if no plan changes.</returns>
+    public bool OnSettled(DisksSettled due) => due.Timer == _timer && Settle();
 
     /// <summary>A node that is away cannot take its report back.</summary>
     public IEnumerable<string> WarningsOn(NodeId self, NodeSet members)
     {
         foreach (var node in (Low & members) - self)
-            yield return $"knows that {configuration.NameOf(node)} is short of space for its data directory";
-        foreach (var node in Full - self)
+            yield return $"knows that {configuration.NameOf(node)} is short of space for its data directory; "
+                + "free some";
+        foreach (var node in (Full & configuration.AllNodes) - self)
             yield return $"knows that {configuration.NameOf(node)} " + (members.Contains(node)
-                ? "has no space for its data directory, so resources prefer other nodes"
+                ? "has no space for its data directory, so resources prefer other nodes; free some"
                 : "had no space for its data directory when it was last a member");
     }
+
+    private bool Settle()
+    {
+        var before = Avoided;
+        Avoided = Full;
+        return Avoided != before;
+    }
 }
+
+/// <summary>No further disk has filled or emptied since this timer was set, unless a later one is under way.</summary>
+internal sealed record DisksSettled(long Timer) : Alarm;

@@ -20,7 +20,7 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid?
 
     public PlacementLocks Locks { get; } = new(configuration, former?.Locks);
 
-    public ShortDisks Disks { get; } = new(configuration);
+    public ShortDisks Disks { get; } = new(configuration, former?.Disks);
 
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
