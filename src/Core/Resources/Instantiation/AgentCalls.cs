@@ -269,7 +269,10 @@ internal sealed class AgentCalls(LocalResources resources)
         {
             resources.Enter(resource, resource.RoleIn(reply), effects);
         }
-        else if (AgentVerdict.IsAbsent(reply))
+        // An agent that rejects the definition has not seen the end of what was running a moment ago
+        // (a-refresh-does-not-take-a-running-resource-for-stopped).
+        else if (AgentVerdict.IsAbsent(reply)
+            && !(resource.WasRunning && AgentVerdict.Exited(reply, AgentVerdict.InvalidHere)))
         {
             if (ban != ResourceBan.None) resource.Blame(AgentAction.Monitor, reply, ban);
             resources.Enter(resource, resources.StateOfAbsent(resource), effects);

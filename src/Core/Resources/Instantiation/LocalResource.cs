@@ -70,6 +70,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     public ResourceState State { get; private set; } = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown;
 
+    /// <summary>Its state is unknown now, and it was running until then.</summary>
+    public bool WasRunning { get; private set; }
+
     /// <summary>Grows with every change of state, so that timers of an older state are known as stale.</summary>
     public long Generation { get; private set; }
 
@@ -225,6 +228,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var before = State;
         State = state;
         Generation++;
+        WasRunning = state == ResourceState.Unknown && (before.IsRunning() || WasRunning);
         if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
         if (state == ResourceState.Stopped && before != state) (_mayHaveRun, MayBeAlias) = (false, false);
         _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected;
