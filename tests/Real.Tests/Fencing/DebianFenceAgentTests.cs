@@ -115,7 +115,10 @@ public sealed class DebianFenceAgentTests : IDisposable
             """));
         var agent = _folder.Script("fence_ifmib", $"exec nsenter --net --target {_switch?.Id} /usr/sbin/fence_ifmib");
         await AssertSwitches(
-            Device(agent, "port1", ("community", "private"), ("snmp_version", "2c")),
+            Device(agent, "port1", ("community", "private"), ("snmp_version", "2c")) with
+            {
+                Cuts = FencingScope.Network,
+            },
             () => File.ReadAllText($"/proc/{_switch?.Id}/root/sys/class/net/alice/carrier") == "1\n");
     }
 

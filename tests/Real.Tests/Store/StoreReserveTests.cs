@@ -3,6 +3,11 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
+/// <summary>
+/// Alone, because a program that another test starts holds every open file until its exec. The blocks of the journals
+/// that these tests replace within milliseconds would not be free.
+/// </summary>
+[Collection(typeof(AloneCollection))]
 [Needs(Need.Namespaces)]
 public sealed class StoreReserveTests : IDisposable
 {

@@ -73,6 +73,7 @@ public sealed class ScenarioExpanderTests
           - {at: 278s, leave: any, for: 1s..2s}
           - {at: 279s, fence: any, for: 1s..2s}
           - {at: 280s, fence-confirm: {node: any, how: power-off}, for: 1s..2s}
+          - {at: 290s, terminate: any, for: 1s..2s}
           - {at: 300s, chaos: {mean-gap: 5s}, for: 10s}
           - {at: 390s, cluster-stop: any, for: 1s..2s}
           - {at: 394s, for: 1s, copy-cluster: restored}
