@@ -3,7 +3,7 @@ ocf: 1
 name: a-device-that-unfences-is-too-little-for-requires-fencing
 summary: The first level turns out to leave the node its power, which is too little for vip. The second level fences.
 tags: [fencing, unfencing]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
@@ -16,5 +16,9 @@ steps:
   - {at: 40s, id: lost, for: 30s, pause: n3}
 
 expect:
+  always:
+    - {id: one-vip, that: "active(vip) <= 1"}
   eventually:
     - {id: moves, that: "running(vip) and owner(vip) != n3 and not powered(n3)", after: lost, within: 20s}
+  sometimes:
+    - {id: ran-there, that: "owner(vip) == n3"}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-heuristic-keeps-a-node-without-uplink-from-fencing
 summary: The pair is split, and n1 would win the race. Its heuristic fails, so the switch is not asked, and n2 fences n1.
 tags: [fencing]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2]
@@ -24,3 +24,5 @@ expect:
     - {id: spared, that: "fence_attempts(n2) > 0"}
   eventually:
     - {id: moves, that: "owner(vip) == n2 and not powered(n1)", after: lost, within: 20s}
+  sometimes:
+    - {id: both-quorate, that: "quorate(n1) and quorate(n2) and members != all", from: lost}

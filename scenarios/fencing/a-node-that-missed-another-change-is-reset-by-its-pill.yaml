@@ -26,3 +26,5 @@ expect:
     - {id: one-app, that: "active(app) <= 1"}
   eventually:
     - {id: recovered, that: "running(app) and owner(app) != n2", after: loss, within: 200s}
+  sometimes:
+    - {id: fenced, that: "fenced(n2)", from: loss}

@@ -23,3 +23,5 @@ expect:
     - {id: none-fenced-early, that: "fenced(any) implies down(n3)"}
   eventually:
     - {id: recovered, that: "running(app) and owner(app) != n3", after: loss, within: 1s}
+  sometimes:
+    - {id: fenced, that: "fenced(n3)", from: loss}

@@ -23,3 +23,5 @@ expect:
   eventually:
     - {id: leaves, that: "down(n1) and running(app) and owner(app) != n1", after: full, within: 20s, hold: 15s}
     - {id: back, that: "members == all and attributes(n2) == 0", after: space, within: 15s, hold: 5s}
+  sometimes:
+    - {id: away, that: "down(n1)", from: full}

@@ -28,3 +28,5 @@ expect:
     - {id: moves, that: "running(app) and owner(app) != n1 and member(n1)", after: full, within: 10s, hold: 5s}
     - {id: demoted, that: "promoted(db) == 1 and primary(db) != n1", after: full, within: 10s}
     - {id: back, that: "owner(app) == n1", after: space, within: 10s, hold: 5s}
+  sometimes:
+    - {id: between-primaries, that: "promoted(db) == 0", from: full}

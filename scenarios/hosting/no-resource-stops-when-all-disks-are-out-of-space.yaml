@@ -24,3 +24,5 @@ expect:
     - {id: not-fenced, that: "not fenced(any)"}
   eventually:
     - {id: stays, that: "owner(app) == n1 and members == all", after: full, within: 1s, hold: 30s}
+  sometimes:
+    - {id: reported, that: "attributes(n1) > 0", from: full}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-firewall-reload-within-the-token-fences-nobody
 summary: The token is 10 s. For 4 s the firewall of the owner rejects packets, as while its rules are loaded.
 tags: [network]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -21,3 +21,7 @@ steps:
 expect:
   always:
     - {id: serves, that: "owner(vip) == n1 and up(all) and members == all", from: blip}
+  eventually:
+    - {id: settles, that: "stable and owner(vip) == n1", after: blip, within: 30s, hold: 15s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: blip}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-link-that-is-down-for-half-a-token-stops-nothing
 summary: The token is 10 s. The owner loses its carrier for 5 s, as when its network is restarted.
 tags: [network]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -21,3 +21,7 @@ steps:
 expect:
   always:
     - {id: serves, that: "owner(vip) == n1 and up(all) and members == all", from: blip}
+  eventually:
+    - {id: settles, that: "stable and owner(vip) == n1", after: blip, within: 30s, hold: 15s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: blip}

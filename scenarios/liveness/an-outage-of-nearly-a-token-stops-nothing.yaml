@@ -3,7 +3,7 @@ ocf: 1
 name: an-outage-of-nearly-a-token-stops-nothing
 summary: The token is 10 s. Outages of 9.5 s take up to five heartbeats and ten pings, and cost no node its place.
 tags: [network]
-seeds: 1..20
+seeds: 1..50
 limit: 6m
 
 cluster:
@@ -26,3 +26,7 @@ steps:
 expect:
   always:
     - {id: serves, that: "owner(vip) == n1 and not fenced(n1) and members == all", from: blip}
+  eventually:
+    - {id: settles, that: "stable and owner(vip) == n1", after: blip, within: 30s, hold: 15s}
+  sometimes:
+    - {id: served, that: "running(vip)", from: blip}

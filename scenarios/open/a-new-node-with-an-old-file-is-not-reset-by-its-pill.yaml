@@ -25,3 +25,5 @@ expect:
     - {id: one-app, that: "active(app) <= 1"}
   eventually:
     - {id: quorate, that: "quorate(n3)", within: 30s}
+  sometimes:
+    - {id: isolated, that: "up(n2) and not member(n2)"}

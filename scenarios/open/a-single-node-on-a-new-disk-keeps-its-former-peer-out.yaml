@@ -26,3 +26,5 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: alone, that: "running(app) and down(n2)"}

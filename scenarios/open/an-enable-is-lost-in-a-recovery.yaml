@@ -27,3 +27,5 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: enabled-without-n3, that: "running(app) and down(n3)"}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-that-only-votes-may-fail-its-probe-with-2
 summary: "A third node only adds a vote, and lacks the software. It is not fenced, and a failover works."
 tags: [failures]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -23,3 +23,5 @@ expect:
     - {id: fenced, that: "fenced(n3)"}
   eventually:
     - {id: serves, that: "owner(vip) == n2", after: lost, within: 20s}
+  sometimes:
+    - {id: failover, that: "fenced(n1)", from: lost}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-refresh-does-not-take-a-running-resource-for-stopped
 summary: The monitor of a running resource begins to exit with 2, and an operator refreshes it before the next one. It is stopped there before it starts elsewhere.
 tags: [failures]
-seeds: 1..20
+seeds: 1..50
 limit: 2m
 
 cluster:
@@ -22,3 +22,5 @@ expect:
     - {id: one-app, that: "active(app) <= 1"}
   eventually:
     - {id: moved, that: "running(app) and owner(app) != n1", after: refresh, within: 10s}
+  sometimes:
+    - {id: stopped, that: "active(app) == 0", from: refresh}

@@ -3,7 +3,7 @@ ocf: 1
 name: an-agent-without-a-monitor-does-not-get-the-resource
 summary: The probe on n1 exits with 3, so n1 is stopped to be safe and never starts the resource that prefers it.
 tags: [failures]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
@@ -19,3 +19,5 @@ expect:
     - {id: not-there, that: "owner(app) == n1"}
   eventually:
     - {id: runs, that: "running(app)", after: begin, within: 20s, hold: 10s}
+  sometimes:
+    - {id: elsewhere, that: "running(app) and member(n1)", from: begin}

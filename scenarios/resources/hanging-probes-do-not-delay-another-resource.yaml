@@ -3,7 +3,7 @@ ocf: 1
 name: hanging-probes-do-not-delay-another-resource
 summary: A node starts while the probes of seventeen volumes hang. The web server, which is probed last, does not wait for their timeouts.
 tags: [slow]
-seeds: 1..20
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -51,6 +51,10 @@ steps:
   - {at: 7s, id: back, power-on: n1}
 
 expect:
+  always:
+    - {id: one-web, that: "active(web) <= 1"}
   eventually:
     - {id: web-runs, that: "running(web) and active(v1) == 0", after: back, within: 20s}
     - {id: volumes-run, that: "running(v1) and running(v17)", after: back, within: 60s}
+  sometimes:
+    - {id: web-first, that: "running(web) and active(v1) == 0", from: back}

@@ -29,6 +29,8 @@ steps:
   - {at: 25s, id: dies, fail-resource: {id: web, how: die}}
 
 expect:
+  always:
+    - {id: one-web, that: "active(web) <= 1"}
   eventually:
     - {id: restarted, that: "running(web) and failcount(web) > 0", after: dies, within: 4s}
     - {id: all-run, that: "running(vm1) and running(vm2) and running(vm3) and stable", after: dies, within: 70s}
