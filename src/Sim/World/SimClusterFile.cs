@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -101,14 +100,6 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
     };
 
-    /// <summary>
-    /// Like a real node it asks the fence agents whether they unfence. Else an edit would turn their devices into power
-    /// switches (an-edit-keeps-the-leases-of-an-agent-that-unfences).
-    /// </summary>
-    private static FileParsed Parsed(ConfigurationCall call, SimFile? file)
-    {
-        if (file is null) return new(call.Id, null, ["that is no cluster file"]);
-        var scoped = AgentScopes.Apply(file.Cluster, null, SimulatedCluster.Describe);
-        return new(call.Id, ReferenceEquals(scoped, file.Cluster) ? file : file with { Cluster = scoped }, []);
-    }
+    private static FileParsed Parsed(ConfigurationCall call, SimFile? file) =>
+        new(call.Id, file, file is null ? ["that is no cluster file"] : []);
 }
