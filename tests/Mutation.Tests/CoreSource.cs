@@ -44,19 +44,22 @@ internal static class CoreSource
     public static SyntaxTree Parse(string text) => CSharpSyntaxTree.ParseText(text, Language);
 
     /// <param name="change">Is given the name and the text of each file, and gives the text that is compiled.</param>
-    public static CSharpCompilation Compile(string root, Func<string, string, string> change)
-    {
-        var trees = new List<SyntaxTree> { Parse(Switch), Parse(Usings) };
-        var core = Path.Combine(root, "src/Core");
-        foreach (var path in Directory.EnumerateFiles(core, "*.cs", SearchOption.AllDirectories).Order(
-            StringComparer.Ordinal))
-        {
-            var name = Path.GetRelativePath(root, path);
-            if (name.Contains("/obj/") || name.Contains("/bin/")) continue;
-            var source = Parse(change(name, File.ReadAllText(path))).GetRoot();
-            trees.Add(Parse(new StepCounter().Visit(source).ToFullString()));
-        }
+    public static IReadOnlyList<string> Read(string root, Func<string, string, string> change) =>
+    [
+        .. from path in Directory.EnumerateFiles(Path.Combine(root, "src/Core"), "*.cs", SearchOption.AllDirectories)
+               .Order(StringComparer.Ordinal)
+           let name = Path.GetRelativePath(root, path)
+           where !name.Contains("/obj/") && !name.Contains("/bin/")
+           select change(name, File.ReadAllText(path)),
+    ];
 
+    public static CSharpCompilation Compile(IEnumerable<string> sources)
+    {
+        SyntaxTree[] trees =
+        [
+            Parse(Switch), Parse(Usings),
+            .. sources.Select(text => Parse(new StepCounter().Visit(Parse(text).GetRoot()).ToFullString())),
+        ];
         var platform = ((string?)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") ?? "").Split(Path.PathSeparator);
         var references = platform.Where(path => Path.GetFileName(path).StartsWith("System.", StringComparison.Ordinal))
             .Select(path => MetadataReference.CreateFromFile(path));

@@ -31,6 +31,10 @@ public sealed record Trial(string Said, string Trace)
         try
         {
             var run = ScenarioRunner.Run(scenario, seed);
+
+            // A claim of a scenario often breaks before the invariant that is to show a mutant.
+            if (run.Bug == "" && run.Claims.Any(claim => claim.Verdict == Verdict.Failed))
+                run = ScenarioRunner.Run(scenario, seed, new RunOptions { StopAtFailure = false });
             return new Trial(Why(scenario, run), $"{run.TraceHash:x16}");
         }
         catch (TimeoutException)

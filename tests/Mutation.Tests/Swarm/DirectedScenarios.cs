@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 /// </summary>
 internal static class DirectedScenarios
 {
-    public static IReadOnlyList<DirectedScenario> All { get; } = [.. Mistakes, .. Fixes, .. Rules];
+    public static IReadOnlyList<DirectedScenario> All { get; } = [.. Mistakes, .. Fixes, .. Rules, .. Identity];
 
     private static DirectedScenario[] Mistakes =>
     [
@@ -74,6 +74,50 @@ internal static class DirectedScenarios
             "scenarios/quorum/each-site-keeps-its-own-resources-without-the-clusters-quorum.yaml"),
         new("a-new-scope-is-trusted-at-once", "S2",
             "scenarios/quorum/a-new-scope-waits-for-the-site-that-ran-the-resource.yaml"),
+    ];
+
+    private static DirectedScenario[] Identity =>
+    [
+        new("an-unarmed-watchdog-confirms", "S2",
+            "scenarios/fencing/a-watchdog-that-was-added-while-a-node-is-lost-confirms-nothing.yaml"),
+        new("a-shortened-timeout-is-believed", "S2",
+            "scenarios/fencing/a-node-that-missed-a-shorter-timeout-gets-the-longer-one.yaml"),
+        new("any-other-file-voids-a-watchdog", "L1",
+            "scenarios/fencing/a-node-that-missed-another-change-is-reset-by-its-pill.yaml"),
+        new("a-restarted-daemon-feeds-its-watchdog", "S2",
+            "scenarios/fencing/a-daemon-that-keeps-restarting-does-not-outlive-its-pill.yaml"),
+        new("a-restart-forgets-who-was-seen", "S2",
+            "scenarios/fencing/a-lost-node-stays-seen-when-the-other-daemons-restart.yaml"),
+        new("a-promotion-runs-beside-a-stop", "S2",
+            "scenarios/resources/a-promotion-waits-for-the-fencing-after-a-failed-stop.yaml"),
+        new("a-low-incarnation-is-ignored", "L2",
+            "scenarios/membership/a-reinstalled-node-with-a-late-clock-joins.yaml"),
+        new("a-low-incarnation-is-admitted", Trial.Assertion,
+            "scenarios/membership/a-reinstalled-node-with-a-late-clock-joins.yaml"),
+        new("recoveries-are-ordered-by-number", "S6",
+            "scenarios/recovery/a-node-of-an-earlier-recovery-stands-down-after-a-later-one.yaml"),
+        new("a-given-up-revision-returns", "the-live-side-stays",
+            "scenarios/recovery/a-wiped-node-brings-no-configuration-of-its-former-history.yaml"),
+        new("empty-stores-found-a-cluster", "S3", "scenarios/recovery/a-rebuilt-site-founds-no-second-cluster.yaml"),
+        new("a-foreign-history-merges", "joined", "scenarios/recovery/a-store-of-another-cluster-is-kept-out.yaml"),
+        new("a-new-disk-votes-at-once", "S15", "scenarios/state/a-disable-outlasts-one-new-disk-of-three.yaml"),
+        new("a-rolled-back-store-votes", "disabled-resource-runs",
+            "scenarios/recovery/a-rolled-back-disk-has-no-vote.yaml"),
+        new("a-survivor-that-is-behind-starts", "S15",
+            "scenarios/state/the-survivor-of-a-pair-obeys-a-disable-that-it-has-missed.yaml"),
+        new("a-restored-copy-takes-the-arbiter", "L1",
+            "scenarios/quorum/a-restore-drill-leaves-the-arbiter-to-production.yaml"),
+        new("a-clone-gets-the-arbiters-vote", "failover",
+            "scenarios/quorum/a-clone-of-a-node-gets-no-vote-of-the-arbiter.yaml"),
+        new("a-copy-writes-to-the-quorum-disk", "failover",
+            "scenarios/quorum/a-restore-drill-leaves-the-quorum-disk-to-production.yaml"),
+        new("a-copy-shares-the-ticket", "S16", "scenarios/tickets/a-clone-of-a-site-does-not-share-its-ticket.yaml"),
+        new("a-reinstalled-cluster-meets-its-old-votes", "serves",
+            "scenarios/quorum/a-reinstalled-pair-is-enrolled-again-by-its-old-arbiter.yaml"),
+        new("a-former-witness-is-not-asked", "L1",
+            "scenarios/quorum/a-majority-survives-a-restart-during-a-change-of-witness.yaml"),
+        new("all-quorum-disks-must-enrol", "L1",
+            "scenarios/quorum/two-of-three-quorum-disks-are-enough-at-the-first-start.yaml"),
     ];
 
     private static DirectedScenario Own(string id, string breaks, string? file = null) =>

@@ -16,9 +16,8 @@ internal sealed class SwarmHunt(byte[] core)
     public static SwarmMutant Named(string id) => Mutants.Single(mutant => mutant.Id == id);
 
     /// <summary>The text of a file with all its mutants in it, each behind its switch.</summary>
-    public static string PutMutantsInto(string name, string text) => Mutants
-        .Where(mutant => name == $"src/Core/{mutant.File}")
-        .Aggregate(text, (changed, mutant) => mutant.PutInto(changed, SwitchOf(mutant)));
+    public static string PutMutantsInto(string name, string text) => Mutants.Index().Aggregate(
+        text, (changed, each) => each.Item.PutInto(Path.GetRelativePath("src/Core", name), changed, each.Index));
 
     /// <summary>
     /// Those mutants that fail with the seed, each by itself, while the sound code holds. A mutant whose switch the

@@ -26,7 +26,9 @@ public sealed class SwarmHuntTests
     public void A_rare_mutant_is_shown_by_its_scenario(string id)
     {
         var (mutant, directed) = (SwarmHunt.Named(id), DirectedScenarios.All.Single(each => each.Id == id));
-        Assert.True(mutant.IsShownBy(directed.Breaks), $"{directed.Breaks} does not fit {id}");
+
+        // Where no invariant sees a mutant, a claim at least guards the rule.
+        Assert.True(mutant.Escapes || mutant.IsShownBy(directed.Breaks), $"{directed.Breaks} does not fit {id}");
         directed.Check(
             seed => Hunt.Value.Said(null, directed.File, seed), seed => Hunt.Value.Said(mutant, directed.File, seed));
     }

@@ -23,25 +23,41 @@ internal sealed record SwarmMutant(
     /// <summary>Its swarm is not known to find it, so only its patch is tested.</summary>
     public bool Escapes { get; init; }
 
+    /// <summary>Further places, where a fix has several and each makes up for the loss of another.</summary>
+    public IReadOnlyList<Patch> Also { get; init; } = [];
+
+    private IEnumerable<Patch> Patches => Also.Prepend(new Patch(File, Before, After));
+
     public bool IsShownBy(string said) => Breaks.Count == 0 ? said != Trial.Held : said.Split(' ').Any(Breaks.Contains);
 
     public override string ToString() => Id;
 
-    /// <summary>Throws unless the patch applies. That of a file which is gone would silently be left out.</summary>
+    /// <summary>Throws unless its patches apply. That of a file which is gone would silently be left out.</summary>
     public void CheckPatch(string root)
     {
-        var path = Path.Combine(root, "src/Core", File);
-        if (!System.IO.File.Exists(path))
-            throw new InvalidOperationException($"{File} is gone, so mutant '{Id}' must be written anew");
-        PutInto(System.IO.File.ReadAllText(path), number: 0);
+        foreach (var file in Patches.Select(patch => patch.File))
+        {
+            var path = Path.Combine(root, "src/Core", file);
+            if (!System.IO.File.Exists(path))
+                throw new InvalidOperationException($"{file} is gone, so mutant '{Id}' must be written anew");
+            PutInto(file, System.IO.File.ReadAllText(path), number: 0);
+        }
     }
 
-    /// <summary>The text of the file with the mutant in it, behind the switch with this number.</summary>
-    public string PutInto(string text, int number)
+    /// <summary>The text of a file with the mutant's part in it, behind the switch with this number.</summary>
+    public string PutInto(string file, string text, int number)
     {
-        if (text.Split(Before).Length != 2)
-            throw new InvalidOperationException(
-                $"{File} has changed: '{Before}' does not stand there once, so mutant '{Id}' must be written anew");
-        return text.Replace(Before, After.Replace("ON", $"Ocf.Kernel.Mutation.Is({number})"));
+        foreach (var (_, before, after) in Patches.Where(patch => patch.File == file))
+        {
+            if (text.Split(before).Length != 2)
+                throw new InvalidOperationException(
+                    $"{file} has changed: '{before}' does not stand there once, so mutant '{Id}' must be written anew");
+            text = text.Replace(before, after.Replace("ON", $"Ocf.Kernel.Mutation.Is({number})"));
+        }
+
+        return text;
     }
+
+    /// <summary>The parts mean what they do in <see cref="SwarmMutant"/>.</summary>
+    internal sealed record Patch(string File, string Before, string After);
 }

@@ -21,6 +21,9 @@ public sealed class SwarmSearchTests
     public void Each_mistake_in_a_quorum_rule_is_found() =>
         AssertFound(SwarmTable.Rules.Swarm, SwarmTable.Rules.Mutants);
 
+    [Fact]
+    public void Each_rule_of_identity_is_found() => AssertFound(SwarmTable.Identity.Swarm, SwarmTable.Identity.Wanted);
+
     private static void AssertFound(string swarm, IReadOnlyList<SwarmMutant> mutants)
     {
         var found = Search.Value.FindWithHints(swarm, mutants).Select(row => row.Id);

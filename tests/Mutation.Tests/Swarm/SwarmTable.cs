@@ -34,7 +34,16 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
         Only a broken safety invariant counts. A seed that lacks the rule is counted, not run.
         """);
 
-    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules];
+    public static SwarmTable Identity { get; } = new(
+        "identity-mutants", "scenarios/everything.yaml", IdentityFixes.All,
+        """
+        # Rules of identity and proof against the swarm over all features
+
+        Each mutant takes out one rule about watchdogs, histories, new disks or witnesses. Only the failure of an
+        invariant that fits the fault counts. A seed that lacks the events for the fault is counted, not run.
+        """);
+
+    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules, Identity];
 
     /// <summary>Those that the swarm must find.</summary>
     public IReadOnlyList<SwarmMutant> Wanted => [.. Mutants.Where(mutant => !mutant.Escapes)];
