@@ -41,6 +41,11 @@ public static class LabLimits
             if (group.Instance?.Owner is { Network.Count: > 0 } bundle)
                 refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
         foreach (var step in scenario.Steps)
+            foreach (var transition in Transition.In(step.Trigger.When))
+                refused.Add(
+                    $"{scenario.FileName}:{step.Line}: '{transition.Name}' {NotForReal}: a lab does not see each step "
+                    + "of its nodes");
+        foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
                 foreach (var reason in ReasonsAgainst(verb, scenario).OfType<string>())
                     refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");

@@ -63,6 +63,10 @@ public sealed class Condition
         return string.Join(", ", _parts.Select(node => $"{node.Text} is {Show(node, scope)}").Distinct());
     }
 
+    /// <summary>Whether it calls the function with that name.</summary>
+    internal bool Asks(string fact) =>
+        _parts.Exists(part => part.Text.Split('(') is [var name, _, ..] && name.Trim() == fact);
+
     /// <summary>A number that changes when <see cref="Explain"/> does, and needs no memory.</summary>
     internal ulong Digest(IFacts facts)
     {

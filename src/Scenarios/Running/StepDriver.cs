@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
@@ -46,8 +48,13 @@ internal sealed class StepDriver
     public void Begin()
     {
         foreach (var state in _steps)
-            if (state.Step.Trigger.At is { } at)
-                After(state, at, () => Fire(state));
+        {
+            var trigger = state.Step.Trigger;
+            if (trigger.At is { } at) After(state, at, () => Fire(state));
+            if (trigger is { From: { } from, When: { } when }) After(state, from, () => Await(state, when));
+            if (trigger.Until is { } until) After(state, until, () => Expire(state));
+        }
+
         Arm(0);
     }
 
@@ -56,23 +63,47 @@ internal sealed class StepDriver
     {
         if (index >= _steps.Length) return;
         var state = _steps[index];
-        if (state.Step.Trigger.At is not null || state.IsBoundToAnother || state.IsArmed) return;
+        var trigger = state.Step.Trigger;
+        if ((trigger.At ?? trigger.From) is not null || state.IsBoundToAnother || state.IsArmed) return;
         state.IsArmed = true;
-        if (state.Step.Trigger.When is { } condition)
-            _stage.When(() => condition.Holds(_stage.Facts), () => FireAfter(state));
-        else
-            FireAfter(state);
+        if (trigger.When is { } condition) Await(state, condition);
+        else FireAfter(state);
     }
 
-    private void FireAfter(StepState state) =>
-        After(state, state.Step.Trigger.After, () => Fire(state));
+    private void Await(StepState state, Condition condition) =>
+        _stage.When(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfter(state));
+
+    private void FireAfter(StepState state)
+    {
+        var node = NodeInTransition(state);
+        After(state, state.Step.Trigger.After, () => Fire(state, node));
+    }
+
+    /// <summary>What <c>$node</c> means in a step that waits for a transition. One event is that of one node.</summary>
+    private NodeId NodeInTransition(StepState state)
+    {
+        if (state.IsDone || _stage.Facts is not ITransitionTruth truth) return default;
+        foreach (var transition in Transition.In(state.Step.Trigger.When))
+            if (truth.NodesAt(transition) is { IsEmpty: false } nodes)
+                return nodes.Lowest;
+        return _stage.Cluster.AllNodes.Lowest;
+    }
+
+    /// <summary>A condition that never comes true must not hold up the run, or the steps that follow.</summary>
+    private void Expire(StepState state)
+    {
+        state.IsExpired = state.IsLast = true;
+        if (state.Open > 0 || state.IsDone) return;
+        Finish(state);
+        if (state.Runs == 0) Arm(state.Step.Index + 1);
+    }
 
     private void After(StepState state, SpanDistribution delay, Action then) =>
         _stage.After(state.Dice.DrawTime(delay), then);
 
-    private void Fire(StepState state)
+    private void Fire(StepState state, NodeId node = default)
     {
-        if (state.IsDone) return;
+        if (state.IsDone || state.IsExpired) return;
         var repeat = state.Step.Repeat;
         if (repeat is { During: >= 0 } && _steps[repeat.During].IsDone)
         {
@@ -83,19 +114,19 @@ internal sealed class StepDriver
         state.Runs++;
         LastDeed = _stage.Now;
         state.IsLast = repeat is null || repeat.Times == state.Runs;
-        if (repeat is null || state.Dice.Happens(repeat.Chance)) Run(state);
+        if (repeat is null || state.Dice.Happens(repeat.Chance)) Run(state, node);
         else if (state is { IsLast: true, Open: 0 }) Finish(state);
         if (state.Runs == 1) ArmThoseThatFollow(state);
-        if (!state.IsLast && repeat is not null) Again(state, repeat);
+        if (!state.IsLast && repeat is not null) Again(state, repeat, node);
     }
 
-    private void Run(StepState state)
+    private void Run(StepState state, NodeId node)
     {
         state.Open++;
         _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
         _stage.Changed();
         _judge.StepRan(state.Step.Index, _stage.Now);
-        StepRun.Begin(_stage, state.Step, state.Dice, default, () =>
+        StepRun.Begin(_stage, state.Step, state.Dice, node, () =>
         {
             LastDeed = _stage.Now;
             state.Open--;
@@ -112,11 +143,11 @@ internal sealed class StepDriver
         if (!state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
     }
 
-    private void Again(StepState state, Repeat repeat)
+    private void Again(StepState state, Repeat repeat, NodeId node)
     {
         if (repeat.Every is { } every)
         {
-            After(state, every, () => Fire(state));
+            After(state, every, () => Fire(state, node));
             return;
         }
 
@@ -128,9 +159,7 @@ internal sealed class StepDriver
         }
 
         // Anew: first it must have become false.
-        _stage.When(
-            () => state.IsDone || !condition.Holds(_stage.Facts),
-            () => _stage.When(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfter(state)));
+        _stage.When(() => state.IsDone || !condition.Holds(_stage.Facts), () => Await(state, condition));
     }
 
     private void Finish(StepState state)

@@ -18,6 +18,9 @@ internal sealed class StepState(Step step, Dice dice)
     /// <summary>No further run follows.</summary>
     public bool IsLast { get; set; }
 
+    /// <summary>The time of <see cref="Trigger.Until"/> has come.</summary>
+    public bool IsExpired { get; set; }
+
     public bool IsDone { get; set; }
 
     /// <summary>It has no trigger of its own but repeats while another step is under way.</summary>

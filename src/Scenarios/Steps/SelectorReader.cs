@@ -59,7 +59,8 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                     context.Error(
                         word.Place,
                         Codes.UnknownNode,
-                        "'$node' means something only inside the 'each' of a 'rolling' step");
+                        "'$node' means something only inside the 'each' of a 'rolling' step, or in a step whose "
+                        + "'when' waits for a transition, such as at_view(any)");
                 return new NodeChoice(ChoiceKind.LoopNode);
             default:
                 return ReadPlace(word, "owner(", ChoiceKind.Owner) ?? ReadPlace(word, "primary(", ChoiceKind.Primary)

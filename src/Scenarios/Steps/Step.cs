@@ -24,7 +24,14 @@ public sealed record Step(
 /// later. Else: <see cref="After"/> the step before ran, or was done if it is a <see cref="Rolling"/> or a <see
 /// cref="Wait"/>. With <see cref="Repeat.During"/> and nothing else: each interval after that other step began.
 /// </summary>
-public sealed record Trigger(SpanDistribution? At, SpanDistribution After, Condition? When);
+public sealed record Trigger(SpanDistribution? At, SpanDistribution After, Condition? When)
+{
+    /// <summary>From this time of the run on <see cref="When"/> is checked, whatever the step before does.</summary>
+    internal SpanDistribution? From { get; init; }
+
+    /// <summary>At this time of the run the step gives up waiting for <see cref="When"/>.</summary>
+    internal SpanDistribution? Until { get; init; }
+}
 
 /// <summary>How often a step runs.</summary>
 /// <param name="Every">The time from one run to the next; null if it is bound to a condition only.</param>

@@ -5,7 +5,7 @@ internal sealed class StepReader(ReadContext context)
 {
     /// <summary>Every key that a step can have beside its verb.</summary>
     public static readonly string[] Keys =
-        ["id", "note", "at", "after", "when", "every", "during", "for", "times", "once", "chance"];
+        ["id", "note", "at", "after", "when", "from", "until", "every", "during", "for", "times", "once", "chance"];
 
     /// <summary>
     /// The ids of steps in the order of the file, before anything else is read: conditions look ahead.
@@ -59,7 +59,7 @@ internal sealed class StepReader(ReadContext context)
 
     private void RefuseInEach(MappingReader step)
     {
-        foreach (var key in (ReadOnlySpan<string>)["id", "at", "when", "every", "during", "times", "once", "chance"])
+        foreach (var key in Keys.Except(["note", "after", "for"]))
             if (step.Take(key) is { } node)
                 context.Error(
                     node.Place,
@@ -76,7 +76,8 @@ internal sealed class StepReader(ReadContext context)
         context.Values.Scalar(reader.Take("note"), "'note'");
         var repeat = ReadRepeat(reader);
         var trigger = ReadTrigger(reader, repeat);
-        var verb = new VerbReader(context, inRolling: false).Read(reader);
+        var isAimed = Transition.In(trigger.When).Any();
+        var verb = new VerbReader(context, inRolling: false, isAimed).Read(reader);
         reader.Finish();
         return verb is { } read
             ? new Step(index, id, trigger, repeat, read.For, read.Verb, item.Place.Line)
@@ -103,7 +104,21 @@ internal sealed class StepReader(ReadContext context)
                 step.Mapping.Place,
                 Codes.NoTrigger,
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
-        return new Trigger(at, after ?? SpanDistribution.Zero, when);
+        return new Trigger(at, after ?? SpanDistribution.Zero, when)
+        {
+            From = ReadEdge(step, "from"), Until = ReadEdge(step, "until"),
+        };
+    }
+
+    private SpanDistribution? ReadEdge(MappingReader step, string key)
+    {
+        if (step.Take(key) is not { } node) return null;
+        if (step.Mapping.Find("when") is null)
+            context.Error(
+                node.Place,
+                Codes.Contradiction,
+                $"'{key}' belongs to 'when', whose wait it bounds; a step by the clock has 'at' and 'for'");
+        return context.Values.Span(node, $"'{key}'");
     }
 
     private Repeat? ReadRepeat(MappingReader step)

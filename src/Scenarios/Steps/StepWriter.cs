@@ -43,6 +43,7 @@ internal sealed class StepWriter
         var (at, after, when) = step.Trigger;
         text.AddSpan("at", at);
         if (when is not null) text.Add("when", MappingBuilder.Quote(when.Text));
+        text.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
         var begins = at is not null || when is not null || step.Repeat is { During: >= 0 };
         if (after != SpanDistribution.Zero || !begins) text.AddSpan("after", after);
     }

@@ -1,7 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>Finds the one verb of a step and has it read.</summary>
-internal sealed class VerbReader(ReadContext context, bool inRolling)
+/// <param name="isAimed">The step waits for a transition, whose node is <c>$node</c>.</param>
+internal sealed class VerbReader(ReadContext context, bool inRolling, bool isAimed = false)
 {
     public static readonly string[] Later = ["run", "resume"];
 
@@ -25,7 +26,7 @@ internal sealed class VerbReader(ReadContext context, bool inRolling)
 
         if (found is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind) return Missing(step);
         var lasts = context.Values.Span(step.Take("for"), "'for'");
-        var reading = new VerbReading(context, kind.Name, inRolling, lasts);
+        var reading = new VerbReading(context, kind.Name, inRolling, lasts, isAimed);
         var read = kind.Read(reading, value);
         CheckFor(step, key, kind, reading.For, read);
         return read is null ? null : (read, reading.For);

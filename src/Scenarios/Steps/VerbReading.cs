@@ -5,9 +5,11 @@ namespace Ocf.Scenarios;
 /// <summary>What the reader of a verb has: the rest of the file, and what all verbs read alike.</summary>
 /// <param name="name">Of the verb, for complaints.</param>
 /// <param name="lasts">What the step says beside the verb under <c>for</c>.</param>
-internal sealed class VerbReading(ReadContext context, string name, bool inRolling, SpanDistribution? lasts)
+/// <param name="isAimed">The step waits for a transition, whose node is <c>$node</c>.</param>
+internal sealed class VerbReading(
+    ReadContext context, string name, bool inRolling, SpanDistribution? lasts, bool isAimed = false)
 {
-    private readonly SelectorReader _selectors = new(context, inRolling);
+    private readonly SelectorReader _selectors = new(context, inRolling || isAimed);
 
     public ReadContext Context => context;
 

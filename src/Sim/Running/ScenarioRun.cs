@@ -159,6 +159,7 @@ internal sealed class ScenarioRun
         else _meters.Look();
         _world.Truth.Observed();
         _script.Look();
+        _world.Transitions.Observed();
         WatchDeadline();
     }
 

@@ -33,6 +33,7 @@ internal sealed class World : IHostObserver
         Types = new EventTypes(options.Testbed);
         Trace = new Trace(window);
         Watcher = new Watcher(this);
+        Transitions = new TransitionWatch(this);
         Truth = new PhysicalTruth(this);
         Locks = new LockLedger(configuration) { MayRevokeLate = Truth.MayRevokeLate, Exemptions = Exemptions };
         Network = new SimNetwork(this, options.Network);
@@ -83,6 +84,8 @@ internal sealed class World : IHostObserver
     public PhysicalTruth Truth { get; }
 
     public Watcher Watcher { get; }
+
+    public TransitionWatch Transitions { get; }
 
     public SimNetwork Network { get; }
 
@@ -189,6 +192,7 @@ internal sealed class World : IHostObserver
         var machine = Nodes[node.Index];
         Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
         Simulation.Recorder?.Stepped(node, component, input.Event);
+        Transitions.Note(node, input.Event);
         if (input.Event is RunAction order) Truth.Prohibitions.OnReceived(input.From, node, order);
         else if (input.Event is Outgoing { Message: RunAction sent } outgoing)
             Truth.Prohibitions.OnSent(node, outgoing.To.Lowest, sent);
@@ -212,6 +216,7 @@ internal sealed class World : IHostObserver
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         if (raised is NodeDeparted or LeftCluster && ((raised as NodeDeparted)?.Node ?? node) is var gone)
             Exemptions.Quorums.HasLeftWithDeleted |= Truth.Copies.HasDeleted(Nodes[gone.Index].Program.File, gone);
+        Transitions.Note(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);
     }

@@ -8,7 +8,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The truth in the form in which scenarios, checkers and meters ask for it.</summary>
-internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IServiceTruth
+internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IServiceTruth, ITransitionTruth
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 
@@ -121,6 +121,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public bool TakeoverNow(int resource) => world.Truth.Resource(resource).TakeoverNow;
 
     public int FailCount(int resource) => world.Truth.Resource(resource).Failures;
+
+    public NodeSet NodesAt(Transition transition) => world.Transitions.NodesAt(transition);
 
     public bool StepDone(int step) => isStepDone(step);
 

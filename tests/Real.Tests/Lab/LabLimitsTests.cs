@@ -33,6 +33,23 @@ public sealed class LabLimitsTests
     }
 
     [Fact]
+    public void A_step_that_waits_for_a_transition_is_refused()
+    {
+        var read = ScenarioReader.Read(
+            """
+            ocf: 1
+            name: aimed
+            cluster: {nodes: [n1], properties: {fencing-enabled: false}}
+            steps:
+              - {when: "at_view(any)", until: 5s, crash: $node}
+            expect: {always: [{that: up(n1)}]}
+            """,
+            "aimed.yaml");
+        Assert.NotNull(read.Value);
+        Assert.StartsWith("aimed.yaml:5: 'at_view' cannot be done for real", Assert.Single(LabLimits.Of(read.Value)));
+    }
+
+    [Fact]
     public void A_network_that_needs_more_than_loss_is_refused_link_by_link()
     {
         const string file = """

@@ -30,16 +30,14 @@ internal static class FencingFeatures
         new("storage fencing", 8, draft => Use(draft, "id: san, agent: fence_scsi")),
         new("an agent that asks for unfencing", 20, draft => Use(draft, "id: lun, agent: 'sim:unfencing'")),
         new("network fencing", 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
-        new("a poison pill", 8, draft => Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}"))
-        {
-            Fits = draft => !draft.HasRemotes,
-            Excludes = ["remote nodes"],
-        },
+        new("a poison pill", 8, draft => Use(draft, $"id: pill, agent: fence_poison_pill, timeout: {Timeout(draft)}")),
         new("watchdogs", 4, draft => Use(draft, $"id: dog, agent: fence_watchdog, timeout: {Timeout(draft)}"))
         {
-            Fits = draft => !draft.IsPair && !draft.HasRemotes,
-            Excludes = ["a pair", "remote nodes"],
+            Fits = draft => !draft.IsPair,
+            Excludes = ["a pair"],
         },
+        // The delays of a pair would not decide a race between two kinds of device.
+        new("mixed kinds of fencing", 4, Mix) { Fits = draft => !draft.IsPair, Excludes = ["a pair"] },
         new("fencing levels", 8, draft =>
         {
             Use(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
@@ -74,8 +72,9 @@ internal static class FencingFeatures
         }),
         new("a fencing heuristic", 16, draft =>
         {
-            Use(draft, "id: pdu, agent: 'sim:power-switch'", "id: ping, agent: fence_heuristics_ping");
-            draft.Set("fencing-topology", "{all: [[pdu, ping]]}");
+            var agent = draft.OneOf("'sim:power-switch'", "fence_scsi");
+            Use(draft, $"id: main, agent: {agent}", "id: ping, agent: fence_heuristics_ping");
+            draft.Set("fencing-topology", "{all: [[main, ping]]}");
         }),
     ];
 
@@ -83,6 +82,12 @@ internal static class FencingFeatures
     [
         .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
         Feature.Property("priority-fencing-delay", 12, "10s"),
+        // A quorum shares a node with each earlier one, so it knows who may run resources. Half of a pair may not.
+        Feature.Property("startup-fencing", 8, "false") with
+        {
+            Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
+            Excludes = ["no fencing"],
+        },
         new("random fencing delays", 8, draft =>
         {
             draft.SetOnEach("fencing", "delay-max", draft.OneOf("1s", "3s"));
@@ -127,7 +132,8 @@ internal static class FencingFeatures
         },
     ];
 
-    private static string[] WithFencing => [.. NeedFencing, .. Kinds.Skip(1).Select(each => each.Name)];
+    private static string[] WithFencing =>
+        [.. NeedFencing, "startup-fencing", .. Kinds.Skip(1).Select(each => each.Name)];
 
     private static bool IsUnfenced(Draft draft) => draft.Get("properties", "fencing-enabled") == "false";
 
@@ -142,6 +148,30 @@ internal static class FencingFeatures
         Fits = IsUnfenced,
         Excludes = [.. excludes, .. WithFencing, "a cluster at rest"],
     };
+
+    /// <summary>Two kinds of device: as each other's fallback, in one level, or each for some of the nodes.</summary>
+    private static void Mix(Draft draft)
+    {
+        string[] switches = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
+        string[] resets =
+            [$"fence_watchdog, timeout: {Timeout(draft)}", $"fence_poison_pill, timeout: {Timeout(draft)}"];
+        var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
+        var first = draft.OneOf(switches);
+        var second = draft.OneOf([.. switches.Except([first]), .. layout == "together" ? [] : resets]);
+        if (layout == "by node")
+        {
+            var odd = draft.OneOf(draft.Nodes);
+            var (some, others) = draft.OneOf("one", "most") == "one" ? (first, second) : (second, first);
+            Use(
+                draft, $"id: first, agent: {some}, targets: [{odd}]",
+                $"id: second, agent: {others}, targets: [{string.Join(", ", draft.Nodes.Except([odd]))}]");
+            return;
+        }
+
+        Use(draft, $"id: first, agent: {first}", $"id: second, agent: {second}");
+        draft.Set("fencing-topology", layout == "together" ? "{all: [[first, second]]}" : "{all: [first, second]}");
+        if (layout == "fallback") draft.AddStep("at: 0s..20s, for: 10s..20s, fail-device: {device: first}");
+    }
 
     /// <summary>A device gets another timeout. Beside a power switch it may also come, go or lose a target.</summary>
     private static void ChangeDevice(Draft draft)

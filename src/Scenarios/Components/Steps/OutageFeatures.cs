@@ -21,7 +21,7 @@ internal static class OutageFeatures
             Excludes =
             [
                 "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",
-                "unreliable switches", "a removed node", "a node stays degraded",
+                "unreliable switches", "a removed node", "a node stays degraded", "mixed kinds of fencing",
             ],
         },
         new("out of memory", 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },

@@ -14,11 +14,12 @@ public static class StepsTestbed
 
     public static TestbedSlice Slice { get; } = new("steps")
     {
-        Features = [.. DisasterFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All],
+        Features = [.. DisasterFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All, .. AimedFeatures.All],
         Facts =
         [
             Fact.OfStep(
                 "done", "done(step): that step has come to its end", static (facts, step) => facts.StepDone(step)),
+            .. Transition.All.Select(each => each.Fact),
         ],
     };
 }

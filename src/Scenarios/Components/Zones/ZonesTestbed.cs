@@ -8,7 +8,8 @@ internal static class ZonesTestbed
     private static readonly string[] WithoutZones =
         ["a pair", "a blackout of a pair", "an upgrade", "an upgrade by clean restarts"];
 
-    private static readonly string[] WithoutScopes = [.. WithoutZones, "watchdogs", "a poison pill", "no fencing"];
+    private static readonly string[] WithoutScopes =
+        [.. WithoutZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
 
     private static readonly Feature Zones = new("zones", 4, AddZones)
     {

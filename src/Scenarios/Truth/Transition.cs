@@ -1,0 +1,48 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// A moment in which a node moves from one agreed state to the next. Protocols break when a fault comes between the
+/// parts of such a move, which lie milliseconds apart, so faults at random times almost never do.
+/// </summary>
+/// <param name="Index">Its place in <see cref="All"/>.</param>
+/// <param name="Name">The fact that is true in that moment.</param>
+internal sealed record Transition(int Index, string Name, string Meaning)
+{
+    public static Transition View { get; } = new(0, "at_view", "installs a view");
+
+    public static Transition Vote { get; } =
+        new(1, "at_vote", "receives a proposal or a vote for a view, or asks for or gets the witness's vote");
+
+    public static Transition Commit { get; } = new(2, "at_commit", "applies an entry of the replicated log");
+
+    public static Transition Change { get; } = new(3, "at_change", "has prepared or installed a cluster file");
+
+    public static Transition Promotion { get; } = new(4, "at_promotion", "is told to promote or demote an instance");
+
+    public static Transition Grant { get; } = new(5, "at_grant", "gains or loses a lock, a lease or a ticket");
+
+    public static Transition Detach { get; } = new(6, "at_detach", "leaves the cluster or detaches from it");
+
+    public static Transition Fencing { get; } =
+        new(7, "at_fencing", "orders a fencing, or learns from the device that its target is off");
+
+    public static IReadOnlyList<Transition> All { get; } =
+        [View, Vote, Commit, Change, Promotion, Grant, Detach, Fencing];
+
+    public Fact Fact => Fact.OfNode(
+        Name,
+        $"{Name}(alice): in this moment it {Meaning}; simulated nodes only",
+        (facts, node) => (facts as ITransitionTruth)?.NodesAt(this).Contains(node));
+
+    public static IEnumerable<Transition> In(Condition? condition) =>
+        All.Where(each => condition?.Asks(each.Name) == true);
+}
+
+/// <summary>What only a world knows that sees each step of its nodes.</summary>
+internal interface ITransitionTruth
+{
+    /// <summary>The nodes that have made that transition in the last event.</summary>
+    NodeSet NodesAt(Transition transition);
+}

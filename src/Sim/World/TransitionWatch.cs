@@ -1,0 +1,51 @@
+using Ocf.Changes;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Recognises each <see cref="Transition"/> by the events of a node. Commits come by the thousand, and each look at the
+/// conditions costs time and keeps a run from ending, so it reports only those kinds that a condition has asked for.
+/// </summary>
+internal sealed class TransitionWatch(World world)
+{
+    private readonly NodeSet[] _nodes = new NodeSet[Transition.All.Count];
+    private int _asked;
+
+    public NodeSet NodesAt(Transition transition)
+    {
+        _asked |= 1 << transition.Index;
+        return _nodes[transition.Index];
+    }
+
+    /// <summary>A component of the node receives or raises that event.</summary>
+    public void Note(NodeId node, Event happened)
+    {
+        if (_asked == 0 || Of(happened) is not { Index: var index } || (_asked & (1 << index)) == 0) return;
+        _asked &= ~(1 << index);
+        _nodes[index] += node;
+        world.Truth.Changed |= Aspect.Scenario;
+    }
+
+    /// <summary>The conditions have been checked, so the moment is over.</summary>
+    public void Observed() => Array.Clear(_nodes);
+
+    private static Transition? Of(Event happened) => happened switch
+    {
+        ViewInstalled => Transition.View,
+        Propose or Accept or VoteWanted or VoteGranted => Transition.Vote,
+        StateApplied => Transition.Commit,
+        RevisionPrepared or RevisionInstalled => Transition.Change,
+        RunAction { Action: AgentAction.Promote or AgentAction.Demote } => Transition.Promotion,
+        LocksDecided or LeaseChanged or TicketLeasesChanged => Transition.Grant,
+        NodeLeaving or LeftCluster or ResourcesLeftRunning { Instances: not null } => Transition.Detach,
+        FenceBegun or PowerReply { Outcome: PowerOutcome.Off } => Transition.Fencing,
+        _ => null,
+    };
+}
