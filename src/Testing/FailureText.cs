@@ -24,8 +24,8 @@ internal static class FailureText
     }
 
     private static IEnumerable<string> Open(RunResult run) =>
-        from open in run.Undecided
-        select $"'{open.Id}' is not decided with seed {run.Seed}: {open.Why}";
+        run.Undecided.Select(open => $"'{open.Id}' is not decided with seed {run.Seed}: {open.Why}")
+            .Concat(run.DescribeWaits(run.VirtualTime).Select(line => $"  {line}"));
 
     private static ShrinkResult? Shrink(Scenario scenario, ulong seed)
     {
@@ -60,5 +60,8 @@ internal static class FailureText
             var at = line.At.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
             yield return $"  because {at,8} s  {node}  {line.Text}";
         }
+
+        if (failure.Kind != FailureKind.Liveness) yield break;
+        foreach (var line in run.DescribeWaits(failure.At)) yield return $"  {line}";
     }
 }

@@ -15,6 +15,9 @@ public sealed record Trial(string Said, string Trace)
 
     private static readonly ConcurrentDictionary<string, Scenario> Files = [];
 
+    /// <summary>A claim of a scenario often breaks before the invariant that is to show a mutant.</summary>
+    private static readonly RunOptions Options = new() { StopAtBrokenClaim = false };
+
     /// <summary>A trial as text: types of one world mean nothing in another.</summary>
     public static string Text(string root, string file, ulong seed)
     {
@@ -30,11 +33,7 @@ public sealed record Trial(string Said, string Trace)
     {
         try
         {
-            var run = ScenarioRunner.Run(scenario, seed);
-
-            // A claim of a scenario often breaks before the invariant that is to show a mutant.
-            if (run.Bug == "" && run.Claims.Any(claim => claim.Verdict == Verdict.Failed))
-                run = ScenarioRunner.Run(scenario, seed, new RunOptions { StopAtFailure = false });
+            var run = ScenarioRunner.Run(scenario, seed, Options);
             return new Trial(Why(scenario, run), $"{run.TraceHash:x16}");
         }
         catch (TimeoutException)

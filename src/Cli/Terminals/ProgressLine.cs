@@ -3,11 +3,13 @@ using System.Diagnostics;
 namespace Ocf.Cli;
 
 /// <summary>
-/// How far a long command is, in one line that is drawn over: only where a person reads it, and never among the data.
+/// How far a long command is, in one line that is drawn over where a person reads it, and never among the data.
+/// A file gets a line from time to time.
 /// </summary>
 internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
 {
     private const int BarWidth = 30;
+    private const int FailuresNamed = 200;
 
     private static readonly TimeSpan Refresh = TimeSpan.FromMilliseconds(100);
 
@@ -16,6 +18,7 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
     private TimeSpan _next;
     private long _done;
     private int _width;
+    private long _failures;
 
     /// <summary>So many more are done; may be called by any thread.</summary>
     public void Advance(string what, long count = 1)
@@ -23,18 +26,28 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         lock (_lock)
         {
             _done += count;
-            if (!terminal.ErrorIsLive || (_clock.Elapsed < _next && _done < total)) return;
-            _next = _clock.Elapsed + Refresh;
-            Draw(Line(_done, total, what));
+            if (terminal.ErrorIsLive) Redraw(what);
+            else if (terminal.LogsEvery is { } every) Log(what, every);
+        }
+    }
+
+    /// <summary>Names a failure of a sweep in a line that stays.</summary>
+    public void NoteFailure(string text)
+    {
+        lock (_lock)
+        {
+            if (total == 1 || !(terminal.ErrorIsLive || terminal.LogsEvery is not null)) return;
+            if (++_failures > FailuresNamed + 1) return;
+            Clear();
+            terminal.Error.WriteLine(_failures > FailuresNamed ? "further failures are named at the end" : text);
+            terminal.Error.Flush();
         }
     }
 
     /// <summary>Leaves no trace on the screen.</summary>
     public void Dispose()
     {
-        lock (_lock)
-            if (_width > 0) Draw("");
-        if (_width > 0) terminal.Error.Write('\r');
+        lock (_lock) Clear();
     }
 
     public static string Line(long done, long total, string what)
@@ -42,6 +55,33 @@ internal sealed class ProgressLine(Terminal terminal, long total) : IDisposable
         var full = (int)(BarWidth * done / Math.Max(1, total));
         var text = $"[{new string('#', full)}{new string('.', BarWidth - full)}] {done}/{total} {what}";
         return text.Length <= 79 ? text : text[..79];
+    }
+
+    private void Redraw(string what)
+    {
+        if (_clock.Elapsed < _next && _done < total) return;
+        _next = _clock.Elapsed + Refresh;
+        Draw(Line(_done, total, what));
+    }
+
+    private void Log(string what, TimeSpan every)
+    {
+        var now = _clock.Elapsed;
+        if (now < _next + every) return;
+        _next = now;
+        var left = now * ((total - _done) / (double)Math.Max(1, _done));
+        terminal.Error.WriteLine(
+            $"{100 * _done / Math.Max(1, total)} % ({_done}/{total}) after {Words.Span(now)}, about "
+            + $"{Words.Span(left)} left: {what}");
+        terminal.Error.Flush();
+    }
+
+    private void Clear()
+    {
+        if (_width == 0) return;
+        Draw("");
+        terminal.Error.Write('\r');
+        (_width, _next) = (0, TimeSpan.Zero);
     }
 
     private void Draw(string text)

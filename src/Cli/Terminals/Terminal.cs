@@ -18,6 +18,9 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
 
     public bool ErrorIsLive { get; init; }
 
+    /// <summary>How often a line of progress is written where <see cref="Error"/> is a file; null: never.</summary>
+    public TimeSpan? LogsEvery { get; init; }
+
     /// <summary>May words be coloured? Never by colour alone: every verdict also stands there as a word.</summary>
     public bool UseColor { get; set; }
 
@@ -47,6 +50,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
             Testbed = testbed,
             OutputIsLive = live,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
+            LogsEvery = TimeSpan.FromSeconds(30),
             UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),
         };
     }

@@ -31,6 +31,19 @@ public sealed class ClaimJudge
         }
     }
 
+    /// <summary>The claims that have failed because something did not come about.</summary>
+    internal int LivenessFailures
+    {
+        get
+        {
+            var count = 0;
+            foreach (var tracker in _trackers)
+                if (tracker.Failure is { Kind: FailureKind.Liveness })
+                    count++;
+            return count;
+        }
+    }
+
     /// <summary>Does no claim wait for anything any more? Then more time adds only coverage.</summary>
     public bool AllDecided
     {

@@ -45,6 +45,9 @@ public sealed class PromiseJudge
 
     public bool AnyFailed { get; private set; }
 
+    /// <inheritdoc cref="ClaimJudge.LivenessFailures"/>
+    internal int LivenessFailures { get; private set; }
+
     /// <summary>
     /// A fault was carried out under which some promises cannot be kept, unless the scenario names them. They stay
     /// excused: a wrong belief may be acted on later.
@@ -174,6 +177,7 @@ public sealed class PromiseJudge
         if (_violations.ContainsKey(promise.Id)) return;
         var isBeyond = ExcuseOf(promise) is not null;
         AnyFailed |= !isBeyond;
+        if (!isBeyond && promise.Kind == FailureKind.Liveness) LivenessFailures++;
         _violations.Add(promise.Id, new Violation(promise.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
         var budget = isBeyond ? ", which no cluster could keep under these faults" : "";
         _tell($"{promise.Id} is broken{budget}: {offence}");

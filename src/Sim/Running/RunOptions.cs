@@ -49,6 +49,12 @@ public sealed record RunOptions
     /// <summary>False lets a run go on after something has failed, to see what else does.</summary>
     public bool StopAtFailure { get; init; } = true;
 
+    /// <summary>
+    /// False lets a run go on after a claim has failed, so that the meters see the whole outage. A broken invariant
+    /// still ends it.
+    /// </summary>
+    public bool StopAtBrokenClaim { get; init; } = true;
+
     /// <summary>Ends a run before its time; what was open then stays undecided.</summary>
     public Func<bool> IsGivenUp { get; init; } = () => false;
 

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -40,6 +41,12 @@ public sealed record RunResult(
     /// <summary>True if more was done than <see cref="Deeds"/> keeps.</summary>
     public bool DeedsAreCut { get; init; }
 
+    /// <summary>One for each failure of liveness, and one for the end of an undecided run.</summary>
+    internal IReadOnlyList<Standstill> Standstills { get; init; } = [];
+
+    /// <summary>Those of its cluster files, for the <see cref="Symptom"/> of a failure.</summary>
+    internal IReadOnlyList<ClusterConfiguration> Files { get; init; } = [];
+
     /// <summary>What the run says, whatever the scenario is meant to end with.</summary>
     public Verdict Verdict
     {
@@ -58,6 +65,11 @@ public sealed record RunResult(
             from result in Promises
             where result.Verdict == Verdict.Undecided
             select (result.Promise.Id, result.Pending ?? result.Promise.WhyUnknown));
+
+    /// <summary>The waits and warnings of each node, when the failure of liveness at that time was noticed.</summary>
+    public IEnumerable<string> DescribeWaits(TimeSpan at) => StandstillAt(at)?.Lines() ?? [];
+
+    internal Standstill? StandstillAt(TimeSpan at) => Standstills.FirstOrDefault(each => each.At >= at);
 
     // What this run did not see come true, another may: that is for the sweep to say.
     private static bool IsOpen(ClaimResult result) =>

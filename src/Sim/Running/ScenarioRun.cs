@@ -29,6 +29,10 @@ internal sealed class ScenarioRun
     private readonly CommandClients _commands;
     private readonly DeedLog _deeds = new();
     private readonly Recorder? _recorder;
+    private readonly List<Standstill> _standstills = [];
+
+    // The failures of liveness that have a standstill.
+    private (int Claims, int Promises) _stalled;
     private long _lastChange;
     private long _nextGlance;
     private long _nextDeadline = -1;
@@ -90,7 +94,7 @@ internal sealed class ScenarioRun
         if (now >= _scenario.Limit && _steps.Blocked is { } step) _promises.NoteUnfinished(step);
         var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         var promises = _promises.Results(isCutShort);
-        return new RunResult(
+        var result = new RunResult(
             seed, [.. _judge.Finish(now).Where(each => Applies(each, promises))], promises, now,
             _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
             [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
@@ -101,7 +105,14 @@ internal sealed class ScenarioRun
             Histories = _workloads.Histories,
             Deeds = _deeds.Deeds,
             DeedsAreCut = _deeds.IsCut,
+            Standstills = _standstills,
+            Files = _world.Files,
         };
+
+        // A claim may fail, or stay open, only when the run ends.
+        if (result.Verdict == Verdict.Undecided) _standstills.Add(Standstill.Of(_world));
+        else if (bug == "") NoteStandstill(_judge.LivenessFailures);
+        return result;
     }
 
     /// <summary>
@@ -181,8 +192,10 @@ internal sealed class ScenarioRun
     private bool IsOver()
     {
         var now = _world.Simulation.Now;
+        NoteStandstill(now == _lastChange ? _judge.LivenessFailures : _stalled.Claims);
         if (_isStopped || now >= _scenario.Limit.Ticks) return true;
-        if (_end < 0 && _options.StopAtFailure && (_promises.AnyFailed || (now == _lastChange && _judge.AnyFailed)))
+        if (_end < 0 && _options.StopAtFailure
+            && (_promises.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
             _end = now + _options.Aftermath.Ticks;
         if (_end >= 0 && now >= _end) return true;
         if (now < _nextGlance) return false;
@@ -190,6 +203,13 @@ internal sealed class ScenarioRun
         if (_options.IsGivenUp()) return true;
         if (_options.Observer is not null) return false;
         return _steps.AllDone && _workloads.AreOver && _commands.AreOver && IsSettled(now);
+    }
+
+    private void NoteStandstill(int claims)
+    {
+        if (_stalled == (claims, _promises.LivenessFailures)) return;
+        _stalled = (claims, _promises.LivenessFailures);
+        _standstills.Add(Standstill.Of(_world));
     }
 
     private bool IsSettled(long now) =>

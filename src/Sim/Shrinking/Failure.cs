@@ -12,23 +12,29 @@ public sealed record Failure(
 {
     private const string Bug = "bug";
 
+    /// <summary>See <see cref="Sim.Symptom"/>. A claim has one condition, and so fails in one way.</summary>
+    internal string Symptom { get; private init; } = "";
+
     /// <summary>Null if nothing failed in the run.</summary>
-    public static Failure? FirstOf(RunResult run)
-    {
-        if (run.Bug != "")
-            return new Failure(
-                Bug, FailureKind.Safety, null, null, run.VirtualTime, run.Bug.Split('\n')[0]);
-        return All(run).OrderBy(failure => failure.At).FirstOrDefault();
-    }
+    public static Failure? FirstOf(RunResult run) => AllOf(run).FirstOrDefault();
 
     /// <summary>True if the run breaks the same in the same way, whatever else it breaks.</summary>
-    public bool IsIn(RunResult run)
+    public bool IsIn(RunResult run) =>
+        AllOf(run).Any(other => other.Id == Id && other.Kind == Kind && (Symptom == "" || other.Symptom == Symptom));
+
+    /// <summary>The earliest first. After a bug nothing else that a run says means anything.</summary>
+    internal static IEnumerable<Failure> AllOf(RunResult run)
     {
-        if (run.Bug != "" || Id == Bug) return Id == Bug && run.Bug.Split('\n')[0] == Explanation;
-        return All(run).Any(failure => failure.Id == Id && failure.Kind == Kind);
+        if (run.Verdict != Verdict.Failed) return [];
+        var names = Sim.Symptom.NamesIn(run.Files);
+        var all = run.Bug == ""
+            ? Broken(run).OrderBy(failure => failure.At).ToArray()
+            : [new Failure(Bug, FailureKind.Safety, null, null, run.VirtualTime, run.Bug.Split('\n')[0])];
+        return all.Select(
+            each => each.Claim is null ? each with { Symptom = Sim.Symptom.Of(each.Explanation, names) } : each);
     }
 
-    private static IEnumerable<Failure> All(RunResult run)
+    private static IEnumerable<Failure> Broken(RunResult run)
     {
         foreach (var result in run.Promises)
             if (result.Violation is { IsBeyondBudget: false } broken)

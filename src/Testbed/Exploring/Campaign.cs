@@ -47,6 +47,8 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                 RunTrace? trace = null;
                 if (record) (run, trace) = RunTrace.Record(scenario, seed, options, ProgramText.Identity, words);
                 else run = ScenarioRunner.Run(scenario, seed, options);
+                if (scenario.Outcome == Outcome.Pass && found.Runs == found.Held
+                    && FailureGroups.Headline(run) is { } line) progress.NoteFailure($"{scenario.Name}, {line}");
                 found.Add(seed, found.Runs, run, repeat, trace);
                 found.AddLimits(
                     from limit in scenario.Expect.Limits

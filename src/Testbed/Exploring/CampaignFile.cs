@@ -96,6 +96,7 @@ internal static class CampaignFile
 
         if (json.TryGetProperty("limits", out var limits))
             tally.AddLimits(limits.EnumerateArray().Select(limit => (ReadLimit(limit), Text(limit, "repeat"))));
+        tally.Groups.Add(json);
         return tally;
     }
 
@@ -117,6 +118,7 @@ internal static class CampaignFile
         Text(json, "failure"), Text(json, "explanation"), Text(json, "repeat"))
     {
         TraceFile = json.TryGetProperty("trace", out var trace) ? trace.GetString() ?? "" : "",
+        Status = StandstillJson.Read(json),
     };
 
     private static string Text(JsonElement json, string name) =>

@@ -46,6 +46,7 @@ internal static class CampaignJson
         json.WriteStartArray("limits");
         foreach (var (limit, repeat) in tally.Limits) Write(json, limit, repeat);
         json.WriteEndArray();
+        tally.Groups.Write(json);
         json.WriteEndObject();
     }
 
@@ -91,6 +92,7 @@ internal static class CampaignJson
             json.WriteString("explanation", run.Explanation);
             json.WriteString("repeat", run.Repeat);
             if (run.TraceFile != "") json.WriteString("trace", run.TraceFile);
+            StandstillJson.Write(json, run.Status);
             json.WriteEndObject();
         }
 

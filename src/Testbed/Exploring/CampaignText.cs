@@ -38,6 +38,7 @@ internal static class CampaignText
         foreach (var claim in idle[false]) Write(claim, terminal);
         JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), writer);
         foreach (var (limit, repeat) in tally.Limits) Write(limit, repeat, terminal);
+        foreach (var line in tally.Groups.Lines()) writer.WriteLine($"  {line}");
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
     }
 
@@ -68,6 +69,7 @@ internal static class CampaignText
         {
             var kind = run.Kind == "" ? "" : $"{run.Kind}, ";
             writer.WriteLine($"          {kind}seed {run.Seed} at {run.AtSeconds:F3} s: {run.Explanation}");
+            foreach (var line in run.Status?.Lines() ?? []) writer.WriteLine($"            {line}");
             writer.WriteLine($"          {run.Repeat}");
             if (run.TraceFile != "") writer.WriteLine($"          its choices: {run.TraceFile}");
         }

@@ -72,6 +72,9 @@ internal sealed record FoundFailure(
     /// <summary>The run's choices, in the process that made the run; null if they are not wanted.</summary>
     public RunTrace? Trace { get; init; }
 
+    /// <inheritdoc cref="FailedRun.Status"/>
+    public Standstill? Status { get; init; }
+
     /// <summary>Where they were written to, within the folder of the results; empty if nowhere.</summary>
     public string TraceFile { get; init; } = "";
 }

@@ -15,6 +15,8 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     /// <summary>Each bound of the scenario's limits, with the command that repeats its worst seed.</summary>
     public List<(LimitTally Counts, string Repeat)> Limits { get; } = [];
 
+    public FailureGroups Groups { get; } = new();
+
     public int BrokenLimits => Limits.Count(limit => limit.Counts.IsBroken);
 
     public long Seeds { get; private set; }
@@ -47,6 +49,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         Events += run.Events;
         VirtualTime += run.VirtualTime;
         Hash = unchecked(Hash + StableHash.Mix(StableHash.Mix(seed, (ulong)index), run.TraceHash));
+        Groups.Add(run);
         var outcome = SimulatedRun.Claims(run);
         if (run.Bug != "") Bugs++;
         else if (run.Verdict == Verdict.Failed) Failed++;
@@ -58,6 +61,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
                 claim.Explanation, repeat)
             {
                 Trace = trace,
+                Status = claim.Status,
             };
             var sum = ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line);
             sum.Add(claim.Verdict, claim.Seen, failure);
@@ -92,6 +96,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         }
 
         AddLimits(other.Limits);
+        Groups.Add(other.Groups);
     }
 
     /// <param name="limits">In the order of the scenario file.</param>

@@ -31,6 +31,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         _out.WriteLine();
+        foreach (var line in Totals(scenario)) _out.WriteLine(line);
         if (scenario.Note != "") _out.WriteLine(scenario.Note);
         _out.WriteLine(Measures(scenario));
         _out.WriteLine(Identity(scenario));
@@ -51,8 +52,14 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var limit in scenario.Limits)
             if (limit.Verdict != Verdict.Held && limit.Actual is not null)
                 WriteLimit(limit);
+        if (scenario.Verdict != RunVerdict.Passed)
+            foreach (var line in Totals(scenario))
+                _out.WriteLine($"        {line}");
         _out.WriteLine(terminal.Dim($"        {scenario.Repeat}"));
     }
+
+    private static IEnumerable<string> Totals(ScenarioReport scenario) =>
+        scenario.Groups.Lines().Concat(scenario.Options.StopAtBrokenClaim ? [] : MeasuredTable.Times(scenario));
 
     private void WriteStory(ScenarioReport scenario)
     {
@@ -74,7 +81,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         {
             _out.WriteLine($"          {run.Headline}");
             if (explain)
-                foreach (var line in run.Why?.Lines() ?? [])
+                foreach (var line in run.Details)
                     _out.WriteLine($"            {line}");
             _out.WriteLine($"          {run.Repeat}");
         }

@@ -93,7 +93,7 @@ internal static class JUnitReport
     }
 
     private static string Told(FailedRun run) =>
-        $"{run.Headline}\n{string.Concat(run.Why?.Lines().Select(line => $"  {line}\n") ?? [])}{run.Repeat}";
+        $"{run.Headline}\n{string.Concat(run.Details.Select(line => $"  {line}\n"))}{run.Repeat}";
 
     private static void Property(XmlWriter xml, string name, string value)
     {

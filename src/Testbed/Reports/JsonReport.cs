@@ -53,6 +53,7 @@ internal static class JsonReport
         }
 
         json.WriteEndArray();
+        scenario.Groups.Write(json);
         if (scenario.Coverage is { } coverage) CoverageTable.Write(coverage, json);
         json.WriteEndObject();
     }
@@ -77,6 +78,7 @@ internal static class JsonReport
             json.WriteString("explanation", run.Explanation);
             json.WriteString("repeat", run.Repeat);
             if (run.Why is { } why) WriteWhy(json, why);
+            StandstillJson.Write(json, run.Status);
             json.WriteEndObject();
         }
 

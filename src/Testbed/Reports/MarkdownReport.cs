@@ -86,7 +86,7 @@ internal static class MarkdownReport
     private static void AppendWhy(StringBuilder page, FailedRun run, Why why)
     {
         page.AppendLine().AppendLine($"Why, with seed {run.Seed}:").AppendLine().AppendLine("```text");
-        foreach (var line in why.Lines()) page.AppendLine(line);
+        foreach (var line in run.Details) page.AppendLine(line);
         page.AppendLine("```");
         if (why.Messages.Count == 0) return;
         page.AppendLine().AppendLine("The last messages before it:").AppendLine();

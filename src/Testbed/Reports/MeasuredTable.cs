@@ -15,6 +15,20 @@ internal static class MeasuredTable
         foreach (var row in rows) page.AppendLine(row);
     }
 
+    /// <summary>For a terminal: the longest value of each measured time.</summary>
+    public static IEnumerable<string> Times(ScenarioReport scenario)
+    {
+        string[] lines =
+        [
+            .. from metric in scenario.Testbed.Metrics
+               let values = scenario.Metrics.Values.Where(each => each.Metric == metric.Name)
+               where metric.Unit == MetricUnit.Microseconds && values.Any()
+               let worst = values.MaxBy(each => each.Value)
+               select $"  {metric.Name,-28}  at most {Text(metric, worst.Value)}, with seed {worst.Seed}",
+        ];
+        return lines.Length == 0 ? [] : ["Measured", .. lines];
+    }
+
     private static IEnumerable<string> Rows(ScenarioReport scenario)
     {
         foreach (var metric in scenario.Testbed.Metrics)

@@ -112,7 +112,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             if (outcome.Verdict != _worst) return;
             _count++;
             if (_failures.Count < shown)
-                _failures.Add(new FailedRun(seed, outcome.At, outcome.Failure, outcome.Explanation, repeat));
+                _failures.Add(
+                    new(seed, outcome.At, outcome.Failure, outcome.Explanation, repeat) { Status = outcome.Status });
         }
 
         /// <param name="complete">All the scenario's own seeds were run.</param>

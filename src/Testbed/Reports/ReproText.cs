@@ -7,7 +7,8 @@ internal static class ReproText
 {
     public static void Write(ScenarioResults results, Stream stream)
     {
-        var command = new CommandText("sim run", results.Report.FileName).RepeatSeed(results.Report.ShownSeed);
+        var verb = results.Report.Options.StopAtBrokenClaim ? "sim run" : $"sim run {RunCommand.KeepGoing}";
+        var command = new CommandText(verb, results.Report.FileName).RepeatSeed(results.Report.ShownSeed);
         var text = $"""
             {command}
             program {ProgramText.Identity}

@@ -75,6 +75,12 @@ internal sealed record ScenarioReport(
     /// <summary>What the last run in the same folder measured; null if there was none.</summary>
     public MetricTable? LastMetrics { get; init; }
 
+    /// <summary>With which a simulated run is repeated.</summary>
+    public RunOptions Options { get; init; } = RunOptions.Default;
+
+    /// <summary>All simulated runs that did not hold.</summary>
+    public FailureGroups Groups { get; init; } = new();
+
     /// <summary>What the runs reached; null where that is not counted.</summary>
     public Coverage? Coverage { get; init; }
 
@@ -111,6 +117,12 @@ internal sealed record FailedRun(ulong Seed, TimeSpan At, FailureKind? Kind, str
 {
     /// <summary>Null for all others: of each claim the first failure is explained.</summary>
     public Why? Why { get; init; }
+
+    /// <summary>What the nodes waited for; null for a failure of safety, and on real nodes.</summary>
+    public Standstill? Status { get; init; }
+
+    /// <summary>The causes and the waits, a line each.</summary>
+    public IEnumerable<string> Details => [.. Why?.Lines() ?? [], .. Status?.Lines() ?? []];
 
     /// <summary>Safety or liveness, the seed, the time, the nodes, and what happened.</summary>
     public string Headline

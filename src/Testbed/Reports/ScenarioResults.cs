@@ -20,14 +20,17 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
     /// The run that the files show, event by event: the first that failed, or else the first. It is run once more for
     /// that when a file first asks, so that no run is recorded in vain.
     /// </summary>
-    public RunResult Shown => Recorded.Run;
+    public RunResult Shown => field ??= Report.Options.StopAtBrokenClaim
+        ? Recorded.Run
+        : ScenarioRunner.Run(Scenario, Report.ShownSeed, Report.Options with { Record = true });
 
-    /// <summary>The choices of that run.</summary>
+    /// <summary>The choices of that run, up to its first failure.</summary>
     public RunTrace Trace => Recorded.Trace;
 
     public Recording Recording =>
         Shown.Recording ?? throw new InvalidOperationException("a run that was to be recorded was not");
 
     private (RunResult Run, RunTrace Trace) Recorded => _shown ??= RunTrace.Record(
-        Scenario, Report.ShownSeed, RunOptions.Default with { Record = true }, ProgramText.Identity, "");
+        Scenario, Report.ShownSeed, RunOptions.Default with { Record = Report.Options.StopAtBrokenClaim },
+        ProgramText.Identity, "");
 }

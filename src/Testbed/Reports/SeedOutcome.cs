@@ -1,4 +1,5 @@
 using Ocf.Scenarios;
+using Ocf.Sim;
 
 namespace Ocf.Cli;
 
@@ -30,4 +31,8 @@ internal sealed record ClaimOutcome(
     TimeSpan At,
     string Explanation,
     bool Seen,
-    PromiseResult? Invariant = null);
+    PromiseResult? Invariant = null)
+{
+    /// <inheritdoc cref="FailedRun.Status"/>
+    public Standstill? Status { get; init; }
+}

@@ -19,9 +19,16 @@ internal static class SimulatedRun
     };
 
     public static IReadOnlyList<ClaimOutcome> Claims(RunResult run) =>
-        [.. run.Claims.Select(Outcome), .. run.Promises.Select(result => Outcome(result, run.VirtualTime))];
+    [
+        .. run.Claims.Select(Outcome).Concat(run.Promises.Select(result => Outcome(result, run.VirtualTime)))
+            .Select(each => IsAwaited(each, run) ? each with { Status = run.StandstillAt(each.At) } : each),
+    ];
 
     public static string Hash(ulong hash) => hash.ToString("x16");
+
+    private static bool IsAwaited(ClaimOutcome claim, RunResult run) => claim.Verdict == Verdict.Failed
+        ? claim.Failure == FailureKind.Liveness
+        : claim is { Verdict: Verdict.Undecided, Kind: not ClaimReport.Sometimes } && run.Verdict == Verdict.Undecided;
 
     /// <summary>A power cut is told of the machine and of its daemon: once is enough.</summary>
     private static IEnumerable<StoryLine> Story(Scenario scenario, RunResult run)

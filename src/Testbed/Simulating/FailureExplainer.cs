@@ -14,7 +14,7 @@ internal static class FailureExplainer
         foreach (var seed in claims.Where(IsFailure).Select(claim => claim.Failures[0].Seed).Distinct().ToArray())
         {
             var drawn = scenario.For(seed);
-            var run = ScenarioRunner.Run(drawn, seed, RunOptions.Default with { Record = true });
+            var run = ScenarioRunner.Run(drawn, seed, report.Options with { Record = true });
             for (var i = 0; i < claims.Length; i++)
                 if (IsFailure(claims[i]) && claims[i].Failures[0].Seed == seed)
                     claims[i] = Explain(drawn, run, claims[i]);

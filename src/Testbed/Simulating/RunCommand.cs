@@ -7,6 +7,8 @@ namespace Ocf.Cli;
 /// <summary><c>ocf sim run</c>: runs scenarios with all their seeds and says which claims held.</summary>
 internal static class RunCommand
 {
+    public const string KeepGoing = "--keep-going";
+
     public static Command Create(Terminal terminal)
     {
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
@@ -17,12 +19,16 @@ internal static class RunCommand
         {
             Description = "Also list the faults and states reached, and the features that never met",
         };
+        var keepGoing = new Option<bool>(KeepGoing)
+        {
+            Description = "Let a run go on after a broken claim, and print the measured times, such as the outage",
+        };
         var record = TraceFiles.RecordOption();
         var results = RunOutput.ResultsOption();
         var format = FormatOption.Create("text", "json");
         var command = new Command("run", "Run scenarios in the simulator")
         {
-            files, seed, seeds, jobs, coverage, record, results, format,
+            files, seed, seeds, jobs, coverage, keepGoing, record, results, format,
         };
         SeedOptions.RefuseBoth(command, seed, seeds);
         command.SetAction((parsed, stop) =>
@@ -32,7 +38,10 @@ internal static class RunCommand
             var folder = parsed.GetValue(results);
             var trace = parsed.GetValue(record);
             if (trace is not null) RefuseMany(scenarios, asked);
-            var report = Run(scenarios, asked, parsed.GetValue(jobs), folder is not null, terminal, stop);
+            var how = new SimulatedSeeds(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
+            if (trace is not null && how.KeepsGoing)
+                throw new CommandFailure(ExitCode.Usage, $"a trace ends with the first failure: leave out {KeepGoing}");
+            var report = Run(scenarios, asked, how, terminal, stop);
             if (folder is not null)
             {
                 report = LastRun.Beside(report, folder, terminal.Error);
@@ -55,11 +64,7 @@ internal static class RunCommand
     }
 
     private static RunReport Run(
-        IReadOnlyList<Scenario> scenarios,
-        SeedSet? asked,
-        int jobs,
-        bool measure,
-        Terminal terminal,
+        IReadOnlyList<Scenario> scenarios, SeedSet? asked, SimulatedSeeds how, Terminal terminal,
         CancellationToken stop)
     {
         var startedAt = DateTimeOffset.UtcNow;
@@ -69,10 +74,7 @@ internal static class RunCommand
         using (var progress = new ProgressLine(terminal, total))
         {
             foreach (var scenario in scenarios)
-            {
-                var metrics = measure ? new MetricTable(scenario.Testbed) : null;
-                reports.Add(SimulatedSeeds.Run(scenario, asked ?? scenario.Seeds, jobs, progress, metrics, stop));
-            }
+                reports.Add(how.Run(scenario, asked ?? scenario.Seeds, progress, stop));
         }
 
         return new RunReport(startedAt, clock.Elapsed, reports);

@@ -5,27 +5,35 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>Runs a scenario with many seeds and makes the report.</summary>
-internal static class SimulatedSeeds
+/// <param name="Measures">The report is to have every measured value.</param>
+/// <param name="KeepsGoing">A broken claim does not end a run.</param>
+internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing = false)
 {
-    public static ScenarioReport Run(
-        Scenario scenario, SeedSet seeds, int jobs, ProgressLine progress, MetricTable? metrics, CancellationToken stop)
+    private RunOptions Options => RunOptions.Default with { StopAtBrokenClaim = !KeepsGoing };
+
+    public ScenarioReport Run(Scenario scenario, SeedSet seeds, ProgressLine progress, CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
-        var builder = new ReportBuilder(
-            scenario, ScenarioReport.Simulated, seeds, new CommandText("sim run", scenario.FileName));
+        var command = new CommandText(KeepsGoing ? $"sim run {RunCommand.KeepGoing}" : "sim run", scenario.FileName);
+        var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
+        var (metrics, groups, failed) = (new MetricTable(scenario.Testbed), new FailureGroups(), 0L);
         ulong? firstFailed = null;
         var sweep = SeedSweep.Run(
             scenario,
             seeds.All(),
-            RunOptions.Default,
-            jobs,
+            Options,
+            Jobs,
             run =>
             {
                 builder.Add(SimulatedRun.Outcome(scenario, run));
                 if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
-                metrics?.Add(run.Seed, run.Metrics);
+                if (Measures || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
+                groups.Add(run);
+                if (scenario.Outcome != Outcome.Pass || FailureGroups.Headline(run) is not { } line) return;
+                Interlocked.Increment(ref failed);
+                progress.NoteFailure($"{scenario.Name}, {line}");
             },
-            () => progress.Advance(scenario.Name),
+            () => progress.Advance($"{scenario.Name}, {Words.Number(Interlocked.Read(ref failed))} failed"),
             stop);
         var difference = sweep.First is { } first ? Difference(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
@@ -35,8 +43,10 @@ internal static class SimulatedSeeds
             ShownSeed = shown,
             Story = shown == report.ShownSeed
                 ? report.Story
-                : SimulatedRun.Outcome(scenario, ScenarioRunner.Run(scenario, shown)).Story,
-            Metrics = metrics ?? new MetricTable(scenario.Testbed),
+                : SimulatedRun.Outcome(scenario, ScenarioRunner.Run(scenario, shown, Options)).Story,
+            Metrics = metrics,
+            Groups = groups,
+            Options = Options,
             Coverage = sweep.Coverage,
         };
         return FailureExplainer.Explain(scenario, report);
@@ -51,9 +61,9 @@ internal static class SimulatedSeeds
         ?? 0;
 
     /// <summary>D1: the first seed once more. The same program, scenario and seed must give the same run.</summary>
-    private static string Difference(Scenario scenario, RunResult first)
+    private string Difference(Scenario scenario, RunResult first)
     {
-        var again = ScenarioRunner.Run(scenario, first.Seed, RunOptions.Default);
+        var again = ScenarioRunner.Run(scenario, first.Seed, Options);
         if (again.TraceHash == first.TraceHash) return "";
         var file = CommandText.Quoted(scenario.FileName);
         var diff = $"{CommandText.Program} sim diff {file} --seed {first.Seed} --twice";

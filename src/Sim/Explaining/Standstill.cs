@@ -1,0 +1,58 @@
+using System.Globalization;
+using Ocf.Hosting;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>What each node says is missing, at a time at which something had not come about.</summary>
+internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
+{
+    private static readonly MachineFacts Machine = new("simulated", [], []);
+
+    /// <summary>Reads the status of each node between two events, as <c>ocf status</c> would there.</summary>
+    public static Standstill Of(World world) =>
+        new(new TimeSpan(world.Simulation.Now), [.. world.Nodes.Select(node => Read(world, node))]);
+
+    public IEnumerable<string> Lines()
+    {
+        yield return string.Create(CultureInfo.InvariantCulture, $"the nodes at {At.TotalSeconds:F3} s:");
+        var width = Nodes.Max(node => node.Node.Length);
+        foreach (var (node, state, waits, warnings) in Nodes)
+        {
+            yield return $"  {node.PadRight(width)}  {state}";
+            foreach (var wait in waits) yield return $"  {"".PadRight(width)}  waits: {wait}";
+            foreach (var warning in warnings) yield return $"  {"".PadRight(width)}  warns: {warning}";
+        }
+    }
+
+    private static NodeWaits Read(World world, SimNode node)
+    {
+        var name = world.Configuration.NameOf(node.Id);
+        if (node.Stack is not { } stack) return new(name, node.HasPower ? "runs no daemon" : "has no power", [], []);
+        var frozen = node.StandsStill ? "is frozen, and " : "";
+        string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
+
+        // A test may build a stack of a few components.
+        if (!stack.Kinds.Any(kind => kind.Interface == typeof(IManager))
+            || StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details is not { } status)
+            return new(name, $"{frozen}runs", [], warnings);
+        var fencing = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)
+            .Select(line => $"the fencing of {line.Target}{(line.Text == "" ? "" : $" ({line.Text})")}");
+        return new(
+            name, frozen + Standing(world, status),
+            [.. status.Waits.Select(wait => $"{wait.Subject}: {wait.Reason}"), .. fencing],
+            [.. warnings, .. status.Mismatches, .. status.Concerns]);
+    }
+
+    private static string Standing(World world, StatusDetails status)
+    {
+        if (status.View is not { } view) return "has no view";
+        var members = string.Join(", ", (view.Nodes | view.Remotes).Select(world.Configuration.NameOf));
+        return $"{(status.IsCoordinator ? "coordinates" : "is in")} the view of {members}, "
+            + (status.IsQuorate ? "with quorum" : "without quorum");
+    }
+}
+
+/// <param name="State">A sentence whose subject is the node, as each warning is.</param>
+internal sealed record NodeWaits(
+    string Node, string State, IReadOnlyList<string> Waits, IReadOnlyList<string> Warnings);

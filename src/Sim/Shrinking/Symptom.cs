@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+using Ocf.Configuration;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The sentence of a failure without its names and numbers. One invariant fails in several ways that have different
+/// causes: no view forms, or a resource does not run. Two failures are of one kind if their symptoms are equal.
+/// </summary>
+internal static partial class Symptom
+{
+    private const string Blank = "_";
+
+    public static IReadOnlySet<string> NamesIn(IEnumerable<ClusterConfiguration> files) => files.SelectMany(file =>
+        (string[])
+        [
+            .. file.AllNodes.Select(file.NameOf), .. file.Nodes.Select(each => each.Zone),
+            .. file.Resources.Select(each => each.Id), .. file.Groups.Select(each => each.Id),
+            .. file.Fencing.Select(each => each.Id), .. file.Tickets.Select(each => each.Ticket),
+            .. file.ArbitratedTickets.SelectMany(each => each.Sites.Append(each.Id)),
+        ]).ToHashSet(StringComparer.Ordinal);
+
+    public static string Of(string sentence, IReadOnlySet<string> names)
+    {
+        var blanked = Word().Replace(sentence, word =>
+            names.Contains(word.Value) || word.Value[0] == '\'' || word.Value.Any(char.IsAsciiDigit)
+                ? Blank
+                : word.Value);
+        return ListOfBlanks().Replace(blanked, Blank);
+    }
+
+    [GeneratedRegex(@"(?<!\w)'[^']*'|\w+(?:[-.:/]\w+)*")]
+    private static partial Regex Word();
+
+    [GeneratedRegex("_(?:(?:, | and | )_)+")]
+    private static partial Regex ListOfBlanks();
+}

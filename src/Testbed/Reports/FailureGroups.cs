@@ -1,0 +1,104 @@
+using System.Text.Json;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// The seeds of a sweep that did not hold, by claim and kind of failure. The result does not depend on the order in
+/// which runs or shards are added.
+/// </summary>
+internal sealed class FailureGroups
+{
+    private const string Key = "failureKinds";
+    private const int SeedsKept = 1000;
+    private const int SeedsShown = 100;
+
+    private readonly Dictionary<(string Id, string Symptom), Group> _groups = [];
+
+    private IEnumerable<Group> Ordered => _groups.Values.OrderBy(group => group.Id, StringComparer.Ordinal)
+        .ThenBy(group => group.Seeds.Min).ThenBy(group => group.Symptom, StringComparer.Ordinal);
+
+    /// <summary>What is said of a run while the sweep goes on; null if it has held.</summary>
+    public static string? Headline(RunResult run) => In(run).FirstOrDefault() is { } first
+        ? $"seed {run.Seed}: {first.Id}: {first.Example}"
+        : null;
+
+    public void Add(RunResult run)
+    {
+        foreach (var group in In(run)) Add(group);
+    }
+
+    public void Add(FailureGroups other)
+    {
+        foreach (var group in other._groups.Values) Add(group);
+    }
+
+    /// <summary>Reads what <see cref="Write"/> has put into that object.</summary>
+    public void Add(JsonElement parent)
+    {
+        if (!parent.TryGetProperty(Key, out var groups)) return;
+        foreach (var json in groups.EnumerateArray())
+        {
+            SortedSet<ulong> seeds = [.. json.GetProperty("seeds").EnumerateArray().Select(each => each.GetUInt64())];
+            Add(new Group(Text("id"), Text("symptom"), Text("example"), json.GetProperty("runs").GetInt64(), seeds));
+
+            string Text(string name) =>
+                json.GetProperty(name).GetString() ?? throw new FormatException($"{name} is null");
+        }
+    }
+
+    /// <summary>Nothing for a single seed, of which the claims have said all.</summary>
+    public IEnumerable<string> Lines()
+    {
+        if (!_groups.Values.SelectMany(group => group.Seeds).Distinct().Skip(1).Any()) yield break;
+        yield return "Failures by kind";
+        foreach (var (id, _, example, runs, seeds) in Ordered)
+        {
+            yield return $"  {id} in {Words.Count(runs, "run")}, first: {example}";
+            var more = seeds.Count > SeedsShown ? " and more" : "";
+            yield return $"    --seeds {string.Join(',', seeds.Take(SeedsShown))}{more}";
+        }
+    }
+
+    public void Write(Utf8JsonWriter json)
+    {
+        if (_groups.Count == 0) return;
+        json.WriteStartArray(Key);
+        foreach (var group in Ordered)
+        {
+            json.WriteStartObject();
+            json.WriteString("id", group.Id);
+            json.WriteString("symptom", group.Symptom);
+            json.WriteString("example", group.Example);
+            json.WriteNumber("runs", group.Runs);
+            json.WriteStartArray("seeds");
+            foreach (var seed in group.Seeds) json.WriteNumberValue(seed);
+            json.WriteEndArray();
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    /// <summary>What a failed run leaves open is only a consequence of its early end.</summary>
+    private static IEnumerable<Group> In(RunResult run)
+    {
+        const string Open = "not decided";
+        return run.Verdict == Scenarios.Verdict.Undecided
+            ? run.Undecided.Select(open => new Group(open.Id, Open, $"{Open}: {open.Why}", 1, [run.Seed]))
+            : Failure.AllOf(run).Select(each => new Group(each.Id, each.Symptom, each.Explanation, 1, [run.Seed]));
+    }
+
+    private void Add(Group more)
+    {
+        var key = (more.Id, more.Symptom);
+        if (!_groups.TryGetValue(key, out var known)) known = more with { Runs = 0, Seeds = [] };
+        var example = more.Seeds.Min < known.Seeds.Min ? more.Example : known.Example;
+        known.Seeds.UnionWith(more.Seeds);
+        while (known.Seeds.Count > SeedsKept) known.Seeds.Remove(known.Seeds.Max);
+        _groups[key] = known with { Example = example, Runs = known.Runs + more.Runs };
+    }
+
+    /// <param name="Example">The failure with the lowest seed.</param>
+    private sealed record Group(string Id, string Symptom, string Example, long Runs, SortedSet<ulong> Seeds);
+}

@@ -1,0 +1,50 @@
+using System.Text.Json;
+using Ocf.Sim;
+
+namespace Ocf.Cli;
+
+/// <summary>The key <c>status</c> of a failure of liveness.</summary>
+internal static class StandstillJson
+{
+    private const string Key = "status";
+
+    public static void Write(Utf8JsonWriter json, Standstill? status)
+    {
+        if (status is null) return;
+        json.WriteStartObject(Key);
+        json.WriteNumber("atSeconds", JsonText.Seconds(status.At));
+        json.WriteStartArray("nodes");
+        foreach (var node in status.Nodes)
+        {
+            json.WriteStartObject();
+            json.WriteString("node", node.Node);
+            json.WriteString("state", node.State);
+            WriteTexts(json, "waits", node.Waits);
+            WriteTexts(json, "warnings", node.Warnings);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    public static Standstill? Read(JsonElement failure) => failure.TryGetProperty(Key, out var json)
+        ? new Standstill(
+            new TimeSpan((long)(json.GetProperty("atSeconds").GetDecimal() * TimeSpan.TicksPerSecond)),
+            [.. json.GetProperty("nodes").EnumerateArray().Select(ReadNode)])
+        : null;
+
+    private static NodeWaits ReadNode(JsonElement json) => new(
+        Text(json.GetProperty("node")), Text(json.GetProperty("state")),
+        [.. json.GetProperty("waits").EnumerateArray().Select(Text)],
+        [.. json.GetProperty("warnings").EnumerateArray().Select(Text)]);
+
+    private static string Text(JsonElement json) => json.GetString() ?? throw new FormatException("a text is null");
+
+    private static void WriteTexts(Utf8JsonWriter json, string name, IEnumerable<string> texts)
+    {
+        json.WriteStartArray(name);
+        foreach (var text in texts) json.WriteStringValue(text);
+        json.WriteEndArray();
+    }
+}
