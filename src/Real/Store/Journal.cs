@@ -6,8 +6,8 @@ namespace Ocf.Real;
 
 /// <summary>
 /// The form of both files of the store: a header, then batches. One batch is what one fsync covers, so after a crash
-/// only the last batch can be incomplete: damage before a good batch of a higher number is not a torn write but a
-/// disk that lost what it had promised, and the store refuses to guess.
+/// only the last batch can be incomplete. Damage before a good batch of a higher number, or in a batch that was written
+/// whole, is not a torn write but a disk that lost what it had promised, and the store refuses to guess.
 /// </summary>
 /// <remarks>
 /// Header: magic 8, version 4, crc 4. Batch: mark 4, length 4, crc 4 of all that follows, number 8, changes. Change:
@@ -22,6 +22,7 @@ internal static class Journal
     private const ulong Magic = 0x0a_65_72_6f_74_73_46_4f;
     private const uint Mark = 0x8d_b7_ba_c4;
     private const int Deletion = -1;
+    private const int Sector = 512;
 
     public static byte[] Header()
     {
@@ -77,7 +78,35 @@ internal static class Journal
                 "is whole. The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
         }
 
+        if (WasWrittenWhole(file[at..], at))
+            throw new StoreFault(
+                $"{path}: damaged at byte {at}: the last batch was written whole, but its checksum is wrong. " +
+                "The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
         return new JournalContent(version, batches, at);
+    }
+
+    /// <summary>
+    /// A crash leaves a batch too short, or with a sector that reads as zeros. Any other bad batch may have been
+    /// confirmed, and a node that cut it off would forget a vote or a commit.
+    /// </summary>
+    /// <param name="at">Where the rest begins in its file.</param>
+    private static bool WasWrittenWhole(ReadOnlySpan<byte> rest, int at)
+    {
+        if (rest.Length < BatchHeader) return false;
+        var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
+        var isCrcRight = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
+        var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == Mark
+            && length >= BatchHeader && length <= rest.Length;
+        if (!isCrcRight && !isFramed) return false;
+        if (!isCrcRight) rest = rest[..length];
+        for (var size = Sector - at % Sector; rest.Length > 0; size = Sector)
+        {
+            var sector = rest[..Math.Min(size, rest.Length)];
+            if (!sector.ContainsAnyExcept((byte)0)) return false;
+            rest = rest[sector.Length..];
+        }
+
+        return true;
     }
 
     private static uint ReadVersion(string path, ReadOnlySpan<byte> file)

@@ -91,6 +91,30 @@ public sealed class RecordFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_flipped_bit_in_the_last_batch_is_refused_and_an_unwritten_sector_is_cut_off()
+    {
+        using (var files = Open()) files.Append([Record(1, 0, "kept")]);
+        var start = (int)new FileInfo(Log).Length;
+        using (var files = Open()) files.Append([Record(1, 0, new string('x', 1200))]);
+        var whole = File.ReadAllBytes(Log);
+        foreach (var at in Enumerable.Range(start, 40).Append(700).Append(whole.Length - 1))
+        {
+            var damaged = whole.ToArray();
+            damaged[at] ^= 0x10;
+            File.WriteAllBytes(Log, damaged);
+            Assert.Contains($"damaged at byte {start}", Assert.Throws<StoreFault>(() => Open().Dispose()).Message);
+        }
+
+        foreach (var sector in (Range[])[start..512, 512..1024, 1024..])
+        {
+            var torn = whole.ToArray();
+            torn.AsSpan(sector).Clear();
+            File.WriteAllBytes(Log, torn);
+            Assert.Equal(["1.0=kept"], Read());
+        }
+    }
+
+    [Fact]
     public void A_batch_that_went_missing_is_refused()
     {
         using (var files = Open())
