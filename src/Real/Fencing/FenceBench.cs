@@ -62,10 +62,10 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         .ConfigureAwait(false)).Abilities;
 
     /// <summary>The cluster as a node on this machine would run it. See <see cref="AgentScopes"/>.</summary>
-    internal async Task<ClusterConfiguration> ScopeAsync()
+    internal async Task<ClusterConfiguration> ScopeAsync(params string[] remembered)
     {
         using var runner = Runner((_, _) => { });
-        return await runner.ScopeAsync(cluster, null).ConfigureAwait(false);
+        return await runner.ScopeAsync(cluster, null, remembered).ConfigureAwait(false);
     }
 
     private async Task<FenceRun> RunAsync(

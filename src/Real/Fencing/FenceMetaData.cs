@@ -18,6 +18,8 @@ internal sealed class FenceMetaData(ChildRunner children)
     // Of the process, so that a node that restarts within it neither waits for its agents nor forgets an answer.
     private static readonly ConcurrentDictionary<string, Entry> Known = new();
 
+    private static readonly ConcurrentDictionary<string, bool> Failed = new();
+
     private static readonly ConcurrentDictionary<string, Task<DateTime>> Versions = new();
 
     /// <param name="agent">
@@ -29,6 +31,9 @@ internal sealed class FenceMetaData(ChildRunner children)
         if (agent.IsUrgent && Known.TryGetValue(agent.Path, out var known)) done(known.Abilities);
         else _ = GetCurrentAsync(agent, done);
     }
+
+    /// <summary>Whether that agent has ever given this process no meta-data.</summary>
+    public static bool HasFailed(string path) => Failed.ContainsKey(path);
 
     /// <summary>The agent's file system may hang, which must hold neither the node's thread nor many others.</summary>
     private static async Task<DateTime?> VersionOfAsync(string path)
@@ -56,6 +61,7 @@ internal sealed class FenceMetaData(ChildRunner children)
         {
             var hasAnswered = result is { End: ChildEnd.Exited, Code: 0 };
             var abilities = hasAnswered ? Read(result.Output) : FenceAbilities.Unknown;
+            if (!hasAnswered) Failed[agent.Path] = true;
             Known[agent.Path] = new Entry(written, abilities, hasAnswered);
             done(abilities);
         });

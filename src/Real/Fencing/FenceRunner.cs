@@ -89,12 +89,26 @@ internal sealed class FenceRunner(
         RunAgent(component, call, agent => agent.StepOfNodeFor(call));
     }
 
-    /// <inheritdoc cref="AgentScopes.Apply"/>
-    public async Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next, ClusterConfiguration? running)
+    /// <summary>See <see cref="AgentScopes.Apply"/> and <see cref="AgentScopes.ToRemember"/>.</summary>
+    public async Task<ClusterConfiguration> ScopeAsync(
+        ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
         var agents = AgentScopes.ToDescribe(next, running).Select(device => device.Agent).Distinct().ToList();
-        var abilities = await Task.WhenAll(agents.Select(DescribeAsync)).ConfigureAwait(false);
-        return AgentScopes.Apply(next, running, device => abilities[agents.IndexOf(device.Agent)]);
+        var read = await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
+        return AgentScopes.Apply(next, running, device =>
+            AgentScopes.OrRemembered(read[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent)));
+    }
+
+    /// <summary>
+    /// A device that counts as a power switch because its meta-data had failed, and is none; null if there is no such.
+    /// </summary>
+    public async Task<FencingDevice?> FindMisjudgedAsync()
+    {
+        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumed).DistinctBy(each => each.Agent))
+            if (PathOf(device.Agent) is { } path && FenceMetaData.HasFailed(path)
+                && (await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false)).Unfences)
+                return device;
+        return null;
     }
 
     /// <param name="choose">Chooses the action, once the abilities of the agent are known.</param>
@@ -140,11 +154,11 @@ internal sealed class FenceRunner(
         }
     }
 
-    private Task<FenceAbilities> DescribeAsync(string agent)
+    private Task<FenceAbilities> DescribeAsync(string agent, bool isUrgent)
     {
         if (PathOf(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
         var described = new TaskCompletionSource<FenceAbilities>(TaskCreationOptions.RunContinuationsAsynchronously);
-        MetaData.Get(new ChildSpec(path, [], Environment, "", TimeSpan.MaxValue, IsUrgent: true), described.SetResult);
+        MetaData.Get(new ChildSpec(path, [], Environment, "", TimeSpan.MaxValue, isUrgent), described.SetResult);
         return described.Task;
     }
 

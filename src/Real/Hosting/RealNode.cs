@@ -263,6 +263,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>That configuration with what its fence agents declare. See <see cref="AgentScopes"/>.</summary>
     public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) => _power.ScopeAsync(next, Configuration);
 
+    /// <inheritdoc cref="FenceRunner.FindMisjudgedAsync"/>
+    public Task<FencingDevice?> FindMisjudgedDeviceAsync() => _power.FindMisjudgedAsync();
+
     /// <summary>Reads the node's state on its own thread, between two steps.</summary>
     public Task<T> AskAsync<T>(Func<Stack, T> question)
     {

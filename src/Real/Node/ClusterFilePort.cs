@@ -37,6 +37,9 @@ internal sealed class ClusterFilePort(
     public NextConfiguration Running { get; private set; } =
         new(start.File, node.Configuration.Agreed with { IsNew = false });
 
+    /// <summary>What that file says. The node's own thread takes it a moment later.</summary>
+    public ClusterConfiguration Cluster => _installed;
+
     /// <summary>Released command lines recognise a failure by the new number beside the old file.</summary>
     public NextConfiguration Shown =>
         _failed > Running.Agreed.Number ? Running with { Agreed = new AgreedText(_failed, "") } : Running;

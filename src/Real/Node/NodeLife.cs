@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -53,8 +54,9 @@ internal sealed class NodeLife(
         if (agreed is null && files.ReadInsteadOf(file) is { } kept)
             return new LifeEnd(0, kept with { Fallback = file });
         configuration = configuration with { Agreed = agreed ?? files.Read(file) };
+        var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
-            configuration = await devices.ScopeAsync().ConfigureAwait(false);
+            configuration = await devices.ScopeAsync(unfencing.Read()).ConfigureAwait(false);
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);
@@ -71,6 +73,7 @@ internal sealed class NodeLife(
         using var control = new ControlServer(
             place.Socket, commands, RulesOf(settings.Access, log), why => log.Warning("clients", why));
         Listen(node, events, port, log);
+        FollowFenceAgents(node, port, unfencing, log);
         port.Installed += access =>
         {
             if (control.Take(RulesOf(access, log)) is { } why) log.Error("config", why);
@@ -159,6 +162,27 @@ internal sealed class NodeLife(
             log.Error("end", reason);
             End(why == NodeEnd.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
         };
+    }
+
+    private void FollowFenceAgents(RealNode node, ClusterFilePort port, UnfencingAgents unfencing, NodeLog log)
+    {
+        Remember(node.Configuration);
+        port.Installed += _ => Remember(port.Cluster);
+        _ = Task.Run(async () =>
+        {
+            while (await Task.WhenAny(_ended.Task, Task.Delay(AgentScopes.RetryInterval)) != _ended.Task)
+            {
+                if (await node.FindMisjudgedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
+                log.Notice("agents", $"the agent of {device.Id} now asks for unfencing, so this node starts again");
+                _ended.TrySetResult(null);
+            }
+        });
+
+        void Remember(ClusterConfiguration running)
+        {
+            using var loan = node.Reserve.Lend();
+            if (unfencing.Save(running) is { } why) log.Error("agents", why);
+        }
     }
 
     private void TellFaults(RealNode node, NodeLog log)

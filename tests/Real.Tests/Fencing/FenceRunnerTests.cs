@@ -119,6 +119,23 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Equal(unfences, (await AskAgent(PowerAction.Off, agent)).Reason.Contains("restart Ocf here"));
     }
 
+    [Fact]
+    public async Task An_agent_whose_meta_data_fail_counts_as_remembered_and_is_asked_again()
+    {
+        var actions = "<action name='off'/><action name='status'/><action name='on' automatic='1'/>".Replace('\'', '"');
+        var works = _folder.At("works");
+        var agent = _folder.Script(
+            "fence_test", $"[ -e {works} ] || exit 1\n" + Described($"<actions>{actions}</actions>"));
+        var (assumed, memory) = (ClusterOf(Device(agent, [])), new UnfencingAgents(_folder.At("")));
+        using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
+        Assert.False((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
+        Assert.Null(memory.Save(await runner.ScopeAsync(assumed, null, agent)));
+        Assert.True((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
+        Assert.Null(await runner.FindMisjudgedAsync());
+        File.WriteAllText(works, "");
+        Assert.Equal(assumed.Fencing[0], await runner.FindMisjudgedAsync());
+    }
+
     [Theory]
     [InlineData("sesame\n", "exit code 1: password=(a secret)")]
     [InlineData("sesame\naction=on\n", "the file of 'password': the agent would read it as several options")]

@@ -8,6 +8,23 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class AgentScopes
 {
+    /// <summary>
+    /// How often a node asks an agent again whose meta-data have failed. It restarts if they ask for unfencing, because
+    /// it has no storage until then (a-node-unfences-itself-once-its-agent-gives-meta-data).
+    /// </summary>
+    public static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>The agents that a node remembers for its next start.</summary>
+    public static IEnumerable<string> ToRemember(ClusterConfiguration running) =>
+        running.Fencing.Where(device => device.Origin == ScopeOrigin.MetaData).Select(each => each.Agent).Distinct();
+
+    /// <summary>
+    /// An agent without meta-data counts as it did before. Otherwise a node would take a peer that only lost its
+    /// storage for off, and not wait for its leases (a-node-remembers-that-a-silent-agent-unfences).
+    /// </summary>
+    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced) =>
+        hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown) ? read with { Unfences = true } : read;
+
     /// <summary>Whether the device counts as a power switch only for want of its meta-data.</summary>
     public static bool IsAssumed(FencingDevice device) =>
         device is { Origin: ScopeOrigin.Configured, LeavesPower: false, IsWatchdog: false, IsKdump: false }

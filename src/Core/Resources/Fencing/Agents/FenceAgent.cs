@@ -22,7 +22,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// The node runs on after <c>off</c>, whatever <c>cuts</c> says. The two cloud agents declare nothing of that.
     /// </summary>
     public bool IsFabric => abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power
-        || device.Agent == "fence_aws_vpc_net"
+        || device.Origin == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net"
         || (device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null);
 
     /// <summary>Asks whether the device is there.</summary>
