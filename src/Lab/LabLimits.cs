@@ -76,6 +76,7 @@ public static class LabLimits
         Act.BreakDisk => "it needs a block device of its own for each node, and the kernel's device mapper to break it",
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
+        Act.BreakAgentProcess => "the agents of a lab always start, describe themselves and report what they have done",
         Act.OtherSites or Act.CopyCluster => "a lab has one cluster",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,

@@ -1,5 +1,4 @@
 using Ocf.Kernel;
-using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -54,7 +53,7 @@ public static class ScenarioReader
         if (values.Mapping(clusterNode, "'cluster'") is not { } cluster) return null;
         var reader = new ClusterReader(values, testbed.Components);
         if (reader.Read(cluster, name, addressesNeeded: false) is not { } parts) return null;
-        parts = parts with { Configuration = AgentScopes.Apply(parts.Configuration, null, SimulatedCluster.Describe) };
+        parts = parts with { Configuration = SimulatedCluster.AsWired(parts.Configuration) };
         var given = testbed;
         testbed = WithPlugins(testbed, parts, values, cluster.Mapping.Place);
         var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);

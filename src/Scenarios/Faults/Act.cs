@@ -55,6 +55,9 @@ internal enum Act
     /// <summary>Have an agent's action that nothing can end.</summary>
     BlockAgent,
 
+    /// <summary>Keep an agent from being started, from giving meta-data, or from reporting what it has done.</summary>
+    BreakAgentProcess,
+
     /// <summary>End a resource behind its agent's back.</summary>
     EndResource,
 

@@ -38,4 +38,16 @@ public enum DeviceFaultKind
 
     /// <summary>Of a poison pill: the node finds an empty disk of its own in the place of the shared one.</summary>
     Unshared,
+
+    /// <summary>Carries out the request, and yet its agent fails, as one whose connection breaks meanwhile.</summary>
+    Partial,
+
+    /// <summary>Its agent fails to print its meta-data, at once or after a time. All other actions work.</summary>
+    NoMetaData,
+
+    /// <summary>Of a watchdog or a poison pill: the driver of the node's watchdog fails each call.</summary>
+    DriverError,
+
+    /// <summary>That driver takes long for each call, as one that waits for a management board.</summary>
+    DriverSlow,
 }

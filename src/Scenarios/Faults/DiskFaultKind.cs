@@ -37,14 +37,13 @@ public enum DiskFaultKind
     LoseSync,
 
     /// <summary>
-    /// A record that was kept decays, at once, and not the last one: the next start sees that one is missing in the
-    /// middle, and refuses.
+    /// Bits flip in a record that was kept, at once: the next start refuses.
     /// </summary>
     BitRot,
 
     /// <summary>
-    /// The record that was kept last decays, at once. It looks like a torn write, so the next start cuts it off and
-    /// goes on with a promise forgotten: no cluster stays safe.
+    /// The record that was kept last reads as zeros, at once. It looks like a torn write, so the next start cuts it off
+    /// and goes on with a promise forgotten: no cluster stays safe.
     /// </summary>
     RotTail,
 
@@ -74,4 +73,13 @@ public enum DiskFaultKind
 
     /// <summary>Its file system has no space left. The store has its reserve, and no other file is written.</summary>
     NoSpace,
+
+    /// <summary>Its file system has blocks, but no inode. The journal grows, and no file is created.</summary>
+    NoInodes,
+
+    /// <summary>The store works, but no access to the cluster file or its key ends as long as this lasts.</summary>
+    ConfigStall,
+
+    /// <summary>The store works, but no revision of the cluster file can be applied.</summary>
+    ConfigError,
 }

@@ -35,4 +35,7 @@ public enum ResourceFaultKind
 
     /// <summary>The resource runs on and its agent finds nothing, but its program reports a failure, once.</summary>
     Report,
+
+    /// <summary>The node cannot start the agent, as without memory or without the file of a parameter.</summary>
+    CannotRun,
 }

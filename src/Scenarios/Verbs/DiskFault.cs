@@ -19,7 +19,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         ("misdirect", DiskFaultKind.Misdirect), ("replaced", DiskFaultKind.Replaced),
         ("reinstalled", DiskFaultKind.Reinstalled), ("snapshot", DiskFaultKind.Snapshot),
         ("rolled-back", DiskFaultKind.RolledBack), ("low-space", DiskFaultKind.LowSpace),
-        ("no-space", DiskFaultKind.NoSpace),
+        ("no-space", DiskFaultKind.NoSpace), ("no-inodes", DiskFaultKind.NoInodes),
+        ("config-stall", DiskFaultKind.ConfigStall), ("config-error", DiskFaultKind.ConfigError),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -33,7 +34,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
           node: {$ref: "#/definitions/nodes", description: The nodes whose disks have the fault.}
           how:
             enum: [slow, stall, ok, full, eio, torn, lose-sync, bit-rot, rot-tail, misdirect, replaced, reinstalled,
-              snapshot, rolled-back, low-space, no-space]
+              snapshot, rolled-back, low-space, no-space, no-inodes, config-stall, config-error]
             description: The kind of the fault.
             enumDescriptions:
               - Every sync is slow.
@@ -45,10 +46,10 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
               - >-
                 The disk confirms writes that are still in its cache and that a power failure may lose. No
                 cluster stays safe.
-              - Bits flip in a record in the middle, at once. The node refuses its next start.
+              - Bits flip in a record, at once. The node refuses its next start.
               - >-
-                Bits flip in the last record, at once. The next start does not notice, and a promise is
-                lost. No cluster stays safe.
+                The last record reads as zeros, at once. The next start takes it for a torn write, and a promise
+                is lost. No cluster stays safe.
               - The next record overwrites an earlier record. The node refuses its next start.
               - >-
                 An operator replaces the disk by an empty one. The cluster process ends and starts again as
@@ -60,13 +61,16 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
               - >-
                 The file system is full, and the store lives on its reserve. Resources prefer other nodes. When
                 half of the reserve is spent, the node leaves until the disk works again.
+              - As no-space, but the file system lacks inodes, so writes of the store spend no reserve.
+              - No access to the cluster file or its key ends while the fault lasts. The store works.
+              - No revision of the cluster file can be applied, as if its key were unreadable. The store works.
           takes:
             $ref: "#/definitions/span"
             description: >-
               For slow: how long a sync takes. For lose-sync: how long after its confirmation a write is
               durable; without this key it never is. For replaced, reinstalled and rolled-back: how long the
-              node is down. For no-space: when half of the reserve is spent; without this key only the
-              store's writes spend it.
+              node is down. For no-space and no-inodes: when half of the reserve is spent; without this key
+              only the store's writes spend it.
           for:
             $ref: "#/definitions/span"
             description: >-
@@ -87,8 +91,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
             Fault("disk-error", "The next write or sync fails.", 3, DiskFaultKind.Eio),
             Fault("torn-write", "A crash cuts the record being written.", 3, DiskFaultKind.Torn),
             Fault("lost-sync", "The disk confirms writes that a power failure may lose.", 3, DiskFaultKind.LoseSync),
-            Fault("bit-rot", "Bits flip in a record in the middle.", 1, DiskFaultKind.BitRot),
-            Fault("rotten-tail", "Bits flip in the last record.", 1, DiskFaultKind.RotTail),
+            Fault("bit-rot", "Bits flip in a record.", 1, DiskFaultKind.BitRot),
+            Fault("rotten-tail", "The last record reads as zeros.", 1, DiskFaultKind.RotTail),
             Fault("misdirected-write", "A record overwrites an earlier record.", 1, DiskFaultKind.Misdirect),
             Fault(
                 "replaced-disk", "An empty disk replaces the old one, and the node joins as a new member.", 3,
@@ -110,7 +114,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     internal override IReadOnlyList<Act> Needs => How switch
     {
         DiskFaultKind.None or DiskFaultKind.Slow or DiskFaultKind.Stall => [Act.SlowDisk],
-        DiskFaultKind.Full or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace => [Act.FillDisk],
+        DiskFaultKind.Full or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes =>
+            [Act.FillDisk],
         DiskFaultKind.BitRot or DiskFaultKind.RotTail => [Act.DamageStore],
         DiskFaultKind.Replaced or DiskFaultKind.Reinstalled => [Act.ReplaceDisk],
         _ => [Act.BreakDisk],
@@ -166,6 +171,9 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
             DiskFaultKind.Full => "is full",
             DiskFaultKind.LowSpace => "is short of space",
             DiskFaultKind.NoSpace => "has no space but the store's reserve",
+            DiskFaultKind.NoInodes => "has no inodes but the store's reserve",
+            DiskFaultKind.ConfigStall => "stalls for the cluster file",
+            DiskFaultKind.ConfigError => "answers with errors for the cluster file",
             DiskFaultKind.Eio => "answers with errors",
             DiskFaultKind.Torn => "tears what it writes in a crash",
             DiskFaultKind.LoseSync => "confirms what it has yet to keep",
@@ -187,7 +195,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         reading.TakeFor(disk);
         var nodes = reading.Nodes(disk.Require("node"), "'node'");
         var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, Kinds);
-        var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace || Changes(how)
+        var takes = how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || Changes(how)
             ? reading.Values.Span(disk.Take("takes"), "'takes'") ?? SpanDistribution.Zero
             : reading.TakeTakes(disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();

@@ -1,3 +1,5 @@
+using Ocf.Configuration;
+
 namespace Ocf.Scenarios;
 
 /// <summary>A power switch misbehaves.</summary>
@@ -15,6 +17,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         ("error", DeviceFaultKind.Error), ("hang", DeviceFaultKind.Hang), ("lie", DeviceFaultKind.Lie),
         ("slow", DeviceFaultKind.Slow), ("late", DeviceFaultKind.Late), ("wrong-outlet", DeviceFaultKind.WrongOutlet),
         ("board-dead", DeviceFaultKind.BoardDead), ("unshared", DeviceFaultKind.Unshared),
+        ("partial", DeviceFaultKind.Partial), ("no-meta-data", DeviceFaultKind.NoMetaData),
+        ("driver-error", DeviceFaultKind.DriverError), ("driver-slow", DeviceFaultKind.DriverSlow),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -27,7 +31,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         properties:
           device: {$ref: "#/definitions/id", description: The id of a fence device.}
           how:
-            enum: [error, hang, lie, slow, late, wrong-outlet, board-dead, unshared]
+            enum: [error, hang, lie, slow, late, wrong-outlet, board-dead, unshared, partial, no-meta-data,
+              driver-error, driver-slow]
             description: The kind of the fault.
             default: error
             enumDescriptions:
@@ -43,6 +48,10 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
                 The device is a management board on the power supply of its node. It never answers while the
                 node has no power.
               - Each affected node finds an empty disk of its own in the place of the disk of a poison pill.
+              - The device carries out the request, but its agent fails.
+              - The agent fails to print its meta-data. All other actions work.
+              - The driver of a node's watchdog fails each call. An armed watchdog counts on.
+              - The driver of a node's watchdog is slow.
           count:
             type: integer
             minimum: 1
@@ -51,7 +60,9 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
               it is given.
           takes:
             $ref: "#/definitions/span"
-            description: How long the device takes; required for slow and late.
+            description: >-
+              How long the device takes; required for slow, late and driver-slow. For no-meta-data: how long the
+              agent hangs before it fails.
           from:
             $ref: "#/definitions/nodes"
             description: The nodes whose requests are affected. The default is all nodes.
@@ -81,7 +92,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
 
     public override Lasting Lasts => Count is null ? Lasting.UntilEnded : Lasting.AtOnce;
 
-    internal override IReadOnlyList<Act> Needs => [Act.BreakSwitch];
+    internal override IReadOnlyList<Act> Needs =>
+        [How is DeviceFaultKind.Partial or DeviceFaultKind.NoMetaData ? Act.BreakAgentProcess : Act.BreakSwitch];
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("device", steps.Cluster.Fencing[Device].Id)
@@ -110,6 +122,10 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.WrongOutlet => "cut the wrong outlet",
             DeviceFaultKind.BoardDead => "depend on its node's power",
             DeviceFaultKind.Unshared => "be a disk that is not shared",
+            DeviceFaultKind.Partial => "fail although it acts",
+            DeviceFaultKind.NoMetaData => "give no meta-data",
+            DeviceFaultKind.DriverError => "have a driver that fails",
+            DeviceFaultKind.DriverSlow => "have a slow driver",
             _ => "be slow",
         };
         stage.Tell("device", null, $"{name} begins to {how}");
@@ -126,15 +142,27 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         reading.TakeFor(fault);
         var device = FindDevice(reading, fault.Require("device"));
         var how = reading.Values.Word(fault.Take("how"), "'how'", DeviceFaultKind.Error, Kinds);
-        var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late;
-        var takes = reading.TakeTakes(fault, isSlow, "'how: slow' and 'how: late'");
+        var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late or DeviceFaultKind.DriverSlow;
+        var takes = how == DeviceFaultKind.NoMetaData
+            ? reading.Values.Span(fault.Take("takes"), "'takes'") ?? SpanDistribution.Zero
+            : reading.TakeTakes(fault, isSlow, "'how: slow' and 'how: late'");
         var count = reading.TakeCount(fault);
         var from = reading.Nodes(fault.Take("from"), "'from'") ?? NodeSelector.All;
         fault.Finish();
-        if (how == DeviceFaultKind.Unshared && device >= 0 && !reading.Cluster.Fencing[device].IsPoisonPill)
-            reading.Error(value.Place, Codes.Contradiction, "'how: unshared' needs a device with fence_poison_pill");
+        if (device >= 0 && LackedBy(reading.Cluster.Fencing[device], how) is { } agent)
+            reading.Error(
+                value.Place, Codes.Contradiction, $"'how: {Words.Of(Kinds, how)}' needs a device with {agent}");
         return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
     }
+
+    private static string? LackedBy(FencingDevice device, DeviceFaultKind how) => how switch
+    {
+        DeviceFaultKind.Unshared when !device.IsPoisonPill => "fence_poison_pill",
+        DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow when !device.IsWatchdog =>
+            "fence_watchdog or fence_poison_pill",
+        DeviceFaultKind.Partial or DeviceFaultKind.NoMetaData when device.IsWatchdog => "a fence agent",
+        _ => null,
+    };
 
     internal static int FindDevice(VerbReading reading, YamlNode? node)
     {

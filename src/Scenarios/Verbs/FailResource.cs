@@ -27,6 +27,7 @@ public sealed record FailResource(
         ("fail", ResourceFaultKind.Fail), ("hang", ResourceFaultKind.Hang), ("lie", ResourceFaultKind.Lie),
         ("die", ResourceFaultKind.Die), ("slow", ResourceFaultKind.Slow), ("never-ends", ResourceFaultKind.NeverEnds),
         ("partial", ResourceFaultKind.Partial), ("report", ResourceFaultKind.Report),
+        ("cannot-run", ResourceFaultKind.CannotRun),
     ];
 
     private static readonly (string Word, AgentAction Value)[] Actions =
@@ -50,7 +51,7 @@ public sealed record FailResource(
             $ref: "#/definitions/nodes"
             description: The nodes that are affected. The default is all nodes.
           how:
-            enum: [fail, hang, lie, die, slow, never-ends, partial, report]
+            enum: [fail, hang, lie, die, slow, never-ends, partial, report, cannot-run]
             default: fail
             description: The kind of the fault.
             enumDescriptions:
@@ -62,6 +63,7 @@ public sealed record FailResource(
               - The action cannot be killed, nor can any later action on that node until the fault ends.
               - A start or stop has its effect, but the agent exits with rc.
               - The program of the resource reports a failure once. Its watch must allow reports.
+              - The node cannot start the agent, as without memory or without the file of a parameter.
           takes: {$ref: "#/definitions/span", description: "For slow: how long the action takes."}
           action:
             enum: [start, stop, monitor, promote, demote, migrate_to, migrate_from, reload]
@@ -110,6 +112,7 @@ public sealed record FailResource(
         ResourceFaultKind.Die => [Act.EndResource],
         ResourceFaultKind.Report => [Act.Command],
         ResourceFaultKind.NeverEnds => [Act.BlockAgent],
+        ResourceFaultKind.CannotRun => [Act.BreakAgentProcess],
         _ => [Act.BreakAgent],
     };
 
@@ -150,6 +153,7 @@ public sealed record FailResource(
             ResourceFaultKind.Slow => "take long",
             ResourceFaultKind.NeverEnds => "never end",
             ResourceFaultKind.Partial => "fail although it works",
+            ResourceFaultKind.CannotRun => "not be run",
             _ => Words.Of(Kinds, How),
         };
         stage.Tell("agent", null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");

@@ -33,7 +33,7 @@ internal sealed class EditedCluster(
             || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
             return "a scenario cannot have an added constraint while a resource or node is removed";
         (_edits, _change) = (edits, change);
-        apply(edited, change);
+        apply(SimulatedCluster.AsWired(edited), change);
         return null;
     }
 }

@@ -47,6 +47,13 @@ public static class SimulatedCluster
         }
     }
 
+    /// <summary>
+    /// The cluster with what its fence devices really cut, for the world and the checkers. Each node must find that out
+    /// for itself.
+    /// </summary>
+    internal static ClusterConfiguration AsWired(ClusterConfiguration cluster) =>
+        AgentScopes.Apply(cluster, null, Describe);
+
     /// <summary>MODEL: other agents have no meta-data, so names and parameters decide.</summary>
     internal static FenceAbilities Describe(FencingDevice device) =>
         device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;

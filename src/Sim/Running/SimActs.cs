@@ -78,8 +78,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     {
         Machine(node).Disk.Fail(how, takes);
         // Want of space is a reason to move resources, and none to fence.
-        world.Truth.DiskChanged(node, how is DiskFaultKind.None or DiskFaultKind.LowSpace or DiskFaultKind.NoSpace);
-        if (how == DiskFaultKind.NoSpace) world.Truth.Orders.Empty(node);
+        var isFull = how is DiskFaultKind.NoSpace or DiskFaultKind.NoInodes;
+        world.Truth.DiskChanged(node, isFull || how is DiskFaultKind.None or DiskFaultKind.LowSpace);
+        if (isFull) world.Truth.Orders.Empty(node);
     }
 
     public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how) => Machine(node).ReplaceDisk(done, how);

@@ -42,6 +42,8 @@ internal sealed class PowerDevice : IWorldPart
     /// </summary>
     public bool LeavesPower => _world.Configuration.Fencing[_index].LeavesPower;
 
+    public string Id => _world.Configuration.Fencing[_index].Id;
+
     public bool IsHealthy => _faults.Count == 0;
 
     public NodeSet Unregistered => _sentences.Unregistered;
@@ -56,7 +58,18 @@ internal sealed class PowerDevice : IWorldPart
 
     public void Remove(DeviceFault fault) => _faults.Remove(fault);
 
-    private DeviceFault? FaultFor(NodeId requester) => _faults.FindLast(fault => fault.Concerns(requester));
+    /// <summary>Uses a fault of that kind once; null if the node meets none.</summary>
+    public DeviceFault? Take(NodeId node, DeviceFaultKind how)
+    {
+        foreach (var fault in _faults)
+        {
+            if (fault.How != how || !fault.Concerns(node)) continue;
+            Use(fault);
+            return fault;
+        }
+
+        return null;
+    }
 
     public void Ask(PowerSession session)
     {
@@ -82,7 +95,7 @@ internal sealed class PowerDevice : IWorldPart
 
         _queue.Add(session);
         var timeout = new Occurrence(this, GaveUp, 0, 0, session);
-        _world.Simulation.Schedule(session.Call.Timeout.Ticks, timeout);
+        _world.Simulation.Schedule(session.Delay + session.Call.Timeout.Ticks, timeout);
         if (_queue.Count == 1) Serve(session);
     }
 
@@ -92,8 +105,7 @@ internal sealed class PowerDevice : IWorldPart
         {
             if (_queue[i].Requester.Id != node) continue;
             _queue[i].IsAnswered = true;
-            if (_queue[i].Fault == DeviceFaultKind.Late) continue;
-            Leave(_queue[i]);
+            if (!GoesOnAlone(_queue[i])) Leave(_queue[i]);
         }
     }
 
@@ -116,6 +128,21 @@ internal sealed class PowerDevice : IWorldPart
         else GiveUp(session);
     }
 
+    private DeviceFault? FaultFor(NodeId requester) => _faults.FindLast(fault => fault.Concerns(requester)
+        && fault.How is not (DeviceFaultKind.NoMetaData or DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow));
+
+    private void Use(DeviceFault fault)
+    {
+        if (fault.Remaining is { } left && (fault.Remaining = left - 1) == 0) _faults.Remove(fault);
+    }
+
+    /// <summary>
+    /// Whether the device carries a session out although its agent is gone. So two nodes with a device each can cut
+    /// each other off, unless a delay keeps their requests apart.
+    /// </summary>
+    private bool GoesOnAlone(PowerSession session) => session.Fault == DeviceFaultKind.Late
+        || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_dice.CoinFlip());
+
     /// <summary>Nothing depends on the answer, so it neither waits for other sessions nor uses up a fault.</summary>
     private void Check(PowerSession session)
     {
@@ -126,13 +153,14 @@ internal sealed class PowerDevice : IWorldPart
         var seen = _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? Neighbour(target) : target).Index];
         var reply = isSilent ? new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time")
             : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
+            : session.Step.Refusal is { } refusal ? new PowerReply(id, PowerOutcome.Failed, refusal)
             : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _sentences.ReaderFor(session, fault) };
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
-        _world.Simulation.Schedule((isSilent ? session.Call.Timeout : CheckTakes).Ticks, answer);
+        _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckTakes).Ticks, answer);
     }
 
     private void Serve(PowerSession session)
@@ -151,8 +179,10 @@ internal sealed class PowerDevice : IWorldPart
             _ => _dice.Draw(
                 (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
-        if (session.Call.Action == PowerAction.Off) duration += SimulatedCluster.AgentDelay(session.Call.Device).Ticks;
-        _world.Simulation.Schedule(duration, new Occurrence(this, Completed, 0, 0, session));
+        var sleeps = session.Delay
+            + (session.Call.Action == PowerAction.Off ? SimulatedCluster.AgentDelay(session.Call.Device).Ticks : 0);
+        session.SentAt = _world.Simulation.Now + sleeps;
+        _world.Simulation.Schedule(sleeps + duration, new Occurrence(this, Completed, 0, 0, session));
     }
 
     private DeviceFaultKind? TakeFault(NodeId requester, NodeId target, out SpanDistribution takes)
@@ -165,7 +195,7 @@ internal sealed class PowerDevice : IWorldPart
         takes = fault.Takes;
         var isFed = _world.Nodes[target.Index].HasPower || _cutByIt.Contains(target);
         if (fault.How == DeviceFaultKind.BoardDead && isFed) return null;
-        if (fault.Remaining is { } left && (fault.Remaining = left - 1) == 0) _faults.Remove(fault);
+        Use(fault);
         // A board without power is as silent as one that hangs.
         return fault.How == DeviceFaultKind.BoardDead ? DeviceFaultKind.Hang : fault.How;
     }
@@ -191,6 +221,7 @@ internal sealed class PowerDevice : IWorldPart
         {
             DeviceFaultKind.Error =>
                 new PowerReply(id, PowerOutcome.Failed, session.Step.Refusal ?? "the device reports an error"),
+            DeviceFaultKind.Partial => new PowerReply(id, PowerOutcome.Failed, "the connection to the device broke"),
             DeviceFaultKind.Lie => new PowerReply(id, Claimed(session.Call.Action), ""),
             _ => new PowerReply(id, IsFed(target) ? PowerOutcome.On : PowerOutcome.Off, ""),
         });
@@ -266,9 +297,7 @@ internal sealed class PowerDevice : IWorldPart
     private void GiveUp(PowerSession session)
     {
         Answer(session, new PowerReply(session.Call.Id, PowerOutcome.Unknown, "the device did not answer in time"));
-        if (session.Fault == DeviceFaultKind.Late) return;
-        var underWay = _queue[0] == session && session.Fault != DeviceFaultKind.Hang;
-        if (!underWay || _dice.CoinFlip()) Leave(session);
+        if (!GoesOnAlone(session)) Leave(session);
     }
 
     private void Answer(PowerSession session, PowerReply reply)

@@ -10,11 +10,17 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldPart
 {
+    /// <summary>So many requests of a daemon may be under way, as on a real node. Further ones are not made.</summary>
+    private const int MaxUnderWay = 8;
+
     private static readonly SpanDistribution Usual =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
 
     // By the owner of a disk that is not shared, and the node to which the slot belongs.
     private readonly Dictionary<(NodeId? Owner, NodeId Node), Slot> _slots = [];
+
+    // A request that hangs ends with its fault.
+    private readonly List<(PowerSession Session, long Until, DeviceFault? Hang)> _underWay = [];
 
     /// <summary>The nodes that a fault has kept from registering on the shared disk.</summary>
     public NodeSet Unregistered { get; private set; }
@@ -28,8 +34,16 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
     public void Ask(PowerSession session, DeviceFault? fault)
     {
         var (call, how) = (session.Call, fault?.How);
+        if (CountUnderWay(session.Requester, fault) == MaxUnderWay)
+        {
+            var refusal = new PowerReply(call.Id, PowerOutcome.Unknown, "the disk has not ended earlier requests");
+            session.Requester.Schedule(0, NodeInput.Reply, session.Component, refusal);
+            return;
+        }
+
         var slot = SlotFor(session, how);
         var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? Usual : Usual);
+        _underWay.Add((session, world.Simulation.Now + takes, how == DeviceFaultKind.Hang ? fault : null));
         var reply = new PowerReply(call.Id, PowerOutcome.On, "");
         if (call.Action == PowerAction.ReadSentence)
         {
@@ -65,6 +79,13 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
         slot.Sentence = Math.Max(slot.Sentence, call.Life > 0 ? call.Life : slot.Reader);
         var id = world.Configuration.Fencing[device].Id;
         world.Tell(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
+    }
+
+    private int CountUnderWay(SimNode node, DeviceFault? fault)
+    {
+        _underWay.RemoveAll(each => each.Session.Requester == node && (each.Session.Life != node.Life
+            || (each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault)));
+        return _underWay.Count(each => each.Session.Requester == node);
     }
 
     private Slot SlotFor(PowerSession session, DeviceFaultKind? how)

@@ -8,8 +8,9 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The resource agents of one node and the resources that they really run, as a contract. An action takes effect when
-/// it ends. An agent dies with the daemon or at its timeout: the choices say whether its effect had come about. What
-/// an agent started lives on without the daemon and dies with the power. Resources never fail by themselves.
+/// it ends. An agent is killed at its timeout: the choices say whether its effect had come about. One that outlives its
+/// daemon may have its effect until the next daemon kills it. What an agent started lives on without the daemon and
+/// dies with the power. Resources never fail by themselves.
 /// </summary>
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
@@ -38,6 +39,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly Dice _dice;
     private readonly List<AgentRun> _running = [];
     private readonly Dictionary<AttributeName, string?> _sent = [];
+    private readonly List<AgentRun> _leftovers = [];
     private SimService?[]? _services;
 
     public SimAgents(World world, SimNode node)
@@ -78,7 +80,15 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        var run = new AgentRun(component, call, TakeFault(call))
+        var fault = TakeFault(call);
+        if (fault?.How == ResourceFaultKind.CannotRun)
+        {
+            _world.Truth.Resource(call.Resource).IsDisturbed = true;
+            End(new AgentRun(component, call, fault), AgentOutcome.CouldNotRun, 0, "cannot allocate memory");
+            return;
+        }
+
+        var run = new AgentRun(component, call, fault)
         {
             Journey = call is { Action: AgentAction.MigrateTo, Peer: { } peer }
                 ? new Journey(_world, call.Resource, _node.Id, peer)
@@ -102,8 +112,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Life != _node.Life || occurrence.Content is not AgentRun run) return;
-        if (!_running.Remove(run)) return;
+        if (occurrence.Content is not AgentRun run) return;
+        if (occurrence.Life != _node.Life && _leftovers.Remove(run) && !_node.IsSuspended) TakeEffect(run);
+        if (occurrence.Life != _node.Life || !_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
         else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
         else OnEnded(run);
@@ -134,10 +145,13 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (_running.Count > 0) _world.Watcher.Coverage.Count(AgentProbes.AgentKilled);
         if (_node.HasPower)
             foreach (var run in _running)
-                DrawEffect(run);
+                if (run.HasEffect && !DrawEffect(run))
+                    _leftovers.Add(run);
         _running.Clear();
         _services = null;
     }
+
+    public void KillLeftovers() => _leftovers.Clear();
 
     public void LosePower()
     {
@@ -145,6 +159,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (run.Journey is not null)
                 DrawEffect(run);
         _running.Clear();
+        _leftovers.Clear();
         Faults.LosePower();
         _services = null;
         _world.Truth.LostWithPower(_node.Id);
@@ -210,10 +225,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         Reply(run, AgentOutcome.Exited, Success, "");
     }
 
-    private void DrawEffect(AgentRun run)
+    private bool DrawEffect(AgentRun run)
     {
-        var works = run is { Works: true, Unprepared: null };
-        if (works && run.Call.Action != AgentAction.Monitor && _dice.CoinFlip()) TakeEffect(run);
+        var hasHappened = run.HasEffect && _dice.CoinFlip();
+        if (hasHappened) TakeEffect(run);
+        return hasHappened;
     }
 
     private void TakeEffect(AgentRun run)
@@ -344,6 +360,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public DatabaseAgent? Unprepared { get; set; }
 
         public bool Works => Fault is null or { How: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
+
+        public bool HasEffect => Works && Unprepared is null && Call.Action != AgentAction.Monitor;
     }
 
     private sealed record ScoreTold(Action Then) : IProgram

@@ -8,7 +8,8 @@ namespace Ocf.Sim;
 /// <summary>
 /// The cluster file of one machine. MODEL: each call takes milliseconds, and a write now and then up to three
 /// seconds. Keys, addresses and parameters are always right. The file outlives every crash and every disk.
-/// The cluster's id cannot be written while the disk is full or fails; a revision has the store's reserve.
+/// The cluster's id cannot be written while the disk is full or fails; a revision has the store's reserve. The calls
+/// that touch files are made one at a time, and have no timeout.
 /// </summary>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
@@ -17,6 +18,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     private static readonly TimeSpan EvidenceTakes = TimeSpan.FromMilliseconds(20);
 
+    private readonly Queue<Occurrence> _held = new();
     private Dice? _dice;
 
     public NodeId? Owner => node.Id;
@@ -27,15 +29,38 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         var takes = call is KeepEvidence
             ? EvidenceTakes.Ticks
             : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
-        if (call is InstallRevision or KeepEvidence)
+        if (call is InstallRevision or KeepEvidence or PrepareRevision)
+        {
             world.Simulation.Schedule(takes, new(this, 0, node.Life, component, call));
-        else node.Schedule(takes, NodeInput.Reply, component, Answer(call));
+            return;
+        }
+
+        var reply = Answer(call);
+        node.Schedule(takes + node.FenceAgents.TakeDelay(), NodeInput.Reply, component, reply);
+    }
+
+    /// <summary>The disk has another fault, or none.</summary>
+    public void Retry()
+    {
+        while (_held.TryDequeue(out var call)) world.Simulation.Schedule(0, call);
     }
 
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Life == node.Life && occurrence.Content is KeepEvidence evidence) Keep(evidence, occurrence);
-        if (occurrence.Life != node.Life || occurrence.Content is not InstallRevision install) return;
+        if (occurrence.Life != node.Life || occurrence.Content is not ConfigurationCall call) return;
+        var fault = node.Disk.Fault;
+        var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
+        if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
+        else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
+        else if (call is not InstallRevision install) Reply(occurrence, new RevisionPrepared(call.Id, error));
+        else if (error != "") Reply(occurrence, new RevisionInstalled(call.Id, error));
+        else Install(install, occurrence);
+    }
+
+    private void Reply(in Occurrence call, Reply reply) => node.Schedule(0, NodeInput.Reply, call.Number, reply);
+
+    private void Install(InstallRevision install, in Occurrence occurrence)
+    {
         var (id, next) = (install.Id, install.Next);
         if (node.StandsStill)
         {
@@ -48,6 +73,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         world.Tell(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
         node.Program.File = next;
+        node.FenceAgents.Remember();
         if (install.IsLive)
         {
             // Not through the queue of the simulation, which may reorder what is due at one moment.
@@ -60,7 +86,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             node.StartDaemon();
         }
 
-        node.Program.File = kept;
+        node.Program.File = node.Program.File with { Agreed = kept.Agreed };
     }
 
     private void Keep(KeepEvidence call, in Occurrence occurrence)
@@ -73,14 +99,14 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
         if (node.Disk.Error != "")
         {
-            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(call.Id, node.Disk.Error));
+            Reply(occurrence, new EvidenceKept(call.Id, node.Disk.Error));
             return;
         }
 
         node.Program.Evidence = call.Evidence;
         if (!call.DropsRevision)
         {
-            node.Schedule(0, NodeInput.Reply, occurrence.Number, new EvidenceKept(call.Id));
+            Reply(occurrence, new EvidenceKept(call.Id));
             return;
         }
 
@@ -96,10 +122,10 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ReadStartFile =>
             Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? world.Drafts.Add(node.Program.File)),
         InspectChange => new ChangeInspected(call.Id, [], NodeSet.Empty),
-        PrepareRevision => new RevisionPrepared(call.Id),
         _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
     };
 
-    private static FileParsed Parsed(ConfigurationCall call, SimFile? file) =>
-        new(call.Id, file, file is null ? ["that is no cluster file"] : []);
+    private FileParsed Parsed(ConfigurationCall call, SimFile? file) => file is null
+        ? new(call.Id, null, ["that is no cluster file"])
+        : new(call.Id, file with { Cluster = node.FenceAgents.Scope(file.Cluster, node.Program.File) }, []);
 }

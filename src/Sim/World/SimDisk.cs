@@ -13,6 +13,9 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimDisk : IDisk, IWorldPart
 {
+    /// <summary>So many bytes may wait for the disk, as in the real store. More end the daemon.</summary>
+    public const int MaxWaiting = 32 << 20;
+
     private const int Synced = 0;
     private const int Drained = 1;
 
@@ -34,6 +37,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private SpanDistribution _drain;
     private bool _misdirects;
     private int _attempt;
+    private long _waitingBytes;
 
     // As in the real store, one slow sync covers all writes that waited for it. Else a backlog would grow for ever.
     private (int Attempt, int Left) _batch;
@@ -61,8 +65,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>Why no file but the store can be written; empty if one can.</summary>
     public string Error => _how switch
     {
-        DiskFaultKind.Full or DiskFaultKind.NoSpace => "No space left on device",
-        DiskFaultKind.Eio => "Input/output error",
+        DiskFaultKind.Full or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes => "No space left on device",
+        DiskFaultKind.Eio or DiskFaultKind.ConfigError => "Input/output error",
         _ => "",
     };
 
@@ -70,6 +74,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         set => _writer.Level = value;
     }
+
+    public DiskFaultKind Fault => _how;
 
     public bool IsStalled => _how == DiskFaultKind.Stall;
 
@@ -95,11 +101,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     public void Write(long sequence, Record record)
     {
-        Writes++;
         _writer.Clear();
         _world.Format.Encode(record, _writer);
-        _pending.Enqueue(new Pending(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray())));
-        Work();
+        Queue(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
     }
 
     /// <summary>Writes records while no daemon runs.</summary>
@@ -110,12 +114,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         Flush();
     }
 
-    public void Delete(long sequence, RecordRange range)
-    {
-        Writes++;
-        _pending.Enqueue(new Pending(sequence, StoreChange.Delete(range)));
-        Work();
-    }
+    public void Delete(long sequence, RecordRange range) => Queue(sequence, StoreChange.Delete(range));
 
     public void Happen(in Occurrence occurrence)
     {
@@ -135,6 +134,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
         _busy = false;
         var done = _pending.Dequeue();
+        _waitingBytes -= done.Change.Length;
         Keep(done);
         _node.Schedule(0, NodeInput.Durable, done.Sequence);
         Work();
@@ -146,10 +146,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
         switch (how)
         {
             case DiskFaultKind.BitRot:
-                _image.Damage(DrawPlace(_image.Count - 1));
+                _image.Damage(DrawPlace(_image.Count));
                 return;
             case DiskFaultKind.RotTail:
-                _image.Damage(_image.Count - 1);
+                _image.Erase(_image.Count - 1);
                 return;
             case DiskFaultKind.Misdirect:
                 _misdirects = true;
@@ -163,6 +163,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _attempt++;
         _busy = false;
         Space.Set(how, takes);
+        _node.ClusterFile.Retry();
         Work();
     }
 
@@ -198,6 +199,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _busy = false;
         EmptyCache(_cache.Count);
         while (_pending.TryDequeue(out var pending)) _image.Append(pending.Change);
+        _waitingBytes = 0;
     }
 
     /// <summary>The writer died: some prefix of what was under way is kept.</summary>
@@ -210,6 +212,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
             Keep(_pending.Dequeue());
         if (tears && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
         _pending.Clear();
+        _waitingBytes = 0;
         PlannedState = null;
     }
 
@@ -223,6 +226,16 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public StoreReading Open() => _image.Open();
 
     public bool IsDamaged => _image.IsDamaged;
+
+    private void Queue(long sequence, in StoreChange change)
+    {
+        Writes++;
+        _pending.Enqueue(new Pending(sequence, change));
+        if (_waitingBytes <= MaxWaiting && _waitingBytes + change.Length > MaxWaiting)
+            _node.Schedule(0, NodeInput.StoreFailed, 0, "ends itself: the store failed: too much waits for the disk");
+        _waitingBytes += change.Length;
+        Work();
+    }
 
     private void Keep(in Pending done)
     {

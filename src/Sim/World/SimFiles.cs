@@ -3,8 +3,6 @@ using System.Text;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources;
-using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -24,9 +22,6 @@ internal sealed class SimFiles
     /// <param name="length">Of the file when it is packed; zero for a short one.</param>
     public SimFile Add(ClusterConfiguration cluster, Action<ClusterConfiguration>? applied = null, int length = 0)
     {
-        // A real node asks the fence agents at each reading whether they unfence. Without that an edit would turn their
-        // devices into power switches (an-edit-keeps-the-leases-of-an-agent-that-unfences).
-        cluster = AgentScopes.Apply(cluster, null, SimulatedCluster.Describe);
         var name = _files.Count.ToString("D6", CultureInfo.InvariantCulture);
         _files.Add(new SimFile(new Payload(Encoding.ASCII.GetBytes(name)), name.PadRight(length), cluster, applied));
         return _files[^1];

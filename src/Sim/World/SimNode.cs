@@ -22,7 +22,6 @@ internal sealed class SimNode : IWorldPart, IClock
     private bool _isRestarting;
     private bool _awaitsSpace;
     private NodeHost? _host;
-    private SimClusterFile? _file;
 
     public SimNode(World world, NodeId id)
     {
@@ -39,6 +38,8 @@ internal sealed class SimNode : IWorldPart, IClock
         _inbox = new NodeInbox(world, this);
         _sleep = new MachineSleep(world, this);
         Watchdog = new Watchdog(world, this);
+        ClusterFile = new SimClusterFile(world, this);
+        FenceAgents = new SimFenceAgents(world, this);
     }
 
     public NodeId Id { get; }
@@ -54,6 +55,10 @@ internal sealed class SimNode : IWorldPart, IClock
     public SimAgents Agents { get; }
 
     public Watchdog Watchdog { get; }
+
+    public SimClusterFile ClusterFile { get; }
+
+    public SimFenceAgents FenceAgents { get; }
 
     /// <summary>The programs that are connected to its present life.</summary>
     public SimPrograms Programs { get; private set; } = new();
@@ -170,6 +175,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Disk.LosePower();
         Agents.LosePower();
         Watchdog.LosePower();
+        FenceAgents.Forget();
         _world.Power.RequesterLostPower(Id);
         _world.Truth.PowerChanged(Id, false, why);
     }
@@ -177,6 +183,15 @@ internal sealed class SimNode : IWorldPart, IClock
     public void StartDaemon()
     {
         if (!HasPower || IsRunning || _sleep.Postpones(StartDaemon)) return;
+        Program.File = FenceAgents.Scope(Program.File, running: null);
+        if (FenceAgents.TakeDelay() is > 0 and var delay)
+        {
+            StartAfter(delay);
+            return;
+        }
+
+        FenceAgents.Remember();
+        Agents.KillLeftovers();
         var store = Disk.Open();
         if (store.Fault != "")
         {
@@ -190,7 +205,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Programs = new SimPrograms { Ousted = Programs.Ousted };
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this))
         {
-            ClusterFile = _file ??= new SimClusterFile(_world, this),
+            ClusterFile = ClusterFile,
             Witnesses = new SimWitnessPort(_world, this),
         };
         var (now, stack) = (_world.Simulation.Now, _world.BuildStack(Id));
@@ -207,6 +222,7 @@ internal sealed class SimNode : IWorldPart, IClock
         host.Start(_world.Records.Decode(store), byClock, $"{PowerLife}.{_departures}", Date);
         Disk.NoteStart(host.Incarnation);
         Disk.Space.OnStart();
+        if (_world.Network.Cables.Unplugged.Contains(Id)) Schedule(0, NodeInput.Command, 0, new CarrierChanged(false));
         new MembershipWatcher(_world, Id).Begin(_host, Programs);
         EndIfHalted(_host);
     }
@@ -239,8 +255,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         _refusedUpTo = refusedUpTo;
         _host?.Halt(why);
-        _isRestarting = true;
-        _world.Simulation.Schedule(TimeSpan.TicksPerSecond, new Occurrence(this, NodeInput.Boot, PowerLife));
+        StartAfter(TimeSpan.TicksPerSecond);
     }
 
     public void Pause()
@@ -301,12 +316,13 @@ internal sealed class SimNode : IWorldPart, IClock
         _host?.Halt(why);
         _host = null;
         IsPaused = false;
-        HasLeft = false;
         Life++;
         _inbox.Clear();
         Disk.Crash();
         Agents.LoseDaemon();
-        Watchdog.LoseDaemon();
+        Watchdog.LoseDaemon(HasLeft);
+        HasLeft = false;
+        FenceAgents.Forget();
         Programs.End();
         _world.Truth.DaemonChanged(Id, false, why);
     }
@@ -318,6 +334,12 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.CrashStates = Disk.CountStates;
         Disk.PlannedState = crash.DiskState;
         _host?.Halt("dies in the middle of a step");
+    }
+
+    private void StartAfter(long delay)
+    {
+        _isRestarting = true;
+        _world.Simulation.Schedule(delay, new Occurrence(this, NodeInput.Boot, PowerLife));
     }
 
     private void Handle(NodeHost host, in Occurrence occurrence)

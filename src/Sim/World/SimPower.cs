@@ -7,9 +7,9 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The power switches, as a contract. A device serves one session at a time, first come first served. The power goes
-/// when the action completes, then the answer travels back. A session lives on the machine that asked: it dies with
-/// that machine's power, but not with the daemon. A client that gives up waiting leaves a session that is already under
-/// way to the device, which may still carry it out. A device reaches its outlets whatever the cluster's network does.
+/// when the action completes, then the answer travels back. A session outlives the daemon that asked. If its agent
+/// times out or its machine loses power, a session that waits ends, and the device may still carry out one that has
+/// reached it. A device reaches its outlets whatever the cluster's network does.
 /// </summary>
 internal sealed class SimPower
 {
@@ -29,6 +29,19 @@ internal sealed class SimPower
     public PowerDevice this[int device] => _devices[device];
 
     public int Count => _devices.Length;
+
+    /// <summary>A node may run a file with the devices in another order.</summary>
+    public PowerDevice? Find(string id) => Array.Find(_devices, device => device.Id == id);
+
+    /// <summary>What the driver of a node's watchdog does wrong with its next call; null if nothing.</summary>
+    public DeviceFault? TakeDriverFault(NodeId node)
+    {
+        foreach (var device in _devices)
+            if ((device.Take(node, DeviceFaultKind.DriverError) ?? device.Take(node, DeviceFaultKind.DriverSlow))
+                is { } fault)
+                return fault;
+        return null;
+    }
 
     public IPowerSwitch PortOf(NodeId node) => _ports[node.Index];
 
@@ -71,17 +84,18 @@ internal sealed class SimPower
                 return;
             }
 
-            var session = new PowerSession(power._world.Nodes[node.Index], component, call);
-            // The node may run a file with the devices in another order.
-            var index = 0;
-            while (power._world.Configuration.Fencing[index].Id != call.Device.Id) index++;
-            power._devices[index].Ask(session);
+            var requester = power._world.Nodes[node.Index];
+            var abilities = call.Device.IsWatchdog
+                ? FenceAbilities.Unknown
+                : requester.FenceAgents.Describe(call.Device, isUrgent: call.Action != PowerAction.Check);
+            var device = power.Find(call.Device.Id) ?? throw new InvariantViolation($"no device {call.Device.Id}");
+            device.Ask(new PowerSession(requester, component, call, abilities));
         }
     }
 }
 
 /// <summary>One request to one device.</summary>
-internal sealed class PowerSession(SimNode requester, int component, PowerCall call)
+internal sealed class PowerSession(SimNode requester, int component, PowerCall call, FenceAbilities abilities)
 {
     public SimNode Requester { get; } = requester;
 
@@ -93,8 +107,13 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
     public PowerCall Call { get; } = call;
 
     /// <summary>What the agent is sent.</summary>
-    public FenceStep Step =>
-        field ??= new FenceAgent(Call.Device, SimulatedCluster.Describe(Call.Device)).StepOfNodeFor(Call);
+    public FenceStep Step => field ??= new FenceAgent(Call.Device, abilities).StepOfNodeFor(Call);
+
+    /// <summary>How long the meta-data have held it up.</summary>
+    public long Delay { get; } = requester.FenceAgents.TakeDelay();
+
+    /// <summary>When its agent passes it to the device; null while it waits for other sessions.</summary>
+    public long? SentAt { get; set; }
 
     /// <summary>True once it has got its answer, or nobody waits for one any more.</summary>
     public bool IsAnswered { get; set; }

@@ -7,10 +7,12 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// One quorum disk. MODEL: a sector is written atomically, even after its call has timed out or its node has died, but
-/// before the next write of that node. On a slow disk others can write between the write and the read of a call.
+/// before the next write of that node, which waits for it. On a slow disk others can write between the write and the
+/// read of a call.
 /// </summary>
 internal sealed class SimQuorumDisk(World world, string path)
 {
+    private readonly List<(QuorumDiskCall Call, WitnessExchange Exchange)> _waiting = [];
     private ulong _identity = world.Witnesses.NewIdentity();
     private Payload[] _sectors = [];
     private NodeSet _writing;
@@ -37,7 +39,9 @@ internal sealed class SimQuorumDisk(World world, string path)
         Invariant.That(call.Sector.Bytes.Length <= QuorumDiskCall.MaxSectorBytes);
         if (_writing.Contains(exchange.Node))
         {
-            Fail(call, exchange, "an earlier request still hangs");
+            exchange.StartTimer();
+            _waiting.RemoveAll(each => each.Exchange.IsOver);
+            _waiting.Add((call, exchange));
             return;
         }
 
@@ -45,8 +49,8 @@ internal sealed class SimQuorumDisk(World world, string path)
         exchange.Travel(path, () => Write(call, exchange));
     }
 
-    private static void Fail(QuorumDiskCall call, WitnessExchange exchange, string fault = "input/output error") =>
-        exchange.Reply(TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, 0, [], fault));
+    private static void Fail(QuorumDiskCall call, WitnessExchange exchange) =>
+        exchange.Reply(TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, 0, [], "input/output error"));
 
     private void Store(NodeId node, QuorumDiskCall call)
     {
@@ -73,6 +77,12 @@ internal sealed class SimQuorumDisk(World world, string path)
         else if (Has(WitnessFaultKind.Down) || Has(WitnessFaultKind.CrashOnWrite)) Fail(call, exchange);
         else if (Has(WitnessFaultKind.Slow)) exchange.Travel(path, Read);
         else Read();
+        if (_waiting.FindIndex(each => each.Exchange.Node == node && !each.Exchange.IsOver) is >= 0 and var place)
+        {
+            var next = _waiting[place];
+            _waiting.RemoveAt(place);
+            Ask(next.Call, next.Exchange);
+        }
 
         bool Has(WitnessFaultKind how) => witnesses.Has(how, path, node);
 

@@ -5,31 +5,34 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The free space of a node's file system. MODEL: without space the store never folds its journal, so each write spends
-/// some of the reserve. The node learns of a change with the next measurement.
+/// The blocks and inodes of a node's file system. MODEL: without space the store never folds its journal, so each
+/// write spends some of the reserve. The node learns of a change with the next measurement.
 /// </summary>
 internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPart
 {
     private const long Bytes = 16L << 30;
+    private const long Inodes = 1 << 20;
     private const long Half = DiskMeasured.ReserveBytes / 2;
     private const int HalfSpent = 0;
     private const int Measure = 1;
 
     private long _free = Bytes / 2;
     private long _reserve = DiskMeasured.ReserveBytes;
+    private bool _lacksInodes;
     private int _fault;
 
     public NodeId? Owner => node.Id;
 
-    public DiskMeasured Measured => new(Bytes, _free, 0, 0, _reserve > Half);
+    public DiskMeasured Measured => new(Bytes, _free, Inodes, _lacksInodes ? 0 : Inodes / 2, _reserve > Half);
 
     /// <param name="takes">When half of the reserve is spent; zero if only the store's writes spend it.</param>
     public void Set(DiskFaultKind how, SpanDistribution takes)
     {
         var before = Measured;
         _free = how == DiskFaultKind.NoSpace ? 0 : how == DiskFaultKind.LowSpace ? Bytes / 20 : Bytes / 2;
+        _lacksInodes = how == DiskFaultKind.NoInodes;
         _fault++;
-        if (_free > 0) _reserve = DiskMeasured.ReserveBytes;
+        if (_free > 0 && !_lacksInodes) _reserve = DiskMeasured.ReserveBytes;
         else if (takes != SpanDistribution.Zero)
             world.Simulation.Schedule(dice.Draw(takes), new Occurrence(this, HalfSpent, _fault));
         if (Measured != before) MeasureSoon();
@@ -40,8 +43,7 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
     {
         if (_free > 0) return true;
         if (bytes > _reserve) return false;
-        if (_reserve > Half && _reserve - bytes <= Half) MeasureSoon();
-        _reserve -= bytes;
+        Spend(bytes);
         return true;
     }
 
@@ -53,7 +55,13 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Code == Measure) Report();
-        else if (occurrence.Life == _fault) TrySpend(Math.Max(0, _reserve - Half));
+        else if (occurrence.Life == _fault) Spend(Math.Max(0, _reserve - Half));
+    }
+
+    private void Spend(long bytes)
+    {
+        if (_reserve > Half && _reserve - bytes <= Half) MeasureSoon();
+        _reserve -= bytes;
     }
 
     private void MeasureSoon() =>

@@ -24,6 +24,9 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
                 Invariant.That(call is HeuristicsCall);
                 var fault = witnesses.FailsHeuristics(node.Id) ? "a command has exited with 1" : "";
                 var takes = witnesses.Dice.Between(2, 50) * TimeSpan.TicksPerMillisecond;
+
+                // A ping that gets no answer fails only at its timeout.
+                if (fault != "" && witnesses.Dice.CoinFlip()) takes = long.MaxValue;
                 Begin(new HeuristicsReply(call.Id, TimedOut)).Reply(takes, new HeuristicsReply(call.Id, fault));
                 break;
         }
@@ -45,6 +48,9 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
 
     /// <summary>The process that made the call has ended, and its machine has closed its connections.</summary>
     public bool IsClosed => node.Life != _life && node.PowerLife == _powerLife;
+
+    /// <summary>Nobody waits for its reply any more.</summary>
+    public bool IsOver => _isReplied || node.Life != _life;
 
     private long Left => Math.Max(0, _deadline - world.Simulation.Now);
 

@@ -7,8 +7,8 @@ namespace Ocf.Sim;
 /// What is on the medium of one node's disk, and by which rule a store reads it back. The rule is that of the real
 /// store, byte for byte (a test compares them): changes are numbered batches with checksums behind a folded snapshot.
 /// At a start the good ones from the beginning count. Whatever follows the first bad one was torn by the crash and is
-/// cut off, unless a good one of a higher number follows: then the disk lost what it had confirmed, and the store
-/// refuses, as it does when a number does not follow.
+/// cut off, unless that one was written whole, or a good one of a higher number follows: then the disk lost what it had
+/// confirmed, and the store refuses, as it does when a number does not follow.
 /// </summary>
 /// <remarks>
 /// One change is one batch here, where the real store puts all that waited for one sync into one: what is kept of a
@@ -68,17 +68,16 @@ internal sealed class StoreImage
 
         // Folded away: the real store has written all that it knows anew.
         if (_journal.Count <= own) return;
-        Damage(own);
+        Erase(own);
         if (at < 0) _isHeaderBad = true;
         else _journal[at] = _journal[at] with { Reads = _last };
     }
 
-    /// <summary>The record in that place of the journal decays; before the first is the header.</summary>
-    public void Damage(int at)
-    {
-        if (at < 0) _isHeaderBad = true;
-        else _journal[at] = _journal[at] with { Reads = Slot.Bad };
-    }
+    /// <summary>Bits flip in the record in that place of the journal; before the first is the header.</summary>
+    public void Damage(int at) => Spoil(at, Slot.Rotten);
+
+    /// <summary>That record reads as zeros, like one that was never written.</summary>
+    public void Erase(int at) => Spoil(at, Slot.Bad);
 
     /// <summary>Something in it is not as it was written: the next life may refuse to start.</summary>
     public bool IsDamaged
@@ -98,7 +97,7 @@ internal sealed class StoreImage
     {
         if (_isHeaderBad) return StoreReading.Refuse("the header's checksum is wrong");
         var good = 0;
-        for (; good < _journal.Count && _journal[good].Reads != Slot.Bad; good++)
+        for (; good < _journal.Count && _journal[good].Reads > Slot.Bad; good++)
             if (_journal[good].Reads != _folded + good + 1)
                 return StoreReading.Refuse(
                     $"record {_journal[good].Reads} follows record {_folded + good}: a part of the store is missing");
@@ -106,6 +105,8 @@ internal sealed class StoreImage
             if (_journal[later].Reads > _folded + good)
                 return StoreReading.Refuse(
                     $"record {_folded + good + 1} is lost, but record {_journal[later].Reads} is whole");
+        if (good < _journal.Count && _journal[good].Reads == Slot.Rotten)
+            return StoreReading.Refuse($"record {_folded + good + 1} was written whole, but its checksum is wrong");
         var torn = _journal.Count - good;
         for (var i = good; i < _journal.Count; i++) JournalBytes -= BatchHeader + _journal[i].Change.Length;
         if (torn > 0)
@@ -118,6 +119,12 @@ internal sealed class StoreImage
 
         Invariant.That(_last == _folded + _journal.Count);
         return new StoreReading([.. _written.Bytes], torn, "");
+    }
+
+    private void Spoil(int at, long reads)
+    {
+        if (at < 0) _isHeaderBad = true;
+        else if (_journal[at].Reads != Slot.Bad) _journal[at] = _journal[at] with { Reads = reads };
     }
 
     private void Add(in Slot slot)
@@ -138,10 +145,11 @@ internal sealed class StoreImage
     }
 
     /// <param name="Change">What was written for this place, whatever stands there now.</param>
-    /// <param name="Reads">The number that is read in this place, or <see cref="Bad"/>.</param>
+    /// <param name="Reads">The number that is read in this place, <see cref="Bad"/> or <see cref="Rotten"/>.</param>
     private readonly record struct Slot(StoreChange Change, long Reads)
     {
         public const long Bad = 0;
+        public const long Rotten = -1;
     }
 }
 

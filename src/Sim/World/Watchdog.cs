@@ -8,11 +8,20 @@ namespace Ocf.Sim;
 /// The watchdog of a machine: resets it unless it is told again in time, whatever became of the process that told it.
 /// It counts by itself, and not by the clock of the node. It stands still only with the whole machine.
 /// As on Linux it counts whole seconds, and is also fed when it is opened and when the process that holds it ends.
+/// Its driver takes one call at a time. As on a real node no feed queues, and the first after a slow call is left out.
 /// </summary>
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
     private const int Boots = 1;
+    private const int Returns = 2;
 
+    /// <summary>A call that takes longer is slow.</summary>
+    private static readonly long Quick = TimeSpan.FromMilliseconds(50).Ticks;
+
+    private readonly Queue<(int Component, PowerCall Call)> _calls = new();
+    private Dice? _dice;
+    private PowerReply? _lastFeed;
+    private bool _wasSlow;
     private long _number;
     private long _timeout;
     private bool _isOpen;
@@ -22,18 +31,28 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     public void Do(int component, PowerCall call)
     {
-        var outcome = _isResetting || call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On;
-        node.Schedule(0, NodeInput.Reply, component, new PowerReply(call.Id, outcome, ""));
-        if (_isResetting) return;
-        _number++;
-        var seconds = call.Action == PowerAction.Off ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
-        _timeout = seconds * TimeSpan.TicksPerSecond;
-        (_isOpen, _isResetting) = (call.Action != PowerAction.On, call.Action == PowerAction.Off);
-        if (_isOpen) Feed();
+        if (call.Action == PowerAction.KeepOn && _calls.Count > 0)
+        {
+            Reply(component, new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request"));
+        }
+        else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeed is { } last)
+        {
+            _wasSlow = false;
+            Reply(component, last with { Id = call.Id });
+        }
+        else
+        {
+            _calls.Enqueue((component, call));
+            if (_calls.Count == 1) Begin();
+        }
     }
 
-    public void LoseDaemon()
+    /// <summary>A daemon that leaves waits for the calls that stop the watchdog.</summary>
+    public void LoseDaemon(bool hasLeft)
     {
+        while (hasLeft && _calls.TryDequeue(out var last)) CarryOut(last.Call);
+        _calls.Clear();
+        (_lastFeed, _wasSlow) = (null, false);
         if (_isOpen) Feed();
         (_isOpen, _isResetting) = (false, false);
     }
@@ -49,6 +68,12 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     public void Happen(in Occurrence occurrence)
     {
+        if (occurrence.Code == Returns)
+        {
+            if (occurrence.Life == node.Life) End(isFailed: false);
+            return;
+        }
+
         if (occurrence.Number != _number) return;
         if (occurrence.Code == Boots)
         {
@@ -59,6 +84,46 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         node.PowerOff("is reset by its watchdog");
         world.Simulation.Schedule(TimeSpan.TicksPerMillisecond, new Occurrence(this, Boots, Number: _number));
     }
+
+    private void Begin()
+    {
+        var fault = world.Power.TakeDriverFault(node.Id);
+        if (fault is not { How: DeviceFaultKind.DriverSlow })
+        {
+            _wasSlow = false;
+            End(isFailed: fault is not null);
+            return;
+        }
+
+        _dice ??= new Dice(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
+        var takes = _dice.Value.Draw(fault.Takes);
+        _wasSlow = takes > Quick;
+        world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.Life));
+    }
+
+    private void End(bool isFailed)
+    {
+        var (component, call) = _calls.Dequeue();
+        var reply = isFailed && !_isResetting
+            ? new PowerReply(call.Id, PowerOutcome.Failed, "input/output error")
+            : new PowerReply(call.Id, CarryOut(call), "");
+        _lastFeed = call.Action == PowerAction.KeepOn ? reply : null;
+        Reply(component, reply);
+        if (_calls.Count > 0) Begin();
+    }
+
+    private PowerOutcome CarryOut(PowerCall call)
+    {
+        if (_isResetting) return PowerOutcome.Off;
+        _number++;
+        var seconds = call.Action == PowerAction.Off ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
+        _timeout = seconds * TimeSpan.TicksPerSecond;
+        (_isOpen, _isResetting) = (call.Action != PowerAction.On, call.Action == PowerAction.Off);
+        if (_isOpen) Feed();
+        return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
+    }
+
+    private void Reply(int component, PowerReply reply) => node.Schedule(0, NodeInput.Reply, component, reply);
 
     private void Feed() => world.Simulation.Schedule(_timeout, new Occurrence(this, 0, Number: ++_number));
 }

@@ -40,7 +40,7 @@ public sealed class SimulatedStoreTests : IDisposable
     }
 
     [Fact]
-    public void Damaged_anywhere_both_refuse_or_forget_the_same()
+    public void Damaged_anywhere_both_refuse()
     {
         var (whole, ends) = Write();
         for (var at = 0; at < whole.Length; at++)
@@ -49,9 +49,13 @@ public sealed class SimulatedStoreTests : IDisposable
             damaged[at] ^= 0x10;
             var image = Image();
             image.Damage(at < Journal.HeaderLength ? -1 : ends.FindIndex(end => at < end));
+            Assert.NotEqual("", image.Open().Fault);
             AssertSame(damaged, image);
         }
     }
+
+    [Fact]
+    public void Both_let_as_many_bytes_wait() => Assert.Equal(FileDisk.MaxWaiting, SimDisk.MaxWaiting);
 
     [Fact]
     public void Written_to_a_wrong_place_both_refuse()

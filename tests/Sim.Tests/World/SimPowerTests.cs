@@ -35,6 +35,24 @@ public sealed class SimPowerTests
     }
 
     [Fact]
+    public void A_session_that_has_reached_the_device_may_outlive_the_machine_that_asked()
+    {
+        var outcomes = new SortedSet<bool>();
+        for (ulong seed = 1; seed <= 20; seed++)
+        {
+            var toys = Begin(seed);
+            Shoot(toys, 0, 1);
+            toys.Run(TimeSpan.FromSeconds(1));
+            toys.Node(0).PowerOff("is unplugged");
+            toys.Run(TimeSpan.FromSeconds(5));
+            Assert.False(toys.World.Power[0].IsBusy);
+            outcomes.Add(toys.Node(1).HasPower);
+        }
+
+        Assert.Equal([false, true], outcomes);
+    }
+
+    [Fact]
     public void A_session_outlives_the_daemon_that_asked_and_its_answer_is_lost()
     {
         var toys = Begin();
@@ -66,6 +84,17 @@ public sealed class SimPowerTests
         Shoot(toys, 0, 1);
         toys.Run(TimeSpan.FromSeconds(3));
         Assert.Equal([answer, PowerOutcome.Off], Answers(toys, 0));
+        Assert.False(toys.Node(1).HasPower);
+    }
+
+    [Fact]
+    public void An_agent_may_fail_although_the_power_is_cut()
+    {
+        var toys = Begin();
+        Break(toys, DeviceFaultKind.Partial);
+        Shoot(toys, 0, 1);
+        toys.Run(TimeSpan.FromSeconds(3));
+        Assert.Equal([PowerOutcome.Failed], Answers(toys, 0));
         Assert.False(toys.Node(1).HasPower);
     }
 

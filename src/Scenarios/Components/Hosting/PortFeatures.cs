@@ -1,0 +1,70 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Faults of a node's own files, drivers and child processes. No <c>chaos</c> draws them.</summary>
+internal static class PortFeatures
+{
+    private const string Watchdog = "fence_watchdog";
+    private const string Pill = "fence_poison_pill";
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("a disk without inodes", 16, draft => draft.AddStep(
+            $"at: 1s..25s, for: 2s..20s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: no-inodes"
+            + $"{draft.OneOf("", ", takes: 100ms..4s")}}}"))
+        {
+            Excludes = ["a node that never starts"],
+        },
+        new("a cluster file that hangs or fails", 8, draft => draft.AddStep(
+            $"at: {draft.OneOf("0s", "2s..20s", "2s..20s")}, for: 2s..20s, "
+            + $"disk: {{node: {DrawNodes(draft)}, how: {draft.OneOf("config-stall", "config-error")}}}"))
+        {
+            Excludes = ["a node that never starts"],
+        },
+        new("an agent that cannot be started", 10, AddUnstartableAgent) { IsLate = true },
+        new("a fence agent that acts and fails", 8, draft =>
+            BreakDevices(draft, isWatchdog: false, "at: 3s..25s, for: 5s..20s", "partial, count: 1"))
+        {
+            IsLate = true,
+        },
+        new("a fence agent without meta-data", 6, draft => BreakDevices(
+            draft, isWatchdog: false, $"at: {draft.OneOf("0s", "3s..15s")}, for: 5s..25s",
+            $"no-meta-data{draft.OneOf("", ", takes: 10s")}"))
+        {
+            IsLate = true,
+        },
+        new("a faulty driver of a watchdog", 3, draft => BreakDevices(
+            draft, isWatchdog: true, $"at: {draft.OneOf("0s", "3s..25s", "3s..25s")}, for: 1s..15s",
+            draft.OneOf("driver-error", "driver-slow, takes: 20ms..2s", "driver-slow, takes: 1s..8s")))
+        {
+            IsLate = true,
+        },
+    ];
+
+    private static string DrawNodes(Draft draft) =>
+        draft.OneOf(draft.OneOf(draft.Nodes), draft.OneOf(draft.Members), "all");
+
+    private static void BreakDevices(Draft draft, bool isWatchdog, string when, string how)
+    {
+        var from = DrawNodes(draft);
+        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+            if (device.TextOf("agent") is Watchdog or Pill == isWatchdog)
+                draft.AddStep($"{when}, fail-device: {{device: {device.TextOf("id")}, from: {from}, how: {how}}}");
+    }
+
+    /// <summary>A node without memory starts no action at all, so often several fail together.</summary>
+    private static void AddUnstartableAgent(Draft draft)
+    {
+        string[] resources =
+        [
+            .. from each in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+               from member in each.ItemsOf("group").OfType<YamlMapping>().Append(each)
+               where member.Find("agent") is not null && (each.Find("clone") ?? each.Find("bundle")) is null
+               select member.TextOf("id"),
+        ];
+        if (resources.Length == 0) return;
+        var (id, node) = (draft.OneOf(resources), draft.OneOf(draft.Nodes));
+        var when = $"at: {draft.OneOf("1s", "5s", "12s", "20s")}, for: {draft.OneOf("2s", "6s", "15s")}";
+        foreach (var action in draft.OneOf("monitor", "start", "monitor start stop").Split(' '))
+            draft.AddStep($"{when}, fail-resource: {{id: {id}, node: {node}, action: {action}, how: cannot-run}}");
+    }
+}

@@ -1,0 +1,106 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// What one node has read of the meta-data of fence agents, by the rules of a real one. It is the node's only way to
+/// learn that a device cuts storage. MODEL: an agent that answers does so at once, and no agent is ever updated.
+/// </summary>
+internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
+{
+    private static readonly long MaxTime = TimeSpan.FromSeconds(10).Ticks;
+
+    // By agent; null where it has failed.
+    private readonly Dictionary<string, FenceAbilities?> _read = [];
+    private readonly HashSet<string> _failed = [];
+    private (int Disk, string[] Agents) _remembered = (0, []);
+    private Dice? _dice;
+    private long _delay;
+
+    public NodeId? Owner => node.Id;
+
+    /// <summary>The configuration with which the node would run a cluster file.</summary>
+    /// <param name="running">Null at a start.</param>
+    public ClusterConfiguration Scope(ClusterConfiguration file, ClusterConfiguration? running)
+    {
+        var scoped = AgentScopes.Apply(AsWritten(file), running, device => AgentScopes.OrRemembered(
+            Describe(device, isUrgent: true),
+            _remembered.Disk == node.Disk.Number && _remembered.Agents.Contains(device.Agent)));
+        return scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf)) ? file : scoped;
+
+        static ScopeOrigin OriginOf(FencingDevice device) => device.Origin;
+    }
+
+    /// <summary>The node runs its cluster file from now on.</summary>
+    public void Remember()
+    {
+        if (node.Disk.Error == "") _remembered = (node.Disk.Number, [.. AgentScopes.ToRemember(node.Program.File)]);
+    }
+
+    /// <summary>It is time to ask the agents again that have failed.</summary>
+    public void Happen(in Occurrence occurrence)
+    {
+        if (occurrence.Life != node.Life) return;
+        var doubted = node.Program.File.Fencing
+            .Where(device => AgentScopes.IsAssumed(device) && _failed.Contains(device.Agent));
+        if (node.IsRunning && !node.StandsStill && doubted.Any(device => Describe(device, isUrgent: false).Unfences))
+        {
+            node.StopDaemon("starts again, because a fence agent now asks for unfencing");
+            node.StartDaemon();
+            return;
+        }
+
+        _delay = 0;
+        world.Simulation.Schedule(AgentScopes.RetryInterval.Ticks, occurrence);
+    }
+
+    /// <param name="isUrgent">It takes the last result, also a failed one.</param>
+    public FenceAbilities Describe(FencingDevice device, bool isUrgent)
+    {
+        if (!_read.TryGetValue(device.Agent, out var known) || (known is null && !isUrgent))
+            _read[device.Agent] = known = Read(device);
+        return known ?? FenceAbilities.Unknown;
+    }
+
+    /// <summary>How long agents have hung since this was last asked.</summary>
+    public long TakeDelay()
+    {
+        (var delay, _delay) = (_delay, 0);
+        return delay;
+    }
+
+    /// <summary>The process has ended.</summary>
+    public void Forget()
+    {
+        _read.Clear();
+        _failed.Clear();
+    }
+
+    /// <summary>The world's copy of a file has what the devices really cut, which no node may see.</summary>
+    private static ClusterConfiguration AsWritten(ClusterConfiguration file)
+    {
+        return !file.Fencing.Any(device => device.Origin == ScopeOrigin.MetaData) ? file : file with
+        {
+            Fencing = [.. file.Fencing.Select(Plain)],
+            Topology = [.. file.Topology.Select(at => new FencingLevel(at.Target, [.. at.Devices.Select(Plain)]))],
+        };
+
+        static FencingDevice Plain(FencingDevice device) => device.Origin == ScopeOrigin.MetaData
+            ? device with { Cuts = device.CutsByFile, Origin = ScopeOrigin.Configured }
+            : device;
+    }
+
+    private FenceAbilities? Read(FencingDevice device)
+    {
+        if (world.Power.Find(device.Id)?.Take(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
+            return SimulatedCluster.Describe(device);
+        if (_failed.Add(device.Agent) && _failed.Count == 1)
+            world.Simulation.Schedule(AgentScopes.RetryInterval.Ticks, new Occurrence(this, 0, node.Life));
+        _dice ??= new Dice(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
+        _delay = Math.Max(_delay, Math.Min(MaxTime, _dice.Value.Draw(fault.Takes)));
+        return null;
+    }
+}
