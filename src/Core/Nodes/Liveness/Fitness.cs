@@ -48,14 +48,15 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         {
             var isPassing = wasFit && now < _changingUntil;
             var isKeptOut = !isPassing && !SettingList.AgreeOnVital(heartbeat.Configuration, configuration);
+            var isPremature = IsPremature(heartbeat, level);
             effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, isKeptOut)
             {
                 IsPassing = isPassing, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
                 OwnLevel = level, Level = heartbeat.Level, Cluster = heartbeat.History?.Cluster ?? 0,
-                Watchdog = heartbeat.Watchdog,
+                Watchdog = heartbeat.Watchdog, IsPremature = isPremature,
             });
             if (isKeptOut) _keptOut += from;
-            if (isKeptOut) return false;
+            if (isKeptOut || isPremature) return false;
         }
 
         if (_keptOut.Contains(from))
@@ -68,6 +69,14 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, true, reason));
         return false;
     }
+
+    /// <summary>
+    /// A node with an empty store starts at the oldest level, which cannot name its watchdog, and adopts ours when it
+    /// receives this node. A view agreed before that would leave its watchdog in doubt, and the node unfenceable
+    /// (a-new-node-with-an-old-file-is-reset-by-its-pill). One that has a view may never adopt a level.
+    /// </summary>
+    private static bool IsPremature(Heartbeat heartbeat, int level) => level >= ClusterIdentity.Level
+        && heartbeat is { Level: < ClusterIdentity.Level, Beacon: 0 } && heartbeat.Newest >= level;
 
     private void BearDifferences(Instant now)
     {

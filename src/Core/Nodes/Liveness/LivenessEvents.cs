@@ -214,6 +214,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <inheritdoc cref="Heartbeat.Watchdog"/>
     internal ulong Watchdog { get; init; }
+
+    /// <summary>The peer cannot name its watchdog yet, so this heartbeat gives no contact.</summary>
+    internal bool IsPremature { get; init; }
 }
 
 /// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>

@@ -242,12 +242,18 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
     public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
-    /// <summary>Whether the proposal means the present incarnation of each member, and no unknown node.</summary>
+    /// <summary>
+    /// Whether the proposal means the present incarnation of each member, no unknown node, and votes that each can
+    /// accept. A newcomer knows only those of its first and its newest file. It would be refused for its silence, and
+    /// fenced (a-burst-of-changes-keeps-no-restarted-node-out).
+    /// </summary>
     public bool AreCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
             if (propose.LifeOf(member) != LifeOf(member))
                 return false;
+        if (propose.Votes != 0 && View?.Nodes.Contains(propose.Members) != true
+            && propose.Votes != Votes.For(propose.Members - self, Connectivity)) return false;
         return RemotesFor(propose.Members).Contains(propose.Named() - propose.Members);
     }
 

@@ -64,7 +64,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
-        if (peer.Watchdog != 0 && peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node)) return;
+        if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node))) return;
         Set(known with { Doubted = peer.Incarnation });
         Store(effects);
     }

@@ -30,8 +30,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public bool IsExecuting { get; set; }
 
     /// <summary>
-    /// The present try ends whichever life of the target it finds. A watchdog spares a member. A life that only loses
-    /// its storage must be a member for the confirmation to cover it, or each next life is cut off again
+    /// The present try ends whichever life of the target it finds. A watchdog spares a member, and kdump only listens
+    /// (a-restarted-node-joins-while-kdump-waits-for-it). A life that only loses its storage must be a member for the
+    /// confirmation to cover it, or each next life is cut off again
     /// (a-node-that-cannot-stop-a-resource-keeps-no-storage).
     /// </summary>
     public bool CutsPower { get; set; }

@@ -164,12 +164,13 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(!knownOff.Overlaps(off.View.Nodes));
         Invariant.That(off.View.Id.CompareTo(Told.View) >= 0);
         var fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty;
-        var detached = off.Detachments.Away;
+        var (detached, inView) = (off.Detachments.Away, off.FencedMembers);
         var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff || Told.Detached != detached;
-        if (!isNews && (Told.Pending, Told.Unsteady, Told.Fenced) == (pending, rate.Unsteady, fenced)) return;
+        var told = (Told.Pending, Told.Unsteady, Told.Fenced, Told.Members);
+        if (!isNews && told == (pending, rate.Unsteady, fenced, inView)) return;
         Told = new FencingChanged(off.View.Id, knownOff, pending)
         {
-            Unsteady = rate.Unsteady, Fenced = fenced, Detached = detached,
+            Unsteady = rate.Unsteady, Fenced = fenced, Detached = detached, Members = inView,
         };
         effects.Raise(Told);
         var members = configuration.MemberNodes;
@@ -239,7 +240,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
         attempt.IsExecuting = true;
-        attempt.CutsPower = level.Switches.Any(device => !device.IsWatchdog && !device.LeavesPower);
+        attempt.CutsPower = level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
             view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, attempt.Reason);

@@ -62,6 +62,11 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         {
             case PowerOutcome.Off when call.Running.Guards.Count > 0:
                 return OnGuardPassed(now, call.Running, off, effects);
+            case PowerOutcome.Off when call.IsPrecheck:
+                call.Running.ToAsk.Remove(call.Device);
+                return OnOff(now, call.Running, off.View, effects);
+            case PowerOutcome.On or PowerOutcome.Failed when call.IsPrecheck:
+                return OnStillOpen(now, call, off, effects);
             case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Contains(call.Device)
                 && !reply.IsStateless:
                 call.Running.ToAsk.Remove(call.Device);
@@ -125,10 +130,19 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
     {
         Invariant.That(running.Open > 0 && running.Action == PowerAction.Off);
         if (--running.Open > 0) return null;
-        if (off is not { IsQuorate: true, View: { } view } || (view.Id != running.View && !running.GoesOnIn(view, now)))
+        if (!running.IsStillOrdered(off, now))
             return running.End(now, FenceOutcome.Failed, "the members changed while the heuristics ran");
         running.Guards.Clear();
         AskAll(running, PowerAction.Off, effects);
+        return null;
+    }
+
+    private FenceResult? OnStillOpen(Instant now, Call call, OffKnowledge off, Effects effects)
+    {
+        if (!call.Running.IsStillOrdered(off, now))
+            return End(now, call, FenceOutcome.Failed, "the members changed while the device was asked");
+        _calls.Add(++_nextCall, call with { IsPrecheck = false });
+        effects.Ask(call.Running.CallOf(_nextCall, call.Device, PowerAction.Off), configuration.Timing.Heartbeat);
         return null;
     }
 
@@ -174,7 +188,7 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         if (!_calls.TryGetValue(due.Call, out var call)) return null;
         Invariant.That(call.Device.IsWatchdog && due.Steps >= 0);
         var (order, view) = (call.Running.Order, off.View);
-        if (view is null || !off.IsQuorate || (view.Id != call.Running.View && !call.Running.GoesOnIn(view, now)))
+        if (view is null || !call.Running.IsStillOrdered(off, now))
             return Reply(PowerOutcome.Unknown, "the members changed before its watchdog had certainly reset it");
         if (view.Contains(order.Target))
         {
@@ -209,13 +223,14 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         running.Open = devices.Count;
         // A late question for the state does no harm; a late cut may hit a node that is back and well.
         var staleAfter = action == PowerAction.Off ? configuration.Timing.Heartbeat : TimeSpan.Zero;
+        var isPrecheck = running is { Guards.Count: 0, Resumes: true };
         foreach (var device in devices)
         {
             var id = ++_nextCall;
             var isToWait = device.IsPoisonPill && action == PowerAction.Off;
-            _calls.Add(id, new Call(running, device, isToWait));
+            _calls.Add(id, new Call(running, device, isToWait, IsPrecheck: isPrecheck));
             var steps = action == PowerAction.Off ? WholeWait : 0;
-            var call = running.CallOf(id, device, action);
+            var call = running.CallOf(id, device, isPrecheck ? PowerAction.Status : action);
             if (isToWait) call = call with { Action = PowerAction.Condemn, Life = running.Order.Life };
             if (device.IsWatchdog && !isToWait) effects.After(TimeSpan.Zero, new ResetDue(id, steps));
             else effects.Ask(call, staleAfter);
@@ -235,7 +250,9 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
 
     /// <param name="IsToWait">The target has yet to be told, and gets time to reset itself then.</param>
     /// <param name="Pill">The incarnation that it names, if that is later than the one in the order.</param>
-    private readonly record struct Call(Running Running, FencingDevice Device, bool IsToWait, ulong Pill = 0);
+    /// <param name="IsPrecheck">It asks for the state, and the cut follows only if the path is open.</param>
+    private readonly record struct Call(
+        Running Running, FencingDevice Device, bool IsToWait, ulong Pill = 0, bool IsPrecheck = false);
 
     private sealed class Running(FenceExecute order, NodeId coordinator, FencingLevel? level, Instant since)
     {
@@ -250,6 +267,13 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         /// itself, which it may do at one device before a slower one has answered.
         /// </summary>
         public bool ChecksEachAlone => Level?.Switches is { Count: > 1 } all && all.All(each => each.LeavesPower);
+
+        /// <summary>
+        /// Such a level may have been carried out in part, so a retry cuts only the paths that are open. Requests would
+        /// else pile up at a busy device, and hit the node after its return
+        /// (a-busy-fence-device-does-not-make-its-partner-fence-again).
+        /// </summary>
+        public bool Resumes => ChecksEachAlone && Order.Attempt > 1;
 
         public PowerAction Action { get; set; }
 
@@ -274,6 +298,9 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
             view.Level >= AbsenceReport.Level && view.Coordinator == coordinator
             && now - since < Level?.AttemptTimeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
+
+        public bool IsStillOrdered(OffKnowledge off, Instant now) =>
+            off is { IsQuorate: true, View: { } view } && (view.Id == View || GoesOnIn(view, now));
 
         public PowerCall CallOf(long id, FencingDevice device, PowerAction action) =>
             new(id, device, Order.Target, action, device.Timeout) { SharesLevel = Level?.IsSharedBy(device) == true };

@@ -39,6 +39,8 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>Those of <see cref="KnownOff"/> that did not leave cleanly, if there are shutdown locks.</summary>
     internal NodeSet Fenced { get; init; }
 
+    internal FencedMembers Members { get; init; }
+
     internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 }
 

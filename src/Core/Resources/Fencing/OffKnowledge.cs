@@ -44,6 +44,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// <summary>Those of them that did not leave by themselves.</summary>
     public NodeSet Fenced => View is null ? NodeSet.Empty : _ledger.Fenced(View) - _takeover.Held;
 
+    public FencedMembers FencedMembers => View is null ? default : FencedMembers.In(View, Facts, configuration);
+
     /// <summary>
     /// What the other members know of nodes that are off has been heard, or waited for. Asking them first spares a node
     /// that one of them knows to be off; it is no condition of safety, so the wait is bounded.
@@ -143,7 +145,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
             return false;
         }
 
+        var unaware = FencedMembers.Unaware;
         LearnAll(notice, effects);
+        // The notice of an older view may have missed a fenced member, for whose restart all plans wait.
+        if (notice.View != View.Id && FencedMembers.Unaware != unaware) Notify(effects);
         Detachments.OnNotice(from, effects);
         return true;
     }

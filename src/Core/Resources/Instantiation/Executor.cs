@@ -206,6 +206,9 @@ public sealed class Executor : IInstantiation, IDescribed
             case NotStartedAgain:
                 _alone.OnNotStartedAgain(effects);
                 break;
+            case LeftoversDue:
+                _alone.OnLeftoversDue(effects);
+                break;
             case StopAgainDue due:
                 _alone.OnStopAgainDue(due, effects);
                 _expiry.OnStopAgainDue(due, effects);

@@ -25,6 +25,9 @@ public sealed record NotStartedAgain : Alarm;
 /// <summary>Time to try a failed stop again, if the node still stops things by itself.</summary>
 public sealed record StopAgainDue(int Resource, long Generation) : Alarm;
 
+/// <summary>Time for a fenced node to probe what keeps it from unfencing itself.</summary>
+internal sealed record LeftoversDue : Alarm;
+
 /// <summary>Which resources may come from another node at any moment (<see cref="ResourceState.Expected"/>).</summary>
 [Wire(6, 32), Since(ExpectedRecord.Level)]
 public sealed partial record ExpectedRecord(

@@ -199,10 +199,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(state != ResourceState.Failed || resource.State != ResourceState.Stopped);
         if (resource.State == ResourceState.Stopping) Stopping--;
         if (state == ResourceState.Stopping) Stopping++;
-        // Without a record the next life knows that it may have forgotten something.
-        var isNews = resource.State == ResourceState.Expected
-            || (state == ResourceState.Expected && !resource.MayBeForgotten);
+        var (wasExpected, isSuspicion) = (resource.State == ResourceState.Expected, resource.MayBeForgotten);
         resource.Become(state, effects);
+        // Without a record the next life suspects everything again. A record would turn the remaining suspicions into
+        // migrations, which keep a node fenced (a-suspected-migration-keeps-no-node-from-unfencing).
+        var isNews = isSuspicion
+            ? wasExpected && !All.Any(each => each.MayBeForgotten)
+            : wasExpected || state == ResourceState.Expected;
         if (isNews) effects.Write(Expected());
         Report(resource, effects);
         if (resource.IsUnprobed) Store(resource, effects);

@@ -20,6 +20,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool _awaitsWitness;
     private bool _toldStopped;
     private bool _toldUnused;
+    private bool _checksLeftovers;
 
     /// <summary>How long a node may be without the others before it stops its resources for that.</summary>
     public TimeSpan Patience
@@ -104,6 +105,28 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         if (!IsCutOff) return;
         StopAll(again: true, effects);
         TellUnused(effects);
+        if (!_checksLeftovers) ArmLeftoverCheck(effects);
+    }
+
+    /// <summary>
+    /// No stop ends the failure of an unmanaged resource, and no coordinator sees it on a fenced node. So only a probe
+    /// can show that nothing is left of it (a-failed-probe-keeps-no-node-from-unfencing).
+    /// </summary>
+    public void OnLeftoversDue(Effects effects)
+    {
+        Invariant.That(IsCutOff && _checksLeftovers);
+        foreach (var resource in resources.All)
+            if (resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false }
+                && resource.Definition is { RequiresUnfencing: true, Index: var index }
+                && resources.IsWatched(index) && !resources.IsManaged(resource))
+                calls.LookAgain(resource, effects);
+        ArmLeftoverCheck(effects);
+    }
+
+    private void ArmLeftoverCheck(Effects effects)
+    {
+        _checksLeftovers = !_toldUnused;
+        if (_checksLeftovers) effects.After(Executor.TryAgainPause, new LeftoversDue());
     }
 
     /// <summary>No coordinator stops a resource that is managed again on a node without its storage.</summary>

@@ -273,8 +273,9 @@ internal sealed class Coordinator
             return;
         }
 
-        for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i);
-        var situation = Observe(Reports);
+        var (unaware, suspected) = _fencing.Members;
+        for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
+        var situation = Observe(Reports) with { Reported = Reports.Reported - unaware };
         Planner.Make(situation, Plan);
         _lastTargets.Take(situation, Plan);
         // A node that was lost and is back is asked first what it runs.

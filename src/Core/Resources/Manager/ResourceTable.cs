@@ -61,12 +61,14 @@ public sealed class ResourceTable
     /// A copy that may have been fenced from its storage counts as failed beside its successor, which goes on
     /// (a-fenced-copy-does-not-stop-its-successor).
     /// </summary>
-    internal void FailFencedCopies(int resource)
+    /// <param name="suspected">See <see cref="FencedMembers.Suspected"/>.</param>
+    internal void FailFencedCopies(int resource, NodeSet suspected)
     {
         var (running, doubted) = (RunningOn(resource), NodeSet.Empty);
         if (running.Count < 2 || _resources[resource].CloneOptions is not null) return;
         foreach (var node in running)
-            if (this[node, resource] is { MayBeFenced: true, State: ResourceState.Started })
+            if (this[node, resource] is { State: ResourceState.Started } copy
+                && (copy.MayBeFenced || suspected.Contains(node)))
                 doubted += node;
         foreach (var node in doubted == running ? NodeSet.Empty : doubted)
             Set(node, resource, this[node, resource] with { State = ResourceState.Failed });

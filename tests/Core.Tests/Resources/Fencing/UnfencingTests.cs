@@ -78,21 +78,31 @@ public sealed class UnfencingTests
         Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
     }
 
-    /// <summary>Else the others see an incarnation vanish, and fence each of them in turn.</summary>
+    /// <summary>Else it undoes an attempt to fence it, and the others see an incarnation vanish.</summary>
     [Fact]
-    public void A_node_that_is_unfenced_without_quorum_restarts_once_it_can_announce_that()
+    public void A_node_unfences_itself_once_it_has_quorum_and_announces_its_restart()
     {
         var node = Start(joins: false);
         Answer(node, PowerOutcome.Off);
         node.Tell(new StorageUnused());
-        Answer(node, PowerOutcome.On, PowerAction.On);
-        Assert.Empty(node.Take<StorageLifeOver>());
-
         var view = View(1, 0, 1, 2);
         node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, StorageRestart.Level)));
-        Assert.Empty(node.Tell(new QuorumDecided(view, false)).Take<StorageRestart>());
-        Assert.Single(node.Tell(new QuorumDecided(view, true)).Take<StorageRestart>());
+        Assert.Empty(node.Tell(new QuorumDecided(view, false)).Take<PowerCall>());
+
+        Answer(node.Tell(new QuorumDecided(view, true)), PowerOutcome.On, PowerAction.On);
+        Assert.Single(node.Take<StorageRestart>());
         Assert.Single(node.Tell(new RestartDue()).Take<StorageLifeOver>());
+    }
+
+    /// <summary>It may need the fenced network to join.</summary>
+    [Fact]
+    public void A_node_that_finds_no_quorum_unfences_itself_in_the_end()
+    {
+        var node = Start(joins: false);
+        Answer(node, PowerOutcome.Off);
+        node.Tell(new StorageUnused());
+        Answer(node.Tell(Assert.Single(node.Take<JoinOverdue>())), PowerOutcome.On, PowerAction.On);
+        Assert.Single(node.Take<StorageLifeOver>());
     }
 
     [Fact]

@@ -11,9 +11,9 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// The others count a life as over when they have cut it off, so a life that has lost the storage never uses it again.
-/// Each device: Asked -> Open; or Asked -> Cut -> nothing is left here -> turned on -> next life. The node asks again
-/// in each view, because it may have been cut off while it was away, and now and then, because a device may be late.
-/// A network, or the path of a single resource, is given back in the same way.
+/// Each device: Asked -> Open; or Asked -> Cut -> nothing is left here -> quorum -> turned on -> next life. The node
+/// asks again in each view, because it may have been cut off while it was away, and now and then, because a device may
+/// be late. A network, or the path of a single resource, is given back in the same way.
 /// </remarks>
 public sealed class Unfencing : IComponent, IDescribed, IReported
 {
@@ -37,6 +37,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private bool _isUnused;
     private bool _hasJoined;
     private bool _isQuorate;
+    private bool _isJoinOverdue;
     private int _startLevel;
     private long _lastCall;
 
@@ -64,11 +65,22 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         from gate in _gates
         where gate.Access is StorageAccess.Cut or StorageAccess.Unclear
         let why = gate.Problem != "" ? gate.Problem
-            : _isUnused ? "it is being let in again"
+            : MayUnfence ? "it is being let in again"
+            : _isUnused ? "it is let in again when it has quorum, or has waited 30 s for that"
             : "it is let in again when all that used the storage here has stopped"
         select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}";
 
     private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+
+    /// <summary>
+    /// A node outside the quorum may still be the target of an attempt, which fails if it finds a path open again, and
+    /// is repeated (a-node-does-not-unfence-itself-while-it-is-being-fenced). And only a member can announce its
+    /// restart. The wait is bounded, because the node may need the fenced network to join, or be the last of a pair.
+    /// Where no restart can be announced, it had better come before the node joins.
+    /// </summary>
+    private bool MayRestart => MayAct || _isJoinOverdue || (_view?.Level ?? _startLevel) < StorageRestart.Level;
+
+    private bool MayUnfence => _isUnused && MayRestart;
 
     /// <summary>The link retransmits a lost announcement after twice <c>join</c>.</summary>
     private TimeSpan Notice => new(Math.Max(MinNotice.Ticks, 4 * _configuration.Timing.Join.Ticks));
@@ -96,6 +108,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 _isQuorate = decided.Quorate;
                 CheckAgain(effects);
                 if (_end is not null && MayAct) End(_end, effects);
+                Unfence(effects);
+                break;
+            case JoinOverdue:
+                _isJoinOverdue = true;
+                Unfence(effects);
                 break;
             case Reconfigured changed:
                 _configuration = changed.Next;
@@ -105,7 +122,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 OnReply(gate, reply, effects);
                 break;
             case AccessDue due when GateOf(due.Call) is { } gate:
-                Ask(gate, _isUnused && gate.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
+                Ask(gate, MayUnfence && gate.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
                 break;
             case StorageUnused:
                 OnStorageUnused(effects);
@@ -144,10 +161,16 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         Invariant.That(_told == StorageAccess.Cut && !_isUnused);
         _isUnused = true;
+        effects.After(JoinTimeout, new JoinOverdue());
+        Unfence(effects);
+    }
+
+    private void Unfence(Effects effects)
+    {
+        if (!MayUnfence || _end is not null) return;
         foreach (var gate in _gates)
-            if (gate.Access == StorageAccess.Cut)
+            if (gate is { Access: StorageAccess.Cut, Action: not PowerAction.On })
                 Ask(gate, PowerAction.On, effects);
-        Invariant.That(_gates.Exists(gate => gate.Action == PowerAction.On));
     }
 
     private void OnReply(Gate gate, PowerReply reply, Effects effects)
@@ -180,14 +203,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
     }
 
-    /// <summary>
-    /// The restart waits until it can be announced to a quorum, which would fence an incarnation that vanished. And the
-    /// next one would unfence itself again, before an attempt to fence this node is confirmed.
-    /// </summary>
+    /// <summary>The node may have lost its quorum while the device worked.</summary>
     private void OnUnfenced(Effects effects)
     {
         _end = new StorageLifeOver("has its storage back");
-        if (MayAct || (_view?.Level ?? _startLevel) < StorageRestart.Level) End(_end, effects);
+        if (MayRestart) End(_end, effects);
         else effects.After(JoinTimeout, new RestartDue());
     }
 

@@ -26,5 +26,8 @@ public sealed record RestartDue : Alarm;
 /// <summary>The node has had the time to join with the life after this one.</summary>
 public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 
+/// <summary>This node has had the time to join a quorum before it unfences itself.</summary>
+internal sealed record JoinOverdue : Alarm;
+
 /// <summary>Time to ask a device again, unless that has been done since this call.</summary>
 public sealed record AccessDue(long Call) : Alarm;

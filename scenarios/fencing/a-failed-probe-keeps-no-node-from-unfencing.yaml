@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-failed-probe-keeps-a-node-from-unfencing
-summary: The probe of an unmanaged resource fails on a storage-fenced node after its boot. The node never gets its storage back, and runs no resource that needs it.
-tags: [converges, storage-fencing, unmanaged]
+name: a-failed-probe-keeps-no-node-from-unfencing
+summary: The probe of an unmanaged resource fails on a storage-fenced node after its boot. The node probes again, and unfences itself once the resource is found stopped.
+tags: [fencing, unfencing, unmanaged]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]
@@ -25,5 +24,6 @@ expect:
     - {id: unmanaged-stays-stopped, that: "active(other) == 0"}
   eventually:
     - {id: starts, that: "active(app) == 2", within: 10s}
+    - {id: back, that: "done(crash) and active(app) == 2", after: crash, within: 1m, hold: 5s}
   sometimes:
     - {id: back-without-storage, that: "member(n1) and not has_storage(n1)", from: crash}

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-new-node-with-an-old-file-is-not-reset-by-its-pill
-summary: A node with an empty data directory and an old cluster file is isolated before it has joined. Its heartbeats name no watchdog yet, so the cluster waits for 'ocf fence confirm'.
-tags: [converges, watchdog, reconfigure]
+name: a-new-node-with-an-old-file-is-reset-by-its-pill
+summary: A node with an empty data directory and an old cluster file is isolated before it has joined. Its heartbeats have named its watchdog, so its pill confirms.
+tags: [fencing, watchdog, reconfigure]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {votes: 3}}

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-restarted-node-is-kept-out-until-it-is-fenced
-summary: The daemon of a node restarts while fence_kdump waits for it. The node is kept out of the view, and is switched off once kdump has timed out, although it is healthy again.
-tags: [no-needless-fencing, arbiter, kdump]
+name: a-restarted-node-joins-while-kdump-waits-for-it
+summary: The daemon of a node restarts while fence_kdump waits for it. That device switches nothing, so the node joins at once and is not switched off.
+tags: [fencing, arbiter, kdump]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {votes: 3}}
@@ -22,7 +21,9 @@ steps:
 expect:
   always:
     - {id: runs-once, that: "active(app) <= 1"}
+    - {id: stays-on, that: "powered(n2)"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+    - {id: joins, that: "done(restart) and members == all", after: restart, within: 5s, hold: 20s}
   sometimes:
-    - {id: kept-out, that: "up(n2) and not member(n2)", from: restart}
+    - {id: awaited, that: "fence_attempts(n2) > 0"}

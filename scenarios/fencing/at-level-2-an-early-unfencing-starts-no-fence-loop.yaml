@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-node-unfences-itself-while-it-is-being-fenced
-summary: A rebooted node unfences itself on one storage device while its peer fences it on another. It is fenced again and again, and the recovery is delayed.
-tags: [no-fence-loop, two-node, storage-fencing]
+name: at-level-2-an-early-unfencing-starts-no-fence-loop
+summary: At protocol level 2 a rebooted node unfences itself on one storage device while its peer retries on another. The retry keeps what the first device has done.
+tags: [fencing, unfencing, two-node]
 seeds: 1..50
 limit: 6m
 protocol-levels: {from: 2}
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

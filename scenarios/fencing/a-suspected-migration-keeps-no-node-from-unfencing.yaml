@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: an-expected-migration-keeps-a-node-from-unfencing
-summary: A storage-fenced node of a pair expects a migration that never comes, and so does not unfence itself. When its peer is lost it fences nothing, and the service stays down.
-tags: [converges, two-node, storage-fencing]
+name: a-suspected-migration-keeps-no-node-from-unfencing
+summary: A storage-fenced node on a new disk cannot know whether a migration is on its way, and restarts before all are ruled out. It still unfences itself, and takes over from its peer.
+tags: [fencing, unfencing, two-node]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}
@@ -28,5 +27,6 @@ expect:
     - {id: at-most-both-ends-of-a-migration, that: "active(app) <= 2"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+    - {id: recovered, that: "has_storage(n2) and owner(app) == n2", after: loss, within: 1m}
   sometimes:
-    - {id: survivor-without-storage, that: "quorate(n2) and not has_storage(n2)", from: loss}
+    - {id: member-without-storage, that: "member(n2) and not has_storage(n2)"}

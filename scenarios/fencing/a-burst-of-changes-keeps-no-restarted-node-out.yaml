@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-burst-of-changes-has-a-fenced-node-fenced-again
-summary: A daemon restarts during a burst of configuration changes. Its node is kept out of the view and fenced from its storage again and again, although it is healthy.
-tags: [no-needless-fencing, reconfigure, storage-fencing]
-seeds: 1..60
+name: a-burst-of-changes-keeps-no-restarted-node-out
+summary: A daemon restarts while the votes change and change back. The proposal with the passing votes is given up, so the node joins and is not fenced again.
+tags: [fencing, unfencing, reconfigure]
+seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3, n4, n5]
@@ -17,14 +16,16 @@ cluster:
 
 steps:
   - {at: 1s, kill: {node: n1, down-for: 1.6s}}
-  - {at: 2.5s, reconfigure: {votes: [1, 2, 1, 1, 1]}, for: 400ms}
+  - {at: 2.5s, id: burst, reconfigure: {votes: [1, 2, 1, 1, 1]}, for: 400ms}
   # The shorter token also shortens the time for which L2 accepts the restart as a reason.
   - {at: 5s, reconfigure: {token: 100ms, votes: [2, 1, 1, 1, 1]}}
 
 expect:
   always:
     - {id: runs-once, that: "active(app) <= 1"}
+    - {id: once, that: "fence_attempts(n1) < 2"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+    - {id: joins, that: "members == all", after: burst, within: 2s}
   sometimes:
-    - {id: fenced-again, that: "fence_attempts(n1) > 1"}
+    - {id: fenced, that: "not has_storage(n1)"}

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-busy-fence-device-makes-its-partner-fence-again
-summary: One of two devices of a fencing level keeps timing out behind a slow request. Each retry has the other device fence the node again, and the recovery waits.
-tags: [no-needless-fencing, fencing, topology]
+name: a-busy-fence-device-does-not-make-its-partner-fence-again
+summary: One of two storage devices of a level keeps timing out behind a slow request. Each retry asks for the state first, and cuts only the path that is still open.
+tags: [fencing, topology]
 seeds: 1..50
 limit: 10m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
