@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-burst-of-changes-keeps-no-restarted-node-out
-summary: A daemon restarts while the votes change and change back. The proposal with the passing votes is given up, so the node joins and is not fenced again.
+summary: A daemon restarts while the votes change and change back. It and the members find votes on which all can agree, so it joins and is not fenced again.
 tags: [fencing, unfencing, reconfigure]
 seeds: 1..50
 limit: 6m

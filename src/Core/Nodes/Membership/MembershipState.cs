@@ -244,8 +244,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     /// <summary>
     /// Whether the proposal means the present incarnation of each member, no unknown node, and votes that each can
-    /// accept. A newcomer knows only those of its first and its newest file. It would be refused for its silence, and
-    /// fenced (a-burst-of-changes-keeps-no-restarted-node-out).
+    /// accept. A newcomer may have skipped votes that have been replaced since. It would be refused for its silence,
+    /// and fenced (a-burst-of-changes-keeps-no-restarted-node-out).
     /// </summary>
     public bool AreCurrent(Propose propose)
     {

@@ -18,6 +18,10 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     private Choice _inForce = new(first, VoteChange.HashOf(first));
     private Choice? _next;
     private Choice? _promised;
+
+    // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
+    // them in force, as this node would if it had started a moment later. Its first view ends that.
+    private Choice? _passed;
     private bool _isPair = first.Quorum.TwoNode;
 
     /// <summary>
@@ -31,6 +35,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);
+        if (_promised is null && _next is { } replaced && replaced.Hash != hash) _passed = replaced;
         _next = hash == _inForce.Hash ? null : new Choice(next, hash);
         if (_next is null) _inForce = new Choice(next, hash);
     }
@@ -63,13 +68,14 @@ internal sealed class VotesInForce(ClusterConfiguration first)
 
     /// <summary>Protocol level 1 names no votes. Nothing changes there, so nodes in contact have the same.</summary>
     public bool Knows(Propose propose) => propose.Votes == 0 || propose.Votes == _next?.Hash
-        || (propose.Votes == _inForce.Hash && _inForce.Members.Contains(propose.Members));
+        || (EarlierFor(propose) is var earlier && propose.Votes == earlier.Hash
+            && earlier.Members.Contains(propose.Members));
 
     /// <returns>The configuration with the promised votes.</returns>
     public ClusterConfiguration Promise(Propose propose)
     {
         Invariant.That(Knows(propose), propose.Epoch, propose.Members);
-        _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
+        _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : EarlierFor(propose);
         Invariant.That(_promised.Value.Members.Contains(propose.Members), _promised.Value.Members, propose.Members);
         return _promised.Value.Configuration;
     }
@@ -80,13 +86,16 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         Invariant.That(_promised is not null);
         var (before, promised) = (_inForce, _promised.Value);
-        (var wasPair, _isPair) = (_isPair, promised.IsPair);
+        (var wasPair, _isPair, _passed) = (_isPair, promised.IsPair, null);
         if (promised.Hash == before.Hash) return wasPair == _isPair ? null : promised.Configuration;
         // The node may have gone back to the old votes since its promise.
         var newest = _next ?? before;
         (_inForce, _next) = newest.Hash == promised.Hash ? (newest, (Choice?)null) : (promised, newest);
         return promised.Configuration;
     }
+
+    private Choice EarlierFor(Propose propose) =>
+        _passed is { } passed && passed.Hash == propose.Votes ? passed : _inForce;
 
     private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash)
     {
