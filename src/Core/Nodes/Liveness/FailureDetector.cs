@@ -78,7 +78,21 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     public void Hear(Instant now, NodeId from, KeepAlive sign)
     {
-        if (Hears.Contains(from) && this[from].Incarnation == sign.Incarnation) this[from].KeepAlive(now, Shortest);
+        if (!Hears.Contains(from) || this[from].Incarnation != sign.Incarnation) return;
+
+        // While these arrive, a detector shortens nothing.
+        var shortening = Pace.Token - UsualLimitOf(from);
+        this[from].KeepAlive(now, shortening > Shortest ? shortening : Shortest);
+    }
+
+    /// <summary>The peers that have missed a heartbeat, and that a detector would give up before a token.</summary>
+    public NodeSet FindToAsk(Instant now)
+    {
+        var peers = NodeSet.Empty;
+        foreach (var peer in detectors is null ? NodeSet.Empty : Hears)
+            if (now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8 && UsualLimitOf(peer) < Pace.Token)
+                peers += peer;
+        return peers;
     }
 
     /// <summary>This node has stood still for so long, and what its peers said meanwhile waits to be read.</summary>

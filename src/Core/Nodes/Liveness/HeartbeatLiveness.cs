@@ -66,6 +66,8 @@ public sealed class HeartbeatLiveness(
                 break;
             case KeepAlive sign:
                 _peers.Hear(input.Now, input.From, sign);
+                if (sign.WantsAnswer && Hears.Contains(input.From) && !_farewell.HasBegun)
+                    effects.Send(input.From, new KeepAlive(_incarnation));
                 break;
             case KeepAliveDue due when !_farewell.HasBegun:
                 KeepAlives.Send(due, Hears, _heard, _incarnation, effects);
@@ -258,6 +260,8 @@ public sealed class HeartbeatLiveness(
         if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
         _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, _trips, _peers.Pace.Heartbeat, effects);
         if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
+        if (_fitness.Speaks.Contains(KeepAlives.Level))
+            KeepAlives.Ask(_peers.FindToAsk(now), _heard, _incarnation, effects);
         _peers.ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
     }

@@ -13,6 +13,9 @@ internal static class KeepAlives
 
     private const int MostInBeat = 10;
 
+    /// <summary>With two heartbeats that makes the four lost packets that a token takes.</summary>
+    private const int Questions = 2;
+
     /// <summary>The heartbeat of the default token, so no token causes more packets than that one.</summary>
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(200);
 
@@ -29,17 +32,34 @@ internal static class KeepAlives
     public static void Send(KeepAliveDue due, NodeSet peers, Heartbeat[] heard, ulong incarnation, Effects effects)
     {
         Invariant.That(due.Left > 0, due.Left);
+        effects.Send(Understanding(peers, heard), new KeepAlive(incarnation));
+        if (due.Left > 1) effects.After(due.Interval, due with { Left = due.Left - 1 });
+    }
+
+    /// <summary>
+    /// A detector may give a peer up after two heartbeats, which a link with 1 % loss soon drops in a row. So such a
+    /// peer is asked when it has missed one (adaptive-liveness-keeps-a-pair-on-a-lossy-link).
+    /// </summary>
+    public static void Ask(NodeSet peers, Heartbeat[] heard, ulong incarnation, Effects effects)
+    {
+        peers = Understanding(peers, heard);
+        for (var i = 0; i < Questions && !peers.IsEmpty; i++)
+            effects.Send(peers, new KeepAlive(incarnation, WantsAnswer: true));
+    }
+
+    private static NodeSet Understanding(NodeSet peers, Heartbeat[] heard)
+    {
         foreach (var peer in peers)
             if (heard[peer.Index].Newest < Level)
                 peers -= peer;
-        effects.Send(peers, new KeepAlive(incarnation));
-        if (due.Left > 1) effects.After(due.Interval, due with { Left = due.Left - 1 });
+        return peers;
     }
 }
 
 /// <summary>Sent between two heartbeats of a long token. It dates the beginning and the end of a silence.</summary>
+/// <param name="WantsAnswer">The sender has missed a heartbeat, and asks for a keep-alive at once.</param>
 [Wire(1, 32), Since(KeepAlives.Level)]
-internal sealed partial record KeepAlive(ulong Incarnation) : Message
+internal sealed partial record KeepAlive(ulong Incarnation, bool WantsAnswer = false) : Message
 {
     internal override int PeerLevel => KeepAlives.Level;
 }

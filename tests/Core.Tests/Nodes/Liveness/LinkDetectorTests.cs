@@ -65,6 +65,34 @@ public sealed class LinkDetectorTests
             liveness.Step(new Input(new Instant(at * TimeSpan.TicksPerMillisecond), peer, happened), new Effects());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Answers_keep_a_peer_whose_heartbeats_are_lost_for_a_token_and_no_longer(bool answers)
+    {
+        var (self, peer) = (new NodeId(0), new NodeId(1));
+        var liveness = new HeartbeatLiveness(self, NodeSet.FirstNodes(2), Timing, 0, _ => "", _ => new Steady(450));
+        Step(0, new Started(1, []) { Speaks = LevelRange.Ours });
+        Step(0, new Heartbeat(1, 0, NodeSet.Of(self), 0) { Newest = KeepAlives.Level });
+        var heardUntil = 0;
+        for (var at = 200; at <= 2000; at += 200)
+        {
+            var effects = Step(at, BeatDue.Instance);
+            var asks = Enumerable.Range(0, effects.Count).Any(i => effects[i].Event is KeepAlive { WantsAnswer: true });
+            if (asks && answers) Step(at, new KeepAlive(1));
+            if (liveness.Hears.Contains(peer)) heardUntil = at;
+        }
+
+        Assert.Equal(answers ? 1000 : 400, heardUntil);
+
+        Effects Step(int at, Event happened)
+        {
+            var effects = new Effects();
+            liveness.Step(new Input(new Instant(at * TimeSpan.TicksPerMillisecond), peer, happened), effects);
+            return effects;
+        }
+    }
+
     private sealed class Steady(int milliseconds) : ILinkDetector
     {
         public TimeSpan Limit => TimeSpan.FromMilliseconds(milliseconds);

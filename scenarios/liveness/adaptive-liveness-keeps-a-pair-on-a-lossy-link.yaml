@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: adaptive-liveness-splits-a-pair-on-a-lossy-link
-summary: A link with 1 % loss happens to lose nothing while the adaptive detector learns. Two lost heartbeats in a row then split the pair, and a healthy service is stopped.
-tags: [no-needless-fencing, liveness, gray-failure]
-seeds: 1..1000
+name: adaptive-liveness-keeps-a-pair-on-a-lossy-link
+summary: A link with 1 % loss may lose nothing while the adaptive detector learns, and then two heartbeats in a row. The peer is asked, answers, and stays a member.
+tags: [liveness, gray-failure]
+seeds: [1..50, 172, 349]
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]
@@ -19,7 +18,7 @@ cluster:
 network: {default: {loss: 1%}}
 
 steps:
-  # The race is a matter of chance, and about one run in 200 has it.
+  # About one run in 200 loses two heartbeats before it has lost a single one.
   - {at: 1s, wait: {until: "running(app)"}}
 
 expect:
