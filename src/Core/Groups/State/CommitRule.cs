@@ -6,16 +6,13 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// How many members must hold something before it is agreed on, and how many must be asked so that nothing agreed on is
-/// missed. Both are most votes, so that they share a member. Of two nodes one may go on alone (two-node), if the other
-/// is known to be off: whatever was agreed on without that other one is on the disk of the one that goes on. A view
-/// with electorates counts by those instead.
+/// missed. Both are most votes, so that they share a member. Of two nodes one may go on alone (two-node), if it has
+/// the <see cref="Mandate"/>: whatever was agreed on without the other one is on the disk of the one that goes on.
+/// A view with electorates counts by those instead.
 /// </summary>
-internal sealed class CommitRule(ClusterConfiguration configuration)
+internal sealed class CommitRule(ClusterConfiguration configuration, Mandate mandate)
 {
     private MajorityRule _majority = new(configuration.Nodes);
-
-    /// <summary>The nodes outside the view that are confirmed off, or have left.</summary>
-    public NodeSet KnownOff { get; set; }
 
     /// <summary>That of the view, if it has electorates.</summary>
     public ViewQuorum? Quorum { get; set; }
@@ -35,7 +32,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     {
         Invariant.That(view.Nodes.Contains(holders), view.Nodes, holders);
         if (Quorum is not null) return Quorum.IsWriteQuorum(holders);
-        return _majority.IsQuorate(holders) || (IsTwoNode && holders == view.Nodes && IsRestOff(view));
+        return _majority.IsQuorate(holders) || (IsTwoNode && holders == view.Nodes && mandate.IsHeld);
     }
 
     /// <summary>Whether one of these members knows everything that was agreed on in earlier views.</summary>
@@ -48,8 +45,6 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
         if (!asked.Contains(view.Required)) return false;
         if (Quorum is not null) return Quorum.IsReadQuorum(asked, behind);
         return asked == configuration.MemberNodes || _majority.IsQuorate(asked - behind)
-            || (IsTwoNode && asked == view.Nodes && behind.IsEmpty && IsRestOff(view));
+            || (IsTwoNode && asked == view.Nodes && behind.IsEmpty && mandate.IsHeld);
     }
-
-    private bool IsRestOff(View view) => (view.Nodes | KnownOff).Contains(configuration.MemberNodes);
 }

@@ -10,7 +10,8 @@ namespace Ocf.Groups;
 /// the view, and leads or follows.
 /// </summary>
 internal sealed class LogMember(
-    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity)
+    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity,
+    Mandate mandate)
 {
     /// <summary>The protocol level since which nodes know of the log.</summary>
     private const int Level = 2;
@@ -20,7 +21,7 @@ internal sealed class LogMember(
     /// </summary>
     private const int MaxBackoff = 6;
 
-    private readonly CommitRule _rule = new(configuration);
+    private readonly CommitRule _rule = new(configuration, mandate);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
@@ -132,14 +133,9 @@ internal sealed class LogMember(
         if (view is not null) Report(0, effects);
     }
 
-    /// <summary>
-    /// Fencing tells which nodes outside the view are off. What a leaving node of two learns is for this life only. If
-    /// it agreed on something alone because of that, the other one, which knows that it left, would go on without it.
-    /// </summary>
-    public void OnKnownOff(NodeSet nodes, Effects effects)
+    /// <summary>Half of a pair may have gained the <see cref="Mandate"/>.</summary>
+    public void OnKnownOff(Effects effects)
     {
-        Invariant.That(!nodes.Contains(self), nodes, self);
-        _rule.KnownOff = IsLeaving && _rule.IsTwoNode ? _rule.KnownOff & nodes : nodes;
         if (View is null) return;
         if (Leading is not null) Leading.OnRuleChanged(effects);
         else if (Leader is null && View.Coordinator == self) TryName(View, effects);
@@ -339,8 +335,8 @@ internal sealed class LogMember(
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
-        if (!view.Required.IsEmpty || view.Electorates is not null
-            || (view.Level >= ClusterIdentity.Level && view.Newcomers.Contains(self)))
+        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= ClusterIdentity.Level
+            && (view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
 

@@ -22,6 +22,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly ReplicatedLog _log = new();
     private readonly IdentityKeeper _identity = new();
     private readonly StateMachine _machine;
+    private readonly Mandate _mandate;
     private readonly LogMember _member;
     private readonly RequestsUnderWay _requests;
     private readonly Tenure _tenure;
@@ -45,7 +46,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         (_self, _node) = (self, new ComponentContext(self, configuration));
         _machine = new StateMachine(procedures);
         _editor = new StateEditor(_machine, _node);
-        _member = new LogMember(self, configuration, _log, _machine, _identity);
+        _mandate = new Mandate(configuration);
+        _member = new LogMember(self, configuration, _log, _machine, _identity, _mandate);
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new ProgramSessions(self, _requests);
         _tenure = new Tenure(_node);
@@ -187,6 +189,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void OnNode(Event happened, Effects effects)
     {
+        _mandate.Take(happened);
         switch (happened)
         {
             case Started started:
@@ -207,7 +210,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _mayHoldForLost = true;
                 break;
             case NodesKnownOff off:
-                _member.OnKnownOff(off.Nodes, effects);
+                _member.OnKnownOff(effects);
                 _sessions.OnKnownOff(off.Nodes, effects);
                 _mayHoldForLost = true;
                 break;

@@ -20,12 +20,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private const int RequestsPerLease = 8;
 
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
+    private readonly Mandate _mandate = new(configuration);
     private MajorityRule _majority = new(configuration.Nodes);
     private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
     private ViewQuorum? _quorum;
     private ConnectivityChanged? _contacts;
-    private NodeSet _knownOff;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
 
@@ -43,11 +43,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),
         Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
-        Hears =
-        [
-            typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured),
-            typeof(ConnectivityChanged),
-        ],
+        Hears = [.. Mandate.Events, typeof(Reconfigured), typeof(ConnectivityChanged)],
         Raises =
         [
             typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
@@ -62,7 +58,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     public void Step(in Input input, Effects effects)
     {
-        var now = input.Now;
+        var (now, wasContested) = (input.Now, _mandate.IsContested);
+        _mandate.Take(input.Event);
         if (now >= _lease?.Until) End(effects);
         switch (input.Event)
         {
@@ -87,8 +84,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case ConnectivityChanged contacts:
                 _contacts = contacts;
                 break;
-            case NodesKnownOff off when off.Nodes != _knownOff:
-                _knownOff = off.Nodes;
+            case NodesKnownOff when wasContested && _mandate.IsHeld:
                 Request(now, effects);
                 break;
             case VotesChanged { Configuration: var voters }:
@@ -125,10 +121,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         {
             _quorum = ViewQuorum.Of(view, configuration);
             if (view.Electorates is not null) PromiseUnknownLeases(now, view, before);
-            (_knownOff, _expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+            (_expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty);
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // Here a lost node may have renewed its lease without this one.
-            if (before is not null && (IsOldLevel(before) || !ExcludesRivals(view)))
+            if (before is not null && (IsOldLevel(before) || !_mandate.ExcludesRivals))
                 foreach (var node in before.Nodes - view.Nodes)
                     Promise(now, node, Length);
         }
@@ -154,7 +150,10 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private void Request(Instant now, Effects effects)
     {
-        if (!_isInUse || _decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
+        if (!_isInUse || _decided is not { Quorate: true, View: var view }) return;
+
+        // Without fencing nothing would ever decide between the halves of a pair.
+        if (_mandate.IsContested && configuration.Properties.FencingEnabled) return;
         if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
         if (!_isNeeded && AreEnough(_waitingForFencing + self, view))
         {
@@ -218,7 +217,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
         if (!AreEnough(grantors, view)) return;
-        if (ExcludesRivals(view)) _confirmedIn = view.Id;
+        if (_mandate.ExcludesRivals) _confirmedIn = view.Id;
         Renew(now, view.Id, until, effects);
     }
 
@@ -250,12 +249,6 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (_lease is not null) effects.Raise(new ClientLeaseEnded());
         _lease = null;
     }
-
-    /// <summary>Both nodes of a pair have quorum when their link is cut, and fencing decides between them.</summary>
-    private bool MayAct(View view) => ExcludesRivals(view) || !configuration.Properties.FencingEnabled
-        || (view.Nodes | _knownOff).Contains(_members);
-
-    private bool ExcludesRivals(View view) => _quorum is not null || _majority.IsQuorate(view.Nodes);
 
     private bool AreEnough(NodeSet nodes, View view) => _quorum?.IsWriteQuorum(nodes)
         ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes));

@@ -9,8 +9,7 @@ namespace Ocf.Nodes;
 /// 4.8.3): at once, and again with every change.
 /// </summary>
 /// <remarks>
-/// Where one node has quorum by <c>two-node</c>, so may the other one. Programs are told of quorum only
-/// when every missing node is known to be off, or both halves of a cut cluster would be told that they may act.
+/// Clients are told of quorum only with the <see cref="Mandate"/>, or both halves of a split pair would act.
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
 {
@@ -18,18 +17,14 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Create = node => new MembershipWatch(node.Self, node.Configuration),
         Messages = [WatchMembership.Wire, MembershipTold.Wire],
-        Hears =
-        [
-            typeof(QuorumDecided), typeof(NodesKnownOff), typeof(Departing), typeof(CallEnded), typeof(VotesChanged),
-        ],
+        Hears = [.. Mandate.Events, typeof(Departing), typeof(CallEnded)],
         Commands = [typeof(WatchMembership), typeof(CallEnded)],
     };
 
     private readonly SortedSet<ClientCall> _watchers = [];
-    private MajorityRule _majority = new(configuration.Nodes);
+    private readonly Mandate _mandate = new(configuration);
     private MembershipTold _current = new(configuration.NameOf(self), 0, false, []);
     private QuorumDecided? _decided;
-    private NodeSet _knownOff;
     private bool _hasLeft;
 
     /// <summary>How many programs watch.</summary>
@@ -39,6 +34,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
+        _mandate.Take(input.Event);
         switch (input.Event)
         {
             case WatchMembership watch:
@@ -55,10 +51,9 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 Tell(effects);
                 break;
             case VotesChanged changed:
-                (configuration, _majority) = (changed.Configuration, new MajorityRule(changed.Configuration.Nodes));
+                configuration = changed.Configuration;
                 break;
-            case NodesKnownOff off:
-                _knownOff = off.Nodes;
+            case NodesKnownOff:
                 Tell(effects);
                 break;
             case Departing:
@@ -75,20 +70,12 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     private void Tell(Effects effects)
     {
         var told = _decided is { View: var view }
-            ? new MembershipTold(_current.Node, view.Id.Packed, MayAct(_decided), MembersOf(view))
+            ? new MembershipTold(_current.Node, view.Id.Packed, _mandate.IsHeld, MembersOf(view))
             : _current with { IsQuorate = false, Members = [] };
         Invariant.That(told.Members.Count > 0 || !told.IsQuorate);
         if (told == _current) return;
         _current = told;
         foreach (var watcher in _watchers) effects.Answer(watcher, told, isLast: false);
-    }
-
-    private bool MayAct(QuorumDecided decided)
-    {
-        Invariant.That(!_knownOff.Contains(self));
-        var members = decided.View.Nodes;
-        return decided.Quorate && (ViewQuorum.Of(decided.View, configuration) is not null
-            || _majority.IsQuorate(members) || (members | _knownOff).Contains(configuration.MemberNodes));
     }
 
     private IReadOnlyList<MemberTold> MembersOf(View view)

@@ -166,10 +166,16 @@ internal sealed class OperatorDecisions
     /// False while absent nodes may have confirmed commands that no member knows: the other half of a split pair, or
     /// the peers of a node that has quorum by a rule before it has caught up. Only a whole log has all their keys.
     /// </summary>
-    public bool TryKnowAllKeys(Effects effects)
+    /// <param name="mayCountAsOff">
+    /// This node has all but left. Its peer may then confirm commands alone, also in a pair without fencing
+    /// (a-half-that-has-left-repeats-no-command).
+    /// </param>
+    public bool TryKnowAllKeys(bool mayCountAsOff, Effects effects)
     {
         var cluster = _view.Configuration;
-        var mayLackKeys = cluster.Quorum.TwoNode ? cluster.Properties.FencingEnabled : Electorate.IsUsedBy(cluster);
+        var mayLackKeys = cluster.Quorum.TwoNode
+            ? cluster.Properties.FencingEnabled || mayCountAsOff
+            : Electorate.IsUsedBy(cluster);
         if (!mayLackKeys || _holders.IsLevelOne || _view.Members.Contains(cluster.MemberNodes)) return true;
         _log.AskWhole(effects);
         return _log.IsWhole;

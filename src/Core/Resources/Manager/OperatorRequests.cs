@@ -40,6 +40,9 @@ internal sealed class OperatorRequests(
     public void ForgetDeleted() =>
         _unconfirmed.RemoveAll(each => !each.Asked.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
 
+    private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
+        .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
+
     /// <summary>True if it was taken, now or before; the sender repeats what was not.</summary>
     /// <param name="isDecision">It has changed the state that is to be kept.</param>
     public bool TryTake(NodeId from, OperatorRequest request, Effects effects, out bool isDecision)
@@ -64,7 +67,7 @@ internal sealed class OperatorRequests(
         }
 
         var isToBeDone = isNew && !isKnown;
-        if (isToBeDone && request.Once != "" && !decisions.TryKnowAllKeys(effects)) return false;
+        if (isToBeDone && request.Once != "" && !decisions.TryKnowAllKeys(MayCountAsOff, effects)) return false;
         // The sender found room for it, but other orders came first.
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
