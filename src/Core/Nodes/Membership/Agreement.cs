@@ -75,6 +75,17 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     }
 
     /// <summary>
+    /// Only members with stalled disks are overdue, and the proposal only adds nodes that cannot replace their votes.
+    /// To go on without them would trade a view with quorum for one without, so it is proposed again
+    /// (a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// </summary>
+    public bool MustProposeAgain(Instant now) =>
+        Proposal is { Propose.Members: var members } proposal && state is { View.Nodes: var present, IsSpent: false }
+        && members != present && members.Contains(present) && now - proposal.AskedAt >= state.Deadline(members)
+        && (present & state.Contacts.SlowDisks).Contains(proposal.Missing)
+        && state.Contacts.HaveMostVotes(present) && !state.Contacts.HaveMostVotes(proposal.FindVoters());
+
+    /// <summary>
     /// Nodes that do not take part in the agreement under way: those that have not answered, or the founder whose view
     /// has not come.
     /// </summary>
@@ -253,6 +264,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!state.Configured.Contains(view.Nodes) || !state.Admitted.Contains(view.Remotes)) return false;
         state.Adopt(view);
         promise.Learn(view, state.Self, effects);
+        state.Pair.OnInstalled(view, effects);
         ReportIncarnations(view.LastSeen, effects);
         Invariant.That(Proposal is null, Proposal?.Epoch);
         _rejections = 0;
@@ -350,6 +362,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
             promise.Before.Packed, state.Pair.Required, state.Electorates.Report, promise.Memory,
-            promise.OnlyJoins && promise.Level >= ClusterIdentity.Level);
+            promise.OnlyJoins && promise.Level >= ClusterIdentity.Level, state.Pair.LastPairView,
+            state.Pair.EndedAfter);
     }
 }

@@ -185,7 +185,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 _promise.CatchUp(effects);
                 return false;
             case LogCaughtUp done when done.View == View?.Id:
-                if (done.View == _promise.View) _state.Pair.Complete(effects);
+                if (done.View == _promise.View) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
                     // A later quorum may share no node with an earlier one, and learns its incarnations through this.
@@ -284,6 +284,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         if (_state.IsListeningOrDeparted) return;
         _state.Complaints.Review(now, effects);
+        if (_agreement.MustProposeAgain(now)) _agreement.GiveUp(effects);
         Refuse(_agreement.Overdue(now), now, effects);
         var group = _state.Group(now, effects, out var isLeftOver);
         _state.Tell(_promise.Level, effects);

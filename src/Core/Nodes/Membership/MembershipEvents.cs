@@ -47,6 +47,12 @@ public sealed partial record Propose(
 /// <param name="Electorates">Absent if it has never had a rule beyond the majority or <c>two-node</c>.</param>
 /// <param name="Memory">Absent below protocol level 4.</param>
 /// <param name="OnlyJoins">It has no vote yet, and has evidence that the cluster exists.</param>
+/// <param name="LastPairView">
+/// While a pair ends: a view of both nodes in which this one had all that either had committed alone; else zero.
+/// </param>
+/// <param name="PairEndedAfter">
+/// This node has installed a view by other votes that had both nodes of a pair, and directly followed that view.
+/// </param>
 [Wire(3, 1)]
 public sealed partial record Accept(
     ulong Epoch,
@@ -60,7 +66,9 @@ public sealed partial record Accept(
     [Since(PairTransition.Level)] NodeSet Required = default,
     [Since(Electorate.Level)] ElectorateReport? Electorates = null,
     [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool OnlyJoins = false) : Message
+    [Since(ClusterIdentity.Level)] bool OnlyJoins = false,
+    [Since(PairTransition.ProofLevel)] ulong LastPairView = 0,
+    [Since(PairTransition.ProofLevel)] ulong PairEndedAfter = 0) : Message
 {
     /// <summary>With the fields of protocol level 3.</summary>
     public Accept(
@@ -73,7 +81,7 @@ public sealed partial record Accept(
     public void Deconstruct(
         out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
         out bool IsNew, out int Level, out ulong Before, out NodeSet Required, out ElectorateReport? Electorates) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, _, _) = this;
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, _, _, _, _) = this;
 
     /// <summary>With the fields of protocol level 2.</summary>
     public Accept(
@@ -86,7 +94,7 @@ public sealed partial record Accept(
     public void Deconstruct(
         out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
         out bool IsNew, out int Level, out ulong Before) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _) = this;
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _, _, _) = this;
 
     internal override bool IsPlausible => Born <= Epoch && LastSeen.All(Incarnations.IsPlausible);
 }

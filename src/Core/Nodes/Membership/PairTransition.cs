@@ -9,13 +9,28 @@ namespace Ocf.Nodes;
 /// with both nodes of the pair, until its log has caught up in such a view. By then both have the new votes on disk,
 /// and this node has all that either has committed alone.
 /// </summary>
+/// <remarks>
+/// When the pair ends, a node may have those commits already: it has caught up in a view of both, and neither has been
+/// in another view since. An installed view of both by the new votes then proves the rest, whichever member has seen
+/// it (a-crash-as-two-node-ends-costs-no-quorum).
+/// </remarks>
 internal sealed class PairTransition
 {
     public const int Level = 3;
+    public const int ProofLevel = 4;
 
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
     private NodeSet _pair;
     private bool _isTwoNode;
+
+    // The last view of both nodes in which this node has had all that either has committed alone.
+    private ulong _inStep;
+
+    /// <inheritdoc cref="PairRecord.LastPairView"/>
+    public ulong LastPairView { get; private set; }
+
+    /// <inheritdoc cref="Accept.PairEndedAfter"/>
+    public ulong EndedAfter { get; private set; }
 
     /// <inheritdoc cref="PairRecord.Required"/>
     public NodeSet Required { get; private set; }
@@ -28,26 +43,52 @@ internal sealed class PairTransition
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
         _isTwoNode = configuration.Quorum.TwoNode;
         if (started.Level < Level || configuration.Agreed.Text == "") _pair = PairOf(configuration);
-        else (_pair, Required) = _stored;
+        else (_pair, Required, LastPairView) = _stored;
 
         // A generation begins in the same way: any of its founders may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.Recovering() is not null || started.History is { IsNew: true }))
-            (_pair, Required) = (PairOf(configuration), generation.Founders);
+            (_pair, Required, LastPairView) = (PairOf(configuration), generation.Founders, 0);
     }
 
     /// <summary>This node has promised a view by the votes of that configuration.</summary>
     public void OnPromised(ClusterConfiguration votes, int level, Effects effects)
     {
         if (level < Level) return;
-        if (PairOf(votes) != _pair || votes.Quorum.TwoNode != _isTwoNode) Required |= _pair | PairOf(votes);
+        if (PairOf(votes) != _pair || votes.Quorum.TwoNode != _isTwoNode)
+        {
+            var endsPair = level >= ProofLevel && Required.IsEmpty && PairOf(votes).IsEmpty;
+            (LastPairView, _inStep) = (endsPair ? _inStep : 0, 0);
+            Required |= _pair | PairOf(votes);
+        }
+
         (_pair, _isTwoNode, Required) = (PairOf(votes), votes.Quorum.TwoNode, Required & votes.MemberNodes);
         Store(effects);
     }
 
-    public void Complete(Effects effects)
+    /// <param name="view">The one that this node has promised last.</param>
+    public void OnInstalled(View view, Effects effects)
     {
-        Required = NodeSet.Empty;
+        if (view.Level < ProofLevel) return;
+        if (view.After != 0 && view.After == _inStep && view.Nodes == _pair) _inStep = view.Id.Packed;
+        if (_pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required) && view.After != 0)
+            EndedAfter = view.After;
+
+        // Without electorates, only another member's proof can have freed the view.
+        if (LastPairView != 0 && (LastPairView == EndedAfter || view is { Required.IsEmpty: true, Electorates: null }))
+            Complete(effects);
+    }
+
+    /// <param name="view">The one that this node has promised last.</param>
+    public void OnCaughtUp(View view, Effects effects)
+    {
+        if (view.Nodes == _pair) _inStep = view.Id.Packed;
+        Complete(effects);
+    }
+
+    private void Complete(Effects effects)
+    {
+        (Required, LastPairView) = (NodeSet.Empty, 0);
         Store(effects);
     }
 
@@ -59,12 +100,15 @@ internal sealed class PairTransition
 
     private void Store(Effects effects)
     {
-        if (_pair != _stored.Pair || Required != _stored.Required) effects.Write(_stored = new(_pair, Required));
+        if ((_pair, Required, LastPairView) != (_stored.Pair, _stored.Required, _stored.LastPairView))
+            effects.Write(_stored = new(_pair, Required, LastPairView));
     }
 }
 
 /// <summary>Whether this node last promised a view by the votes of a pair. Absent if it never has.</summary>
 /// <param name="Pair">The two nodes; empty for other votes.</param>
 /// <param name="Required">The nodes without which no view of this node has quorum.</param>
+/// <param name="LastPairView">See <see cref="Accept.LastPairView"/>.</param>
 [Wire(3, 34), Since(PairTransition.Level)]
-internal sealed partial record PairRecord(NodeSet Pair, NodeSet Required) : Record;
+internal sealed partial record PairRecord(
+    NodeSet Pair, NodeSet Required, [Since(PairTransition.ProofLevel)] ulong LastPairView = 0) : Record;

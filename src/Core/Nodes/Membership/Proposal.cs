@@ -51,7 +51,7 @@ internal sealed class Proposal(Propose propose)
             Invariant.That(accept is not null, propose.Members, Missing);
             LifeList.Merge(lastSeen, accept.LastSeen);
             isNext &= accept.Before <= kept;
-            required |= accept.Required;
+            if (!HasPairEnded(accept)) required |= accept.Required;
             var stays = accept.View == kept && accept.Born > 0 && !yielding.Contains(node);
             var isNew = accept.IsNew || wentBack.Contains(node);
             ordered.Add(new Member(node, accept.Incarnation, stays ? accept.Born : Epoch, isNew));
@@ -73,6 +73,20 @@ internal sealed class Proposal(Propose propose)
         return new View(
             id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required,
             electorates, wentBack, onlyJoins);
+    }
+
+    /// <summary>See <see cref="PairTransition"/>.</summary>
+    private bool HasPairEnded(Accept accept) =>
+        accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
+
+    /// <summary>The nodes that have accepted, and have a vote.</summary>
+    public NodeSet FindVoters()
+    {
+        var voters = NodeSet.Empty;
+        foreach (var node in propose.Members)
+            if (_accepts[node.Index] is { IsNew: false })
+                voters += node;
+        return voters;
     }
 
     private NodeSet FindWentBack()
