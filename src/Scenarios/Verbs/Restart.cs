@@ -97,7 +97,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     private void StartAgain(IStage stage, NodeId node, TimeSpan downFor, Action done)
     {
-        var isOver = false;
+        var (isOver, offFor) = (false, OffAfterFencing);
         stage.After(downFor, Start);
         if (JoinTimeout > TimeSpan.Zero) stage.After(downFor + JoinTimeout, End);
 
@@ -109,9 +109,17 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             // (a-restart-powers-on-a-node-that-is-fenced-while-it-boots).
             stage.When(() => isOver || IsMember(stage, node) || IsFencedOff(stage, node), () =>
             {
-                if (IsFencedOff(stage, node)) stage.After(OffAfterFencing, Start);
+                if (IsFencedOff(stage, node)) StartLater();
                 else End();
             });
+        }
+
+        // A second fencing shows that the device is slower than that. To interrupt each confirmation would be a loop of
+        // the operator's making (a-node-that-is-switched-on-too-early-is-fenced-once-more).
+        void StartLater()
+        {
+            stage.After(offFor, Start);
+            offFor = OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
         }
 
         void End()
