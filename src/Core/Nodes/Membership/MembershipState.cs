@@ -122,6 +122,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Connectivity = hasOthers ? connectivity.Among(Configured - early) : connectivity;
         IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreached -= Connectivity.Reachable;
+        Refusals.See(Connectivity);
         if (_next is not null) TakeTimeouts();
     }
 

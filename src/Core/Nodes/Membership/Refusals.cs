@@ -13,6 +13,9 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
     private Instant[] _until = new Instant[configured.IndexLimit];
     private int[] _count = new int[configured.IndexLimit];
 
+    // The peers that refuse this node.
+    private NodeSet _refusing;
+
     public NodeSet Nodes { get; private set; }
 
     /// <summary>How long a node is refused the first time.</summary>
@@ -42,6 +45,17 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
         Invariant.That(configured.Contains(nodes), configured, nodes);
         Nodes -= nodes;
         foreach (var node in nodes) _count[node.Index] = 0;
+    }
+
+    /// <summary>
+    /// A peer that refuses this node does not answer it, so that silence proves nothing once it stops. The time to join
+    /// after a failed fencing would else pass unused (a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
+    /// </summary>
+    public void See(Connectivity picture)
+    {
+        foreach (var peer in picture.Reachable - picture.Self)
+            if (picture.Said[peer.Index].Refuses.Contains(picture.Self)) _refusing += peer;
+            else if (_refusing.Contains(peer)) (_refusing, Nodes) = (_refusing - peer, Nodes - peer);
     }
 
     /// <summary>Ends the refusals whose time is over.</summary>
