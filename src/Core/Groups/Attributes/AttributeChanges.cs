@@ -79,15 +79,22 @@ internal sealed class AttributeChanges
     public void AnswerAll(StateOutcome outcome, Effects effects)
     {
         Invariant.That(outcome != StateOutcome.Done);
-        foreach (var change in _changes.Values) Answer(change, outcome, effects);
+        foreach (var change in _changes.Values)
+        {
+            change.IsOverdue |= change.Waiting.Count > 0;
+            Answer(change, outcome, effects);
+        }
     }
 
     /// <summary>A program hears that its change may have been done, or may yet be.</summary>
     public void GiveUp(ClientCall call, Effects effects)
     {
         foreach (var change in _changes.Values)
-            if (change.Waiting.Remove(call))
-                effects.Answer(call, new AttributeSet(StateOutcome.Unknown));
+        {
+            if (!change.Waiting.Remove(call)) continue;
+            change.IsOverdue = true;
+            effects.Answer(call, new AttributeSet(StateOutcome.Unknown));
+        }
     }
 
     private static void Answer(AttributeChange change, StateOutcome outcome, Effects effects)
@@ -116,6 +123,9 @@ internal sealed class AttributeChange(AttributeName name)
 
     /// <summary>The value was set without quorum, or in an earlier view.</summary>
     public bool IsLate { get; set; }
+
+    /// <summary>A client has gone on without the commit, so others may see its later acts before the value.</summary>
+    public bool IsOverdue { get; set; }
 
     /// <summary>The revision of the attribute if no other node has written it since the last command.</summary>
     public ulong? Expected { get; set; }

@@ -69,6 +69,12 @@ public sealed record AttributesChanged(
 /// <summary>On the coordinator: it follows each <see cref="AttributesChanged"/> of that state.</summary>
 internal sealed record AttributesCurrent(StateCurrent State) : Event;
 
+/// <summary>
+/// The resources whose agents on this node have replaced its promotion score, and have ended before the commit. So the
+/// coordinator may know the new state of an instance together with an old score.
+/// </summary>
+internal sealed record ScoresOverdue(IReadOnlyList<string> Resources) : Event;
+
 /// <summary>The delay of a change is over. One that was set for an earlier change may end it early.</summary>
 internal sealed record DelayOver(string Key) : Alarm;
 

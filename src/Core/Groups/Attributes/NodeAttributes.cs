@@ -31,6 +31,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly AttributeChanges _changes = new();
     private readonly string _diskKey = AttributeName.Disk(configuration.NameOf(self)).Key;
     private HeldAttributes? _held;
+    private string[] _overdueScores = [];
     private string? _disk;
     private string _boot = "";
     private bool _isBootTold;
@@ -62,7 +63,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
             typeof(RoutersCounted), typeof(StateCurrent), typeof(DiskJudged),
         ],
-        Raises = [typeof(ComponentCommand), typeof(AttributesChanged), typeof(AttributesCurrent)],
+        Raises =
+            [typeof(ComponentCommand), typeof(AttributesChanged), typeof(AttributesCurrent), typeof(ScoresOverdue)],
         Commands = [typeof(SetAttribute)],
     };
 
@@ -137,6 +139,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 _changes.GiveUp(due.Call, effects);
                 break;
         }
+
+        if (_changes.Count + _overdueScores.Length > 0) ReportOverdueScores(effects);
     }
 
     public void Describe(StateText state)
@@ -154,6 +158,17 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             late.IsEmpty
                 ? current
                 : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | late }));
+    }
+
+    /// <summary>Only a log that has a leader in this view will commit them, so no other is waited for.</summary>
+    private void ReportOverdueScores(Effects effects)
+    {
+        string[] resources =
+        [
+            .. _changes.All.Where(each => each.IsOverdue && each.Name.Owner == _self && _currentIn == _view?.Id)
+                .Select(each => each.Name.PromotedResource).OfType<string>(),
+        ];
+        if (!resources.SequenceEqual(_overdueScores)) effects.Raise(new ScoresOverdue(_overdueScores = resources));
     }
 
     private NodeSet FindUnrenewedRemotes()
@@ -245,6 +260,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
         else
         {
+            change.IsOverdue = true;
             effects.Answer(set.Call, new AttributeSet(StateOutcome.Unavailable));
         }
 

@@ -128,9 +128,9 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnRoleChanged(resource, reply, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
-                // A promotion that has waited for this call does not outlive the view that ordered it, or its ticket.
+                // A promotion that has waited for this call is judged anew, as if it were ordered now.
                 var isVoid = resource.State == ResourceState.Promoting
-                    && (!resources.IsQuorate || resource.ActionView != resources.View?.Id
+                    && (!resources.MayPromote(resource) || resource.ActionView != resources.View?.Id
                         || !resources.Tickets.Allow(resource, AgentAction.Promote));
                 if (isVoid) resources.Enter(resource, ResourceState.Started, effects);
                 else CallChange(resource, effects);

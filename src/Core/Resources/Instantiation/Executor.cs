@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Events;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -33,7 +34,7 @@ public sealed class Executor : IInstantiation, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
-            typeof(LeavingWithQuorum),
+            typeof(LeavingWithQuorum), typeof(ScoresOverdue),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
             typeof(LevelAdopted),
@@ -123,6 +124,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case LeavingWithQuorum:
                 _resources.IsQuorumEnding = true;
+                break;
+            case ScoresOverdue overdue:
+                _resources.OverdueScores = overdue.Resources;
                 break;
             case Started started:
                 _watch.Begin(input.Now, started);

@@ -48,6 +48,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>The node leaves as soon as its clients let it, so a promotion here would be undone at once.</summary>
     public bool IsQuorumEnding { get; set; }
 
+    /// <inheritdoc cref="Groups.ScoresOverdue"/>
+    public IReadOnlyList<string> OverdueScores { get; set; } = [];
+
     /// <summary>A topic of the cluster is open for the states of the resources.</summary>
     public bool IsPublished { get; set; }
 
@@ -168,10 +171,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public static bool MayStop(LocalResource resource) => resource.State is ResourceState.Started
         or ResourceState.Failed or ResourceState.StopFailed or ResourceState.Departed;
 
-    /// <summary>To accept writes is as dangerous as to start.</summary>
+    /// <summary>
+    /// To accept writes is as dangerous as to start. And no promotion begins that would be undone at once: by the leave
+    /// of this node, or by the commit of its newer score (an-instance-is-not-promoted-by-a-score-that-it-has-replaced).
+    /// </summary>
     public bool MayPromote(LocalResource resource) =>
-        MayBegin && !IsLeaving && !IsQuorumEnding && resource.State == ResourceState.Started
-        && resource.Definition.IsPromotable;
+        MayBegin && !IsLeaving && !IsQuorumEnding && resource.Definition.IsPromotable
+        && !OverdueScores.Contains(resource.Definition.Id);
 
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {
@@ -189,7 +195,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(resource.CallId == 0 || (state.IsChanging() && state != ResourceState.Starting));
         Invariant.That(state != ResourceState.Starting || MayStart(resource) || MayTakeOver(resource));
         Invariant.That(state != ResourceState.Stopping || MayStop(resource));
-        Invariant.That(state != ResourceState.Promoting || MayPromote(resource));
+        Invariant.That(
+            state != ResourceState.Promoting || (resource.State == ResourceState.Started && MayPromote(resource)));
         Invariant.That(state != ResourceState.Demoting || resource.State == ResourceState.Promoted);
         // What is active, or may be, counts as stopped only when its agent has said so.
         var isAsked = resource.State.IsChanging() || resource.State == ResourceState.Unknown;

@@ -65,7 +65,7 @@ internal sealed class OrderIntake(
             case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
                 resources.Report(resource, effects);
                 break;
-            case AgentAction.Promote when resources.MayPromote(resource):
+            case AgentAction.Promote when resource.State == ResourceState.Started && resources.MayPromote(resource):
                 calls.Change(resource, ResourceState.Promoting, effects, action);
                 break;
             case AgentAction.Demote when resource.State == ResourceState.Promoted:

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-promotion-behind-a-slow-monitor-is-undone-at-once
-summary: The primary leaves, and its peer must leave with it. A promotion that has waited behind a slow monitor still runs, so clients see a new primary that is demoted at once.
-tags: [no-needless-demotion, promotion, leave]
+name: a-leaving-node-drops-a-promotion-behind-a-slow-monitor
+summary: The primary leaves, and its peer must leave with it. A promotion that has waited there behind a slow monitor is dropped, so clients see no primary that is demoted at once.
+tags: [promotion, leave]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]
@@ -26,4 +25,4 @@ expect:
   eventually:
     - {id: starts, that: "promoted(db) == 1", within: 10s}
   sometimes:
-    - {id: peer-promoted, that: "primary(db) == n2", from: leave}
+    - {id: without-primary, that: "promoted(db) == 0 and active_on(n2, db) == 1", from: leave}

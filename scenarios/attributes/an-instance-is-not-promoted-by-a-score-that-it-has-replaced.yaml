@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-late-removal-of-an-old-score-demotes-the-primary
-summary: After an outage an instance is promoted by its score from before. Slow disks commit the removal of that score only later, and the healthy primary is demoted.
-tags: [no-needless-demotion, promotion, disk]
+name: an-instance-is-not-promoted-by-a-score-that-it-has-replaced
+summary: After an outage slow disks commit the removal of an old promotion score late. The instance is not promoted by that score, so no healthy primary is demoted.
+tags: [promotion, disk]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
@@ -26,5 +25,6 @@ expect:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
     - {id: starts, that: "active(db) == 3", within: 10s}
+    - {id: has-a-primary, that: "promoted(db) == 1", after: slow, within: 60s, hold: 10s}
   sometimes:
     - {id: promoted-again, that: "promoted(db) == 1", from: slow}
