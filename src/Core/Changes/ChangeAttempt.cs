@@ -3,6 +3,7 @@ using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Changes;
 
@@ -106,7 +107,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
                 ChangeOutcome.Outdated,
                 $"the file was made from revision {expected}, and this node runs revision {context.Revision}");
         }
-        else if (!AwaitsVotes(file) && TryInspect(running, file, effects) is { } inspected)
+        else if (!AwaitsVotes(file) && !AwaitsPruning(file) && TryInspect(running, file, effects) is { } inspected)
         {
             Validate(running, file, inspected);
             if (Answer is null) Commit(running, file, history, effects);
@@ -124,6 +125,13 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         && context.View?.Votes != VoteChange.HashOf(context.Configuration)
         // A single node keeps its votes until an added node comes, and must be able to take that change back.
         && (file.Cluster.MemberNodes.Count > 1 || context.View?.Votes != VoteChange.HashOf(file.Cluster));
+
+    /// <summary>
+    /// The coordinator drops the commands that a revision has ended once all members run it. A change that came sooner
+    /// would hand them to the next resource or node of that name (a-resource-that-is-created-again-is-not-disabled).
+    /// </summary>
+    private bool AwaitsPruning(ParsedFile file) => _canCommit && !request.IsDryRun && context.Decisions is { } logged
+        && DecisionLog.Read(logged)?.WouldRevive(context.Configuration, file.Cluster) == true;
 
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -38,6 +39,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
     public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
 
     public bool IsQuorate { get; private set; }
+
+    /// <summary>The decisions of operators at the end of this node's log; null while it has had none.</summary>
+    public DecisionsLogged? Decisions { get; set; }
 
     /// <summary>The electorates of the view as they are now, if it has any.</summary>
     public ViewQuorum? Quorum { get; private set; }

@@ -61,7 +61,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
             typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
-            typeof(RivalsGone), typeof(PeerDiffers),
+            typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
@@ -97,6 +97,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
                 break;
             case FencingChanged changed:
                 _context.Take(changed);
+                break;
+            case DecisionsLogged logged:
+                _context.Decisions = logged;
                 break;
             case ConfigurationAgreed agreed:
                 _follower.OnAgreed(agreed);

@@ -38,19 +38,24 @@ internal sealed class DecisionLog(ManagerView view)
     public void Take(DecisionsLogged logged)
     {
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasAsked);
-        (_logged, IsAwaited) = (logged, false);
+        (_logged, IsAwaited, State) = (logged, false, Read(logged));
+        Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
+    }
+
+    /// <summary>Null if the log has no decisions.</summary>
+    public static OperatorState? Read(DecisionsLogged logged)
+    {
         OperatorState[] parts =
         [
             .. logged.Entries.Select(each => new Payload(Convert.FromBase64String(each.Value ?? ""))
                 .Unpack<OperatorState>()),
         ];
         Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
-        State = logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
+        return logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
         {
             Overrides = [.. parts.SelectMany(part => part.Overrides)],
             Lifetimes = [.. parts.SelectMany(part => part.Lifetimes)],
         };
-        Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
     }
 
     public void AskWhole(Effects effects)

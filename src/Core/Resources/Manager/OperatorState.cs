@@ -176,6 +176,10 @@ public sealed partial record OperatorState(
         }
     }
 
+    /// <summary>Whether a command that one configuration has ended would count again under the next.</summary>
+    internal bool WouldRevive(ClusterConfiguration now, ClusterConfiguration next) =>
+        Pruned(now) is { } pruned && (pruned.Pruned(next) ?? pruned) != (Pruned(next) ?? this);
+
     /// <summary>What operators have said about a group.</summary>
     public GroupOverride WordOn(string group)
     {

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-resource-that-is-created-again-keeps-its-disable
-summary: A disabled resource is deleted, and created again before a slow node has stored the deletion. The new resource inherits the disable and never starts.
-tags: [converges, reconfigure, operator]
+name: a-resource-that-is-created-again-is-not-disabled
+summary: A disabled resource is deleted, and created again before a slow node has stored the deletion. The creation waits until the disable is dropped, and the new resource starts.
+tags: [reconfigure, operator]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
@@ -25,4 +24,4 @@ expect:
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
   sometimes:
-    - {id: created-again, that: "change(n1) == 2"}
+    - {id: created-again, that: "change(n1) == 2 and running(app)"}
