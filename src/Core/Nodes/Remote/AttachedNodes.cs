@@ -14,6 +14,10 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {
+    private const int MissesToGiveUp = 3;
+
+    // By node index: the views in a row that a remote node has not taken in time.
+    private readonly int[] _misses = new int[NodeSet.Capacity];
     private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
     private readonly RemoteReach _reach = new(configuration);
     private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
@@ -108,7 +112,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         if (_decided?.View is { } own)
             nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
         foreach (var node in nodes)
-            if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node))
+            if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, picture))
                 nodes -= node;
         var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, picture, headed, effects) };
         var isOutdated = headed is { Level: >= MembershipState.RemotesSince }
@@ -134,11 +138,26 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var said = picture.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
             if (!picture.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
                 || said.Beacon == (view.Id.Packed | ViewId.Spent))
+            {
                 _isSpent = true;
+            }
             else if (said.Beacon == view.Id.Packed)
+            {
                 _refusals.Forgive(NodeSet.Of(node));
+                _misses[node.Index] = 0;
+            }
             else if (now >= _deadline && !_refusals.Nodes.Contains(node))
+            {
                 _refusals.Add(node, now, effects);
+                _misses[node.Index]++;
+            }
         }
     }
+
+    /// <summary>
+    /// Each view that names a node cancels its fencing, and holds up all plans until the deadline. So one that keeps
+    /// missing it stays out while the cause lasts (a-remote-node-with-a-slow-disk-holds-up-no-start).
+    /// </summary>
+    private bool IsGivenUp(NodeId node, Connectivity picture) =>
+        _misses[node.Index] >= MissesToGiveUp && picture.SlowDisks.Contains(node);
 }

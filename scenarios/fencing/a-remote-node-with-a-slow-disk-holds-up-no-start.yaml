@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-remote-node-with-a-slow-disk-holds-up-all-starts
-summary: A remote node with a slow disk keeps attaching and dropping out. It never reports its resources, and each return cancels its delayed fencing, so the service stays down.
-tags: [converges, remote, gray-failure]
+name: a-remote-node-with-a-slow-disk-holds-up-no-start
+summary: A remote node with a slow disk takes no view in time, and each new attempt would cancel its delayed fencing. After three it stays out, is fenced, and the service starts.
+tags: [remote, gray-failure]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {votes: 3}, n2: {}, x1: {remote: true}}
@@ -24,5 +23,6 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+    - {id: recovers, that: "running(app) and quorate(n1)", after: slow, within: 60s, hold: 5s}
   sometimes:
     - {id: quorum-returns, that: "quorate(n1) and hampered(x1)", from: slow}
