@@ -38,11 +38,12 @@ public static class FencingNeed
         plan.NotKnownOff = lost;
         plan.AwaitedUnseen = situation.DeadtimeOver ? NodeSet.Empty : lost - situation.Seen - plan.Spared;
         lost -= plan.Spared;
-        if (properties.MaintenanceMode) return;
+        if (properties.MaintenanceMode) lost = ResettingThemselves(situation.Configuration, lost - unseen);
         // Both halves of a pair have quorum, and a remote node may work for the one that wins.
         if (situation.Configuration.Quorum.TwoNode && (lost - unseen).Overlaps(situation.Configuration.MemberNodes))
             lost -= situation.Configuration.RemoteNodes;
-        plan.Fence = ((lost - plan.AwaitedUnseen) & situation.Missed) | Unstoppable(situation);
+        plan.Fence = (lost - plan.AwaitedUnseen) & situation.Missed;
+        if (!properties.MaintenanceMode) plan.Fence |= Unstoppable(situation);
         Invariant.That(!plan.NotKnownOff.Overlaps(situation.Members));
         Invariant.That(plan.NotKnownOff.Contains(plan.AwaitedUnseen));
         Invariant.That(situation.Members.IsEmpty || !plan.Fence.Contains(situation.Members)); // One has to do it.
@@ -86,6 +87,19 @@ public static class FencingNeed
         }
 
         return text;
+    }
+
+    /// <summary>
+    /// Maintenance keeps the cluster from acting on a node, but no watchdog from resetting it. To confirm that is only
+    /// a wait, and passes its clients' locks on (an-election-fails-over-by-a-watchdog-in-maintenance-mode).
+    /// </summary>
+    private static NodeSet ResettingThemselves(ClusterConfiguration configuration, NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            if (configuration.WatchdogOf(node) is null
+                || configuration.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared)))
+                nodes -= node;
+        return nodes;
     }
 
     /// <summary>Until all members have reported, this node may not know of a maintenance.</summary>

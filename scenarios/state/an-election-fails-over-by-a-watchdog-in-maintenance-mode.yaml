@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: an-election-stays-vacant-in-maintenance-mode
-summary: The node of a leader loses power in maintenance mode. No node is fenced in that mode, so the election stays vacant and the other clients wait.
-tags: [operators-answered, election, maintenance]
+name: an-election-fails-over-by-a-watchdog-in-maintenance-mode
+summary: The node of a leader loses power in maintenance mode. The cluster switches nothing off in that mode, but it waits out the watchdog of that node, and another client is elected.
+tags: [election, maintenance]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
