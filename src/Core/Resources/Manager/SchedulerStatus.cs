@@ -88,16 +88,10 @@ internal static class SchedulerStatus
         {
             Resources = changed is null ? model.Input.Resources : InstanceRoles.Gather(model.Groups, changed),
             Now = situation.Date, Locations = locations, Status = records, Tickets = situation.Tickets,
-            TicketConstraints = situation is { AreTicketsKnown: true, PendingTickets: [] }
-                ? model.Input.TicketConstraints
-                : Freeze(model.Input.TicketConstraints, situation.AreTicketsKnown ? situation.PendingTickets : null),
+            TicketConstraints = LossPolicies.InForce(model.Input.TicketConstraints, situation),
         };
         return situation.IsStale ? model.StaleIn(situation).Restrict(input, model, situation) : input;
     }
-
-    /// <param name="tickets">Null for all.</param>
-    private static TicketConstraint[] Freeze(IEnumerable<TicketConstraint> all, IReadOnlyList<string>? tickets) =>
-        [.. all.Select(each => tickets?.Contains(each.Ticket) == false ? each : each with { LossPolicy = "freeze" })];
 
     /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
     private static ResourceDefinition WithEnabled(ResourceDefinition parent, int members) => parent with
@@ -173,9 +167,12 @@ internal static class SchedulerStatus
         if (group.CloneOptions is { IsPromotable: false }) return null;
         var place = group.CloneOptions is null ? PlaceOf(situation, group) : null;
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
+        // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
+        // it has just started (a-resource-stays-where-it-has-started-despite-its-lock).
+        if (IsActive(situation, group)) return null;
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
         // Between its stop and its start a group keeps the place that was chosen for it.
-        return place is { } last && !IsActive(situation, group) ? (last, group.TotalStickiness) : null;
+        return place is { } last ? (last, group.TotalStickiness) : null;
     }
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>

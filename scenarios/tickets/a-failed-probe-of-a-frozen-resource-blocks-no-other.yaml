@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-failed-probe-of-a-frozen-resource-blocks-another
-summary: The probe of a resource fails whose ticket was never granted. With loss-policy freeze it holds the node although it does not run, and a resource that must avoid it never starts.
-tags: [converges, ticket, colocation]
+name: a-failed-probe-of-a-frozen-resource-blocks-no-other
+summary: The probe of a resource fails whose ticket was never granted. Despite loss-policy freeze it is stopped, so a resource that must avoid it starts.
+tags: [ticket, colocation]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1]
@@ -23,6 +22,6 @@ expect:
   always:
     - {id: needs-its-ticket, that: "active(sited) == 0"}
   eventually:
-    - {id: starts, that: "quorate(n1)", within: 10s}
+    - {id: starts, that: "running(app)", within: 10s}
   sometimes:
     - {id: probe-failed, that: "failcount(sited) > 0"}

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-resource-moves-right-after-its-start
-summary: With shutdown-lock, a better node becomes available while a resource starts. The resource is stopped as soon as it runs and started there, which prolongs the outage.
-tags: [no-needless-fencing, placement, shutdown-lock]
+name: a-resource-stays-where-it-has-started-despite-its-lock
+summary: With shutdown-lock, the node of the lock returns in standby, and becomes available while the resource starts elsewhere. The resource stays where it has started.
+tags: [placement, shutdown-lock]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
@@ -28,5 +27,6 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+    - {id: stays, that: "active_on(n1, app) == 1", after: leave, within: 15s, hold: 10s}
   sometimes:
     - {id: starts-elsewhere, that: "active_on(n1, app) == 1", from: leave}

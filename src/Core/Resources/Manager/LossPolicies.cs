@@ -1,0 +1,46 @@
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>Which <c>loss-policy</c> the scheduler applies to a resource that lacks its ticket (paper 4.4.5).</summary>
+internal static class LossPolicies
+{
+    private const string Freeze = "freeze";
+    private const string Stop = "stop";
+
+    public static IReadOnlyList<TicketConstraint> InForce(IReadOnlyList<TicketConstraint> all, in Situation situation)
+    {
+        TicketConstraint[]? changed = null;
+        for (var i = 0; i < all.Count; i++)
+            if (PolicyOf(all[i], situation) is var policy && policy != all[i].LossPolicy)
+                (changed ??= [.. all])[i] = all[i] with { LossPolicy = policy };
+        return changed ?? all;
+    }
+
+    /// <summary>Nothing starts and nothing stops for a ticket whose state is not known.</summary>
+    private static string PolicyOf(TicketConstraint ticket, in Situation situation)
+    {
+        if (!situation.AreTicketsKnown || situation.PendingTickets.Contains(ticket.Ticket)) return Freeze;
+        return ticket.LossPolicy == Freeze && HasOnlyFailedProbes(ticket, situation) ? Stop : ticket.LossPolicy;
+    }
+
+    /// <summary>
+    /// A freeze keeps what was seen running. A failed probe would else hold its node against other resources until an
+    /// operator acts (a-failed-probe-of-a-frozen-resource-blocks-no-other). Such a failure has no fail count.
+    /// </summary>
+    private static bool HasOnlyFailedProbes(TicketConstraint ticket, in Situation situation)
+    {
+        var (cluster, hasFailed) = (situation.Configuration, false);
+        if (cluster.FindGroupWith(ticket.Resource) is not (>= 0 and var group) || !situation.Away.IsEmpty) return false;
+        foreach (var member in cluster.Groups[group].Members)
+        foreach (var node in situation.Members)
+        {
+            var status = situation.Table[node, member.Index];
+            if (status.State == ResourceState.Stopped) continue;
+            if (status is not { State: ResourceState.Failed or ResourceState.Stopping, FailCount: 0 }) return false;
+            hasFailed = true;
+        }
+
+        return hasFailed;
+    }
+}
