@@ -20,6 +20,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
         matter.Open.RemoveAll(given => given.IsOver);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
+        if (OperatorActionKind.Of(action).Change is not null) facts.Lost.OnGiven(about);
         var until = lifetime == default ? 0 : world.Nodes[node.Index].Date + (long)Math.Ceiling(lifetime.TotalSeconds);
         var order = new Order(new OperatorCommand(action, node, subject) { Until = until }, matter);
         foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))

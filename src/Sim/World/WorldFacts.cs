@@ -12,6 +12,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 
+    public LostCommands Lost { get; } = new(world);
+
     public ClusterConfiguration Cluster => world.Configuration;
 
     public long Now => world.Simulation.Now;
@@ -106,7 +108,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool IsStandby(NodeId node) => Wishes.IsStandby(node);
 
-    public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node);
+    public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node) || Lost.KeepEmpty(node);
 
     public ResourceTruth Resource(int resource) => world.Truth.Resource(resource);
 
@@ -143,9 +145,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
 
-    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
+    public bool MayBeBanned(int resource, NodeId node) =>
+        Wishes.MayBeBanned(resource, node) || Lost.KeepBan(resource, node);
 
-    public bool IsWanted(int group) => Wishes.IsWanted(group);
+    public bool IsWanted(int group) => Wishes.IsWanted(group) && !Lost.KeepDown(group);
 
     /// <summary>
     /// While an agent lies, no node can know better: a resource that is said to run is not started. A node counts
@@ -170,7 +173,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
 
-    public bool IsWantedInDoubt(int group) => Wishes.IsWantedInDoubt(group);
+    public bool IsWantedInDoubt(int group) => Wishes.IsWantedInDoubt(group) || Wishes.IsWanted(group) != IsWanted(group);
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 

@@ -1,0 +1,44 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The decisions that count again, because the command that took them back is lost with all disks that had it. L1 has
+/// them in doubt only if such a loss came after the last command on the matter, and a coordinator does hold them.
+/// </summary>
+internal sealed class LostCommands(World world)
+{
+    private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossesBefore = [];
+
+    /// <summary>The recoveries, restores and new disks so far.</summary>
+    private int Losses => world.Exemptions.Quorums.Revivals + world.Nodes.Sum(node => node.Disk.Number);
+
+    private bool MayHaveLostCommits => world.Truth.MayHaveLostState
+        || world.Exemptions.Quorums is { IsRevived: true } or { HasUnnoticedRollback: true };
+
+    public void OnGiven((OperatorAction Kind, int Subject) matter) => _lossesBefore[matter] = Losses;
+
+    public bool KeepDown(int group) =>
+        IsBack(OperatorAction.Disable, default, group, state => WordOn(group, state).IsWanted == false)
+        || IsBack(OperatorAction.Unmanage, default, group, state => WordOn(group, state).IsManaged == false);
+
+    public bool KeepEmpty(NodeId node) =>
+        IsBack(OperatorAction.Standby, node, 0, state => state.Standby.Contains(node))
+        || IsBack(OperatorAction.Maintenance, node, 0, state => state.Maintenance.Contains(node))
+        || IsBack(OperatorAction.Lock, node, 0, state => state.Locked.Contains(node));
+
+    public bool KeepBan(int resource, NodeId node)
+    {
+        var group = world.Configuration.FindGroupWith(world.Configuration.Resources[resource].Id);
+        return IsBack(OperatorAction.Ban, node, group, state => WordOn(group, state).Banned.Contains(node));
+    }
+
+    private GroupOverride WordOn(int group, OperatorState state) => state.WordOn(world.Configuration.Groups[group].Id);
+
+    private bool IsBack(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> isIn) =>
+        _lossesBefore.TryGetValue(OperatorWishes.MatterOf(action, node, group), out var before)
+        && before < Losses && MayHaveLostCommits
+        && world.Nodes.Any(each => each.Stack?.Of<IManager>() is { IsCoordinator: true } head && isIn(head.Decisions));
+}
