@@ -240,7 +240,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
         attempt.IsExecuting = true;
-        attempt.CutsPower = level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
+        attempt.CutsPower =
+            level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
             view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, attempt.Reason);
