@@ -52,10 +52,10 @@ public sealed class EverythingTests
         AssertNone(NeverDrawn.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));
     }
 
-    /// <summary>'wait' and 'stop' do nothing to a cluster.</summary>
+    /// <summary>'wait' and 'stop' do nothing to a cluster, and 'fault-budget' only leads other verbs.</summary>
     [Fact]
     public void Every_verb_is_drawn() => AssertNone(
-        Swarm.Testbed.Verbs.Kinds.Select(kind => kind.Name).Except(["wait", "stop"]).Except(
+        Swarm.Testbed.Verbs.Kinds.Select(kind => kind.Name).Except(["wait", "stop", "fault-budget"]).Except(
             from run in Runs
             from step in run.Steps
             from verb in step.Verb.Parts(run.Cluster).Append(step.Verb)

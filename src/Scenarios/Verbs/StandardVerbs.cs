@@ -43,6 +43,7 @@ public static class StandardVerbs
         Rolling.Word,
         Wait.Word,
         Chaos.Word,
+        FaultBudget.Word,
         Stop.Word,
         Attribute.Word,
         Reconfigure.Word,

@@ -48,6 +48,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, config: {cleanup: vip}}
         - {after: 1s, for: 9s, chaos: {mean-gap: 2s, mix: {kill: 3, pause: 1}, then: heal-core}}
         - {after: 1s, for: 9s, chaos: {}}
+        - {after: 1s, fault-budget: {faults: 2, mix: [crash, disable], transitions: [commit], calm: 2s}}
         - {after: 1s, standby: alice}
         - {after: 1s, unstandby: any}
         - {after: 1s, maintenance: [alice, bob], for: 9s}

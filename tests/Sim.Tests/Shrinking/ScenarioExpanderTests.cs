@@ -181,7 +181,10 @@ public sealed class ScenarioExpanderTests
             type => type.IsSubclassOf(typeof(Verb)) && !type.IsAbstract);
         // No standard component has a command for scenarios; the sample component of the tests has one.
         Type[] done =
-            [.. run.Deeds.Select(deed => deed.Verb.GetType()), typeof(Rolling), typeof(Chaos), typeof(GiveCommand)];
+        [
+            .. run.Deeds.Select(deed => deed.Verb.GetType()), typeof(Rolling), typeof(Chaos), typeof(FaultBudget),
+            typeof(GiveCommand),
+        ];
         Assert.Empty(verbs.Except(done).Select(type => type.Name));
         Assert.Equal(run.Deeds.OrderBy(deed => deed.At), run.Deeds);
         Assert.False(run.DeedsAreCut);

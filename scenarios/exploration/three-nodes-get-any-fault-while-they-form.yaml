@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: three-nodes-get-any-fault-while-they-form
+summary: Three nodes get one crash, partition or new disk, at any step of their first view. A depth-first search can try them all.
+seeds: 1..50
+limit: 15m
+
+cluster:
+  nodes: [n1, n2, n3]
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
+
+steps:
+  - {at: 0s, id: faults, fault-budget: {faults: 1, mix: [crash, partition, replaced-disk]}}
+
+expect:
+  never:
+    - {id: twice, that: "active(app) > 1"}
+  eventually:
+    - {id: repaired, that: "done(faults) and running(app)", within: 15m}
+  sometimes:
+    - {id: moves, that: "owner(app) == n2"}

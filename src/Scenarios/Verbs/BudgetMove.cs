@@ -1,0 +1,133 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A kind of fault or repair in a <see cref="FaultBudget"/>.</summary>
+/// <param name="Targets">The sets of nodes that it can hit now.</param>
+/// <param name="Make">An ordinary verb, so that the move is told, judged and shrunk like a written step.</param>
+internal sealed record BudgetMove(
+    string Name,
+    string Meaning,
+    Func<IStage, IEnumerable<NodeSet>> Targets,
+    Func<ClusterConfiguration, NodeSet, Verb> Make)
+{
+    /// <summary>Of more nodes than these, a move hits one or all: their subsets are too many for a search.</summary>
+    private const int MaxForSubsets = 4;
+
+    private static readonly SpanDistribution Briefly = SpanDistribution.Fixed(TimeSpan.FromMilliseconds(500));
+
+    public static BudgetMove Disable { get; } = new(
+        "disable", "An operator disables the first resource, while a node has quorum.",
+        stage => Once(stage, !Members(stage, stage.Facts.Quorate).IsEmpty),
+        (cluster, _) => new Config(ConfigChange.Disable, Managed(cluster).FirstOrDefault()))
+    {
+        Lacks = cluster => Managed(cluster).Any() ? null : "no resource that is enabled and managed",
+    };
+
+    public static BudgetMove Recovery { get; } = new(
+        "recover", "An operator recovers a partition without quorum, if all absent members are off.",
+        stage => Each(Members(stage, node => CanRecover(stage, node))),
+        (_, nodes) => new Recover(NodeSelector.Of(nodes)))
+    {
+        Lacks = Peers,
+    };
+
+    public static BudgetMove Rollback { get; } = Disk(
+        "rolled-back-disk", "Disks go back to their state at the start of the step.", DiskFaultKind.RolledBack);
+
+    public static BudgetMove Split { get; } = new(
+        "partition", "The network splits in two, until it is repaired.",
+        stage => Subsets(stage.Cluster.MemberNodes - stage.Cluster.MemberNodes.Lowest),
+        (cluster, nodes) => new Partition(PartitionShape.Groups, [cluster.AllNodes - nodes, nodes]))
+    {
+        Lacks = Peers,
+    };
+
+    public static IReadOnlyList<BudgetMove> Faults { get; } =
+    [
+        new("crash", "Machines lose their power, until they are switched on.",
+            stage => Subsets(Members(stage, stage.Facts.HasPower)),
+            (_, nodes) => new Crash(NodeSelector.Of(nodes), null, true, null)),
+        new("kill", "Cluster processes are killed, and start again after 500 ms.",
+            stage => Subsets(Members(stage, stage.Facts.IsUp)),
+            (_, nodes) => new Kill(NodeSelector.Of(nodes), Briefly, KilledProcess.Daemon)),
+        new("pause", "A cluster process gets no packet and no timer for twice the calm time.",
+            stage => Each(Members(stage, stage.Acts.IsWell)),
+            (_, nodes) => new Pause(NodeSelector.Of(nodes))) { EndsByItself = true },
+        Split,
+        new("clock-jump", "The wall clock of a node is set back by two hours.",
+            stage => Each(Members(stage, stage.Facts.IsUp)),
+            (_, nodes) => new ClockJump(NodeSelector.Of(nodes), TimeSpan.FromHours(-2))),
+        Disk("replaced-disk", "Nodes start again on empty disks.", DiskFaultKind.Replaced),
+        Disk("reinstalled-disk", "The same, and the files with the cluster's id are gone.", DiskFaultKind.Reinstalled),
+        Rollback,
+        Recovery,
+        Disable,
+        Witness("witness-down", "The witness is down for twice the calm time.", WitnessFaultKind.Down),
+        Witness("witness-cut", "Nodes do not reach the witness for twice the calm time.", WitnessFaultKind.Cut),
+        Witness("witness-wipe", "The witness loses its store.", WitnessFaultKind.Wipe),
+    ];
+
+    public static BudgetMove SwitchOn { get; } = new(
+        "power-on", "Machines get power.",
+        stage => Subsets(Members(stage, node => !stage.Facts.HasPower(node))),
+        (_, nodes) => new PowerOn(NodeSelector.Of(nodes)));
+
+    public static BudgetMove Rejoin { get; } =
+        new("heal", "The partition ends.", stage => Once(stage, true), (_, _) => new Heal(NodeSelector.All));
+
+    /// <summary>What the cluster has that rules it out, in words; null if it can happen there.</summary>
+    public Func<ClusterConfiguration, string?> Lacks { get; private init; } = _ => null;
+
+    /// <summary>It is undone after twice the calm time, so the next move comes while it lasts.</summary>
+    public bool EndsByItself { get; private init; }
+
+    private static BudgetMove Disk(string name, string meaning, DiskFaultKind how) => new(
+        name, meaning, stage => Subsets(stage.Cluster.MemberNodes),
+        (_, nodes) => new DiskFault(NodeSelector.Of(nodes), how, Briefly));
+
+    private static BudgetMove Witness(string name, string meaning, WitnessFaultKind how) => new(
+        name, meaning,
+        stage => how == WitnessFaultKind.Cut ? Subsets(stage.Cluster.MemberNodes) : Once(stage, true),
+        (_, nodes) => new FailWitness(new WitnessFault(how, ""))
+        {
+            From = how == WitnessFaultKind.Cut ? NodeSelector.Of(nodes) : NodeSelector.All,
+        })
+    {
+        Lacks = cluster => cluster.Quorum.Witness is null ? "no arbiter and no quorum disk" : null,
+        EndsByItself = how != WitnessFaultKind.Wipe,
+    };
+
+    /// <summary>The members of a view would all do the same, so only its coordinator is asked.</summary>
+    private static bool CanRecover(IStage stage, NodeId node) =>
+        stage.Facts.ViewOf(node) is { } view && view.Coordinator == node && !stage.Facts.Quorate(node)
+        && stage.Cluster.MemberNodes - view.Nodes is { IsEmpty: false } absent
+        && absent.Those(stage.Facts.HasPower).IsEmpty;
+
+    private static string? Peers(ClusterConfiguration cluster) =>
+        cluster.MemberNodes.Count > 1 ? null : "one node only";
+
+    private static IEnumerable<int> Managed(ClusterConfiguration cluster) =>
+        from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index;
+
+    private static NodeSet Members(IStage stage, Predicate<NodeId> matters) =>
+        stage.Cluster.MemberNodes.Those(matters);
+
+    private static NodeSet[] Once(IStage stage, bool isPossible) => isPossible ? [stage.Cluster.MemberNodes] : [];
+
+    private static List<NodeSet> Each(NodeSet nodes)
+    {
+        var each = new List<NodeSet>();
+        foreach (var node in nodes) each.Add(NodeSet.Of(node));
+        return each;
+    }
+
+    private static List<NodeSet> Subsets(NodeSet nodes)
+    {
+        if (nodes.Count > MaxForSubsets) return [.. Each(nodes), nodes];
+        List<NodeSet> subsets = [];
+        foreach (var node in nodes) subsets = [.. subsets, NodeSet.Of(node), .. subsets.Select(each => each + node)];
+        return subsets;
+    }
+}

@@ -1,0 +1,117 @@
+using System.Runtime.CompilerServices;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+// It recognises the streams of a budget.
+[assembly: InternalsVisibleTo("Ocf.Sim.Coyote")]
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// A few faults, of which the scenario says neither the order nor the targets nor the moments. A <see cref="Chaos"/>
+/// draws times from a continuum; here every choice is among a handful, so that a search can steer or enumerate them.
+/// </summary>
+/// <param name="At">A fault may follow each of these, and follows at the latest when the cluster is calm.</param>
+/// <param name="Calm">The cluster is calm after so long without a transition, a fault or a boot.</param>
+internal sealed record FaultBudget(
+    int Faults, IReadOnlyList<BudgetMove> Mix, IReadOnlyList<Transition> At, TimeSpan Calm) : Verb
+{
+    /// <summary>The stream that says at each transition whether a move follows: its highest choice means yes.</summary>
+    public const string MomentDomain = "budget-moment";
+
+    /// <summary>The stream that picks the kind of each move, and then its nodes.</summary>
+    public const string MoveDomain = "budget-move";
+
+    private const int MaxFaults = 100;
+
+    private static readonly TimeSpan UsualCalm = TimeSpan.FromSeconds(5);
+
+    private static readonly Transition[] UsualTransitions = [Transition.Vote, Transition.View, Transition.Fencing];
+
+    internal static VerbKind Word { get; } = new(
+        "fault-budget", VerbFamily.Course,
+        $$$"""
+        description: >-
+          A number of faults, whose kinds, nodes and moments the seed or a search chooses. Each comes at a transition of
+          the cluster, or when the cluster is calm. So do repairs, which are free. In the end everything is repaired.
+        type: object
+        required: [faults, mix]
+        additionalProperties: false
+        properties:
+          faults: {type: integer, minimum: 1, maximum: {{{MaxFaults}}}, description: How many faults a run has.}
+          mix:
+            description: The kinds of fault to choose from.
+            type: array
+            minItems: 1
+            items:
+              enum: [{{{string.Join(", ", BudgetMove.Faults.Select(each => each.Name))}}}]
+              enumDescriptions: [{{{string.Join(", ", BudgetMove.Faults.Select(each => $"\"{each.Meaning}\""))}}}]
+          transitions:
+            description: >-
+              The transitions at which a fault may come. The default is vote, view and fencing. With an empty list, and
+              on real nodes, faults come only when the cluster is calm.
+            type: array
+            items: {enum: [{{{string.Join(", ", Transition.All.Select(NameOf))}}}]}
+          calm:
+            $ref: "#/definitions/duration"
+            description: The cluster is calm after this time without such a transition, a fault or a boot.
+            default: 5s
+        examples:
+          - {faults: 3, mix: [crash, partition, replaced-disk]}
+        """,
+        Read)
+    {
+        Role = VerbRole.Course,
+        HoldsUp = true,
+    };
+
+    public override VerbKind Kind => Word;
+
+    internal override IReadOnlyList<Act> Needs => [Act.CutLinks, Act.SwitchPower, Act.KillProcess];
+
+    internal override IEnumerable<Verb> Parts(ClusterConfiguration cluster) =>
+        [this, .. Mix.Select(kind => kind.Make(cluster, NodeSet.Of(cluster.MemberNodes.Lowest)))];
+
+    internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
+        .Add("faults", $"{Faults}")
+        .Add("mix", MappingBuilder.Words(Mix.Select(kind => kind.Name)))
+        .Add("transitions", At.SequenceEqual(UsualTransitions) ? null : MappingBuilder.Words(At.Select(NameOf)))
+        .AddTime("calm", Calm, UsualCalm)
+        .Mapping;
+
+    internal override void Run(StepRun run, Action done) => new FaultBudgetRun(run, this, done).Begin();
+
+    private static string NameOf(Transition transition) => transition.Name["at_".Length..];
+
+    private static FaultBudget? Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.InRolling)
+            reading.Error(value.Place, Codes.Contradiction, "'fault-budget' cannot stand inside 'rolling'");
+        if (reading.Mapping(value) is not { } budget) return null;
+        var faults = reading.Values.Number(budget.Require("faults"), "'faults'", 1, 1, MaxFaults);
+        var mixNode = budget.Require("mix");
+        var mix = ReadWords(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
+        var at = budget.Take("transitions") is { } given
+            ? ReadWords(reading, given, "'transitions'", Transition.All, NameOf)
+            : UsualTransitions;
+        var calm = reading.Values.Time(budget.Take("calm"), "'calm'", UsualCalm);
+        budget.Finish();
+        if (mixNode is YamlSequence { Items.Count: 0 })
+            reading.Error(mixNode.Place, Codes.MissingKey, "'mix' is empty: name a kind of fault, such as crash");
+        foreach (var kind in mix)
+            if (kind.Lacks(reading.Cluster) is { } lack)
+                reading.Error(
+                    (mixNode ?? value).Place, Codes.Contradiction,
+                    $"'{kind.Name}' cannot happen here: the cluster has {lack}");
+        return new FaultBudget(faults, mix, at, calm);
+    }
+
+    private static T[] ReadWords<T>(
+        VerbReading reading, YamlNode? list, string where, IReadOnlyList<T> known, Func<T, string> nameOf)
+        where T : class
+    {
+        (string, T?)[] words = [.. known.Select(each => (nameOf(each), (T?)each))];
+        var read = reading.Values.List(list, where).Select(item => reading.Values.Word(item, where, null, words));
+        return [.. read.OfType<T>().Distinct()];
+    }
+}
