@@ -1,5 +1,6 @@
 using Ocf.Scenarios;
 using Ocf.Sim;
+using Ocf.Sim.Coyote;
 
 namespace Ocf.Testing;
 
@@ -18,8 +19,11 @@ public sealed class ClusterTest
     public ClusterTest(params IReadOnlyList<ITestbedPlugin> components) => _testbed = StandardTestbed.Testbed.With(
         [.. components.Select(component => component.Slice with { Component = component.Kind })]);
 
-    /// <summary>Where the smallest failing scenario is written; one file for each name.</summary>
+    /// <summary>Where the smallest failing scenario, or a trace, is written; one file for each name.</summary>
     public string FailureFolder { get; init; } = Path.Combine(AppContext.BaseDirectory, "failures");
+
+    /// <summary>How <see cref="Explore"/> searches: by default 100 runs of each seed, by Coyote's portfolio.</summary>
+    public CoyoteSearch Search { get; init; } = new(Reordering.DefaultSlot);
 
     /// <summary>Runs a scenario with all its seeds, on all processors.</summary>
     /// <param name="scenario">The text of the file: <c>docs/reference/scenarios.md</c> explains it.</param>
@@ -34,9 +38,36 @@ public sealed class ClusterTest
     /// <exception cref="IOException">The file cannot be read.</exception>
     public void RunFile(string path) => Run(ScenarioReader.Read(File.ReadAllBytes(path), path, _testbed));
 
+    /// <summary>
+    /// Has Coyote explore each seed of a scenario: the order of racing inputs, and the faults of a
+    /// <c>fault-budget</c>. Claims and invariants are judged as in <see cref="Run(string)"/>, and limits are not.
+    /// </summary>
+    /// <exception cref="ScenarioException">The scenario cannot be read.</exception>
+    /// <exception cref="ClusterTestException">
+    /// Something fails or is undecided. The message has the causes, and names a trace for <see cref="Replay"/>.
+    /// </exception>
+    public ExplorationResult Explore(string scenario) =>
+        new ClusterExploration(Checked(ScenarioReader.Read(scenario, "the scenario", _testbed)), Search, FailureFolder)
+            .Run();
+
+    /// <summary>Makes the run of a trace again, on the calling thread and without Coyote.</summary>
+    /// <exception cref="ClusterTestException">The run fails again.</exception>
+    /// <exception cref="DivergedException">The code has changed, so that this run no longer exists.</exception>
+    /// <exception cref="TraceFault">The file is no trace, or is damaged.</exception>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public void Replay(string path)
+    {
+        var trace = TraceReader.Read(File.ReadAllBytes(path));
+        var scenario = Checked(ScenarioReader.Read(trace.Text, trace.FileName, _testbed));
+        if (trace.Replay(scenario).Verdict != Verdict.Held) throw TraceText.Of(scenario, trace, path);
+    }
+
+    private static Scenario Checked(ReadResult<Scenario> read) =>
+        read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
+
     private void Run(ReadResult<Scenario> read)
     {
-        if (read.Value is not { } scenario) throw new ScenarioException(string.Join('\n', read.Diagnostics));
+        var scenario = Checked(read);
         // One failing run is enough to say what is wrong.
         var hasFailed = false;
         var sweep = SeedSweep.Run(
@@ -46,6 +77,18 @@ public sealed class ClusterTest
             take: run => hasFailed |= run.Bug != "" || run.Verdict == Verdict.Failed);
         if (sweep.Verdict != Verdict.Held) throw FailureText.Of(scenario, sweep, FailureFolder);
     }
+}
+
+/// <summary>What an exploration has covered without a failure.</summary>
+public sealed class ExplorationResult
+{
+    internal ExplorationResult(long runs, bool isExhausted) => (Runs, IsExhausted) = (runs, isExhausted);
+
+    /// <summary>Of all seeds together.</summary>
+    public long Runs { get; }
+
+    /// <summary>A depth-first search has tried every schedule in its bounds, for each seed.</summary>
+    public bool IsExhausted { get; }
 }
 
 /// <summary>A scenario that cannot be read.</summary>

@@ -1,3 +1,8 @@
+using System.Runtime.CompilerServices;
+
+// It tells routine inputs from others.
+[assembly: InternalsVisibleTo("Ocf.Sim.Coyote")]
+
 namespace Ocf.Sim;
 
 /// <summary>
@@ -17,4 +22,8 @@ public interface IDeliveryOrder
 /// <summary>An input of a node that may be next.</summary>
 /// <param name="Id">Its number in the run; it keeps it while it waits.</param>
 /// <param name="Lane">What it comes from: one number for each link, and for each kind of a node's own inputs.</param>
-public readonly record struct DueInput(long Id, int Node, int Lane);
+public readonly record struct DueInput(long Id, int Node, int Lane)
+{
+    /// <summary>A timer or a heartbeat: these come all the time, also in a cluster in which nothing happens.</summary>
+    internal bool IsRoutine { get; init; }
+}

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Sim;
 
@@ -84,6 +85,10 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
     {
         var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
         var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
-        return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from);
+        return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from)
+        {
+            IsRoutine = occurrence.Code == NodeInput.Alarm
+                || occurrence.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,
+        };
     }
 }

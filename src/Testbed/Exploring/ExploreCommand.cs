@@ -39,10 +39,11 @@ internal static class ExploreCommand
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
             var folder = parsed.GetValue(results);
             var campaign = new Campaign(
-                search(parsed), parsed.GetValue(shard) ?? Shard.Whole, parsed.GetValue(jobs), folder is not null);
+                search(parsed).Within(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
+                parsed.GetValue(jobs), folder is not null);
             var enough = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
             var usual = parsed.GetValue(runs) ?? (enough is null ? UsualRuns : MostSeeds);
-            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(usual);
+            var asked = parsed.GetValue(seed) ?? parsed.GetValue(seeds) ?? First(campaign.Search.SeedsFor(usual));
             var report = Run(campaign, scenarios, asked, enough, terminal, stop);
             if (folder is not null)
             {
@@ -100,7 +101,8 @@ internal static class ExploreCommand
     }
 
     private static Option<int?> Runs() => NumberOption.Optional(
-        "--runs", "N", $"Take the seeds 1..N of each scenario (default: {UsualRuns})", most: MostSeeds);
+        "--runs", "N", $"Take the seeds 1..N of each scenario; coyote: seeds for N runs (default: {UsualRuns})",
+        most: MostSeeds);
 
     private static void RefuseTwo(Command command, params Option[] options) => command.Validators.Add(result =>
     {

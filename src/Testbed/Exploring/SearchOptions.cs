@@ -15,24 +15,59 @@ internal sealed record SearchOptions(
     private const string Coyote = "coyote";
 
     private const int MostOrders = 10_000_000;
+    private const int UsualIterations = 100;
 
     private static readonly TimeSpan UsualSpan = TimeSpan.FromMilliseconds(20);
+
+    private static readonly (string Word, CoyoteScheduler Value)[] Schedulers =
+    [
+        ("portfolio", CoyoteScheduler.Portfolio), ("random", CoyoteScheduler.Random),
+        ("probabilistic", CoyoteScheduler.Probabilistic), ("prioritization", CoyoteScheduler.Prioritization),
+        ("delay-bounding", CoyoteScheduler.DelayBounding), ("dfs", CoyoteScheduler.DepthFirst),
+    ];
 
     /// <summary>What a command line without these options means.</summary>
     public static SearchOptions Usual => Read("");
 
+    public CoyoteScheduler Scheduler { get; init; }
+
+    /// <summary>The most runs that Coyote makes of a seed; null for its default.</summary>
+    public int? Iterations { get; init; }
+
     /// <summary>The seed alone decides.</summary>
     public bool IsRandom => Strategy == Random;
+
+    private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
+
+    private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : UsualIterations);
+
+    private string Stretch => $"--from {TimeText.Write(From)} --span {TimeText.Write(Span)}";
+
+    private string SchedulerWords => Scheduler == CoyoteScheduler.Portfolio
+        ? ""
+        : $" --scheduler {Array.Find(Schedulers, each => each.Value == Scheduler).Word}" + Scheduler switch
+        {
+            CoyoteScheduler.Random => "",
+            CoyoteScheduler.DepthFirst => $" {Stretch} --orders {Orders}",
+            _ => $" --depth {Depth}",
+        };
 
     /// <summary>The options that are needed to make the same runs again, as a user would type them.</summary>
     public override string ToString() => Strategy switch
     {
         Random => "--strategy random",
         Priorities => $"--strategy pct --slot {TimeText.Write(Slot)} --depth {Depth}",
-        DepthFirst => $"--strategy dfs --slot {TimeText.Write(Slot)} --from {TimeText.Write(From)} " +
-            $"--span {TimeText.Write(Span)} --orders {Orders}",
-        _ => $"--strategy coyote --slot {TimeText.Write(Slot)}",
+        DepthFirst => $"--strategy dfs --slot {TimeText.Write(Slot)} {Stretch} --orders {Orders}",
+        _ => $"--strategy coyote --slot {TimeText.Write(Slot)}{SchedulerWords}"
+            + (Iterations is { } most ? $" --iterations {most}" : ""),
     };
+
+    /// <summary>The same search, but that Coyote makes no more runs of a seed than were asked for in all.</summary>
+    public SearchOptions Within(int? runs) =>
+        Strategy == Coyote && !IsExhaustive && runs < RunsPerSeed ? this with { Iterations = runs } : this;
+
+    /// <summary>How many seeds it takes for so many runs. A depth-first search takes one for each.</summary>
+    public int SeedsFor(int runs) => Strategy == Coyote && !IsExhaustive ? (runs - 1) / RunsPerSeed + 1 : runs;
 
     public string Repeat(string file, ulong seed) => IsRandom
         ? new CommandText("sim run", file).RepeatSeed(seed)
@@ -43,7 +78,11 @@ internal sealed record SearchOptions(
         Random => new RandomSearch(),
         Priorities => new PrioritySearch(scenario, Slot, Depth),
         DepthFirst => new DepthFirstSearch(Slot, From, Span, Orders),
-        _ => new CoyoteSearch(Slot),
+        _ => new CoyoteSearch(Slot)
+        {
+            Scheduler = Scheduler, Iterations = RunsPerSeed, Depth = Depth,
+            From = IsExhaustive ? From : TimeSpan.Zero, Span = IsExhaustive ? Span : null,
+        },
     };
 
     /// <summary>As a trace has them.</summary>
@@ -63,23 +102,46 @@ internal sealed record SearchOptions(
         var strategy = new Option<string>("--strategy")
         {
             Description = "random: all from the seed; pct: links with priorities; dfs: every order of a " +
-                "stretch; coyote: Microsoft Coyote decides the order",
+                "stretch; coyote: Microsoft Coyote schedules inputs and the faults of a fault-budget",
             HelpName = "random|pct|dfs|coyote",
             DefaultValueFactory = _ => Random,
         };
         strategy.AcceptOnlyFromAmong(Random, Priorities, DepthFirst, Coyote);
         var slot = Time("--slot", "What a node gets within so long comes in any order, not for random (default: 5ms)");
         var depth = NumberOption.Create(
-            "--depth", "N", "pct: how many inputs must come in one certain order", 3, most: 100);
+            "--depth", "N", "pct: how many inputs must come in one certain order; coyote: the scheduler's bound", 3,
+            most: 100);
         var from = Time("--from", "dfs: try orders from this virtual time on (default: the start)");
         var span = Time("--span", "dfs: try the orders of so much virtual time (default: 20ms)");
         var orders = NumberOption.Create(
             "--orders", "N", "dfs: orders tried for a seed at most", 10_000, most: MostOrders);
-        foreach (var option in new Option[] { strategy, slot, depth, from, span, orders }) command.Options.Add(option);
+        var scheduler = new Option<string>("--scheduler")
+        {
+            Description = "coyote: random, probabilistic, prioritization, delay-bounding, portfolio (these four in "
+                + "turn), or dfs (every schedule, with the options of dfs)",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => Schedulers[0].Word,
+        };
+        scheduler.AcceptOnlyFromAmong([.. Schedulers.Select(each => each.Word)]);
+        var iterations = NumberOption.Optional(
+            "--iterations", "N", $"coyote: runs of a seed at most (default: {UsualIterations})", most: MostOrders);
+        foreach (var option in new Option[] { strategy, slot, depth, from, span, orders, scheduler, iterations })
+            command.Options.Add(option);
+        command.Validators.Add(result =>
+        {
+            Option[] ofCoyote = [scheduler, iterations];
+            var given = Array.Find(ofCoyote, each => result.GetResult(each) is { Implicit: false });
+            if (given is not null && result.GetResult(strategy)?.Tokens is not [{ Value: Coyote }])
+                result.AddError($"{given.Name} needs --strategy coyote");
+        });
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,
             parsed.GetValue(depth), parsed.GetValue(from) ?? TimeSpan.Zero, parsed.GetValue(span) ?? UsualSpan,
-            parsed.GetValue(orders));
+            parsed.GetValue(orders))
+        {
+            Scheduler = Array.Find(Schedulers, each => each.Word == parsed.GetValue(scheduler)).Value,
+            Iterations = parsed.GetValue(iterations),
+        };
     }
 
     private static Option<TimeSpan?> Time(string name, string description) => new(name)

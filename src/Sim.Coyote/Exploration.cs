@@ -1,0 +1,101 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+using Microsoft.Coyote.Logging;
+using Microsoft.Coyote.Runtime;
+using Microsoft.Coyote.SystematicTesting;
+using Ocf.Scenarios;
+using Settings = Microsoft.Coyote.Configuration;
+
+namespace Ocf.Sim.Coyote;
+
+/// <summary>One engine of Coyote, from its first iteration to its last.</summary>
+/// <param name="iterate">Makes one run, on the root operation of an iteration.</param>
+internal sealed class Exploration(CoyoteSearch search, ulong seed, Func<Operations, RunResult> iterate)
+{
+    /// <summary>Runs end by themselves, in virtual time, so Coyote's limits in steps must never be reached.</summary>
+    private const uint MaxSteps = 1_000_000_000;
+
+    /// <summary>Coyote takes a second without a scheduling point for a hang, which a busy machine causes.</summary>
+    private const uint HangTimeoutMs = 24 * 60 * 60 * 1000;
+
+    private int _begun;
+    private int _ended;
+    private bool _isStopped;
+    private bool _hasFailed;
+    private ExceptionDispatchInfo? _fault;
+
+    /// <returns>True if no schedule is left, and none has failed.</returns>
+    public bool Run()
+    {
+        using var engine = TestingEngine.Create(Configure(), (Action)Iterate);
+        engine.SetLogger(new TextWriterLogger(TextWriter.Null, VerbosityLevel.None));
+        // Stop() would return while the iteration still runs. The engine takes this exception for a request to end.
+        engine.RegisterEndIterationCallBack(_ =>
+        {
+            if (_isStopped) throw new TaskCanceledException();
+        });
+        engine.Run();
+        _fault?.Throw();
+        var bug = engine.TestReport.BugReports.FirstOrDefault();
+        if (_begun != _ended || (Monitors.AreAvailable && _hasFailed != bug is not null))
+            throw new InvalidOperationException(
+                $"Coyote and the checkers disagree about run {_begun} of seed {seed}: {bug ?? "no monitor fails"}");
+        return !_isStopped && !_hasFailed;
+    }
+
+    private void Iterate()
+    {
+        // A depth-first search notices its end at the first scheduling point of one iteration more, and aborts that.
+        SchedulingPoint.Interleave();
+        if (_isStopped = _begun == search.Iterations) return;
+        _begun++;
+        Monitors.Begin();
+        RunResult run;
+        try
+        {
+            run = iterate(new Operations(search.Scheduler == CoyoteScheduler.DepthFirst));
+        }
+        catch (Exception fault) when (fault is not ThreadInterruptedException)
+        {
+            // The caller's own, such as a cancellation. Coyote would report it as a bug of the cluster.
+            (_fault, _isStopped) = (ExceptionDispatchInfo.Capture(fault), true);
+            return;
+        }
+
+        _ended++;
+        var failure = Failure.FirstOf(run);
+        _hasFailed = failure is not null;
+        _isStopped = _hasFailed && !Monitors.AreAvailable;
+        Monitors.End(failure);
+    }
+
+    private Settings Configure()
+    {
+        var settings = Settings.Create()
+            .WithTelemetryEnabled(false)
+            .WithVerbosityEnabled(VerbosityLevel.None)
+            .WithTraceAnalysisEnabled(false)
+            // Coyote adds one for each iteration, so neighbouring seeds would share most of their schedules.
+            .WithRandomGeneratorSeed((uint)(StableHash.Mix(seed, 0) >> 34))
+            .WithTestingIterations(uint.MaxValue)
+            .WithMaxSchedulingSteps(MaxSteps, MaxSteps)
+            .WithDeadlockTimeout(HangTimeoutMs)
+            .WithPartiallyControlledConcurrencyAllowed(false)
+            .WithSystematicFuzzingFallbackEnabled(false);
+        var depth = (uint)search.Depth;
+        return search.Scheduler switch
+        {
+            CoyoteScheduler.Portfolio => settings,
+            CoyoteScheduler.Random => settings.WithRandomStrategy(),
+            CoyoteScheduler.Probabilistic => settings.WithProbabilisticStrategy(depth),
+            CoyoteScheduler.Prioritization => settings.WithPrioritizationStrategy(isFair: false, depth),
+            CoyoteScheduler.DelayBounding => settings.WithDelayBoundingStrategy(isFair: false, depth),
+            CoyoteScheduler.DepthFirst => WithDepthFirstStrategy(settings),
+            _ => throw new InvalidOperationException($"Coyote has no scheduler {search.Scheduler}"),
+        };
+    }
+
+    /// <summary>Coyote 1.7.11 has this strategy, but no public way to choose it.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "WithDFSStrategy")]
+    private static extern Settings WithDepthFirstStrategy(Settings settings);
+}

@@ -1,0 +1,33 @@
+namespace Ocf.Sim.Coyote;
+
+/// <summary>
+/// Has Coyote order the inputs that race: those of one node, in one slot, from several lanes. Inputs of different
+/// nodes commute (<see cref="Reordering"/>), so they are not offered. Nor are timers and heartbeats among themselves:
+/// an idle cluster has thousands, and a scheduler would spend its few changes of priority on them.
+/// </summary>
+/// <param name="from">Virtual time from which inputs race, in ticks.</param>
+/// <param name="until">Virtual time from which they come in the usual order again.</param>
+internal sealed class RacingOrder(Operations operations, long from, long until) : IDeliveryOrder
+{
+    private Queue<long> _scheduled = new();
+
+    public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
+    {
+        if (_scheduled.Count == 0 && now >= from && now < until && IsRace(due))
+            _scheduled = operations.Race([.. due.TakeWhile(input => input.Node == due[0].Node)]);
+        // A fault between two inputs may have taken the second away.
+        while (_scheduled.TryDequeue(out var id))
+            for (var i = 0; i < due.Count; i++)
+                if (due[i].Id == id)
+                    return i;
+        return 0;
+    }
+
+    private static bool IsRace(IReadOnlyList<DueInput> due)
+    {
+        var (hasRival, isRoutine) = (false, true);
+        for (var i = 0; i < due.Count && due[i].Node == due[0].Node; i++)
+            (hasRival, isRoutine) = (hasRival || due[i].Lane != due[0].Lane, isRoutine && due[i].IsRoutine);
+        return hasRival && !isRoutine;
+    }
+}
