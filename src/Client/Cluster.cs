@@ -59,7 +59,11 @@ public sealed class Cluster : ICluster
     /// <summary>Decodes the answers; null for those of all components.</summary>
     internal Ocf.Hosting.Codec? Codec { get; init; }
 
-    internal NodeConnector Node => field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec));
+    /// <summary>Opens each connection.</summary>
+    internal Dialer Dial { get; init; } = SocketTransport.ConnectAsync;
+
+    internal NodeConnector Node =>
+        field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
     internal ElectionLines ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(Node));
 

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using System.Text;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -13,9 +12,7 @@ internal sealed class Connection : IDisposable
     /// <summary>The kernel's limit for the address of a Unix socket.</summary>
     public const int MaxPathBytes = 107;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
-
-    private readonly NetworkStream _stream;
+    private readonly ITransport _transport;
     private readonly Codec _codec;
     private readonly string _path;
     private FreezeWatch? _watch;
@@ -26,8 +23,8 @@ internal sealed class Connection : IDisposable
     private int _begin;
     private int _end;
 
-    private Connection(Socket socket, string path, Codec codec) =>
-        (_stream, _path, _codec) = (new NetworkStream(socket, ownsSocket: true), path, codec);
+    private Connection(ITransport transport, string path, Codec codec) =>
+        (_transport, _path, _codec) = (transport, path, codec);
 
     /// <summary>This side has ended the connection, because the node answered nothing in time.</summary>
     public bool IsFrozen => _isFrozen;
@@ -46,61 +43,23 @@ internal sealed class Connection : IDisposable
         && ClientFrames.LengthOf(_bytes.AsSpan(_begin), _end - _begin - ClientFrames.HeaderLength) is not null;
 
     /// <summary>Nothing waits to be read, not even the end of the connection.</summary>
-    public bool IsQuiet => _begin == _end && !_stream.Socket.Poll(0, SelectMode.SelectRead);
+    public bool IsQuiet => _begin == _end && !_transport.Poll(0);
 
-    /// <summary>The node sees the end of the connection only when every process has closed it.</summary>
-    public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
+    /// <inheritdoc cref="ITransport.Descriptor"/>
+    public SafeSocketHandle? Descriptor => _transport.Descriptor;
 
-    /// <summary>The process id of the node; zero if it is in another process namespace.</summary>
-    public int ReadProcessId()
-    {
-        const int socketLevel = 1, peerCredentials = 17;
-        Span<byte> credentials = stackalloc byte[12];
-        _stream.Socket.GetRawSocketOption(socketLevel, peerCredentials, credentials);
-        return BitConverter.ToInt32(credentials);
-    }
+    /// <inheritdoc cref="ITransport.ReadProcessId"/>
+    public int ReadProcessId() => _transport.ReadProcessId();
+
+    /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
+    public static Task<Connection> OpenAsync(
+        string path, CancellationToken cancellation, Codec? codec = null, UnixDomainSocketEndPoint? from = null) =>
+        OpenAsync((to, stop) => SocketTransport.ConnectAsync(to, from, stop), path, cancellation, codec);
 
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
     public static async Task<Connection> OpenAsync(
-        string path, CancellationToken cancellation, Codec? codec = null, UnixDomainSocketEndPoint? from = null)
-    {
-        // A refusal, because callers retry while a node is unavailable.
-        if (Encoding.UTF8.GetByteCount(path) is 0 or > MaxPathBytes)
-            throw new RequestRefusedException(
-                $"'{path}': the path of a socket has 1 to {MaxPathBytes} bytes; name the node's, or a link to it");
-        while (true)
-        {
-            var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-            try
-            {
-                if (from is not null) socket.Bind(from);
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation).ConfigureAwait(false);
-                return new Connection(socket, path, codec ?? Composition.Codec);
-            }
-            catch (SocketException fault)
-            {
-                socket.Dispose();
-                if (fault.SocketErrorCode == SocketError.AccessDenied)
-                    throw new RequestRefusedException(
-                        $"{path}: this user may not; 'access' in the cluster file of the node says which groups may")
-                    {
-                        IsForbidden = true,
-                    };
-                if (fault.SocketErrorCode == SocketError.AddressNotAvailable)
-                    throw new NodeUnavailableException($"{path}: no node answers there: the socket does not exist");
-                // The node's queue of new connections is full: the kernel refuses at once, though the node is well.
-                if (fault.SocketErrorCode != SocketError.WouldBlock)
-                    throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");
-            }
-            catch (OperationCanceledException)
-            {
-                socket.Dispose();
-                throw;
-            }
-
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
-        }
-    }
+        Dialer dial, string path, CancellationToken cancellation, Codec? codec = null) =>
+        new(await dial(path, cancellation).ConfigureAwait(false), path, codec ?? Composition.Codec);
 
     public static string WhyFrozen(string path) =>
         $"{path}: the node has not answered in time; check whether its process is stopped or overloaded";
@@ -108,8 +67,8 @@ internal sealed class Connection : IDisposable
     /// <summary>To reads and writes a node that is frozen for so long is one that has died.</summary>
     public void EndWhenFrozen(NodeProbe probe, TimeSpan timeout) => _watch = new(probe, _path, timeout, OnFrozen);
 
-    /// <summary>Asks the kernel to take so many bytes of requests, so that the node need not wait for them.</summary>
-    public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
+    /// <inheritdoc cref="ITransport.MakeRoom"/>
+    public void MakeRoom(int bytes) => _transport.MakeRoom(bytes);
 
     /// <summary>Sends a request. If the connection has ended, the next read says so.</summary>
     /// <param name="request">Absent: the program wants no more answers to that call.</param>
@@ -120,7 +79,7 @@ internal sealed class Connection : IDisposable
         try
         {
             var frame = ClientFrames.Encode(new ClientAsk(call, request));
-            await _stream.WriteAsync(frame, cancellation).ConfigureAwait(false);
+            await _transport.WriteAsync(frame, cancellation).ConfigureAwait(false);
         }
         catch (IOException)
         {
@@ -133,7 +92,7 @@ internal sealed class Connection : IDisposable
     {
         try
         {
-            await _stream.Socket.SendAsync(frame).ConfigureAwait(false);
+            await _transport.WriteAsync(frame).ConfigureAwait(false);
         }
         catch (SocketException)
         {
@@ -184,12 +143,12 @@ internal sealed class Connection : IDisposable
     }
 
     /// <summary>Ends the connection as the death of the program would.</summary>
-    public void Break() => _stream.Socket.Shutdown(SocketShutdown.Both);
+    public void Break() => _transport.Break();
 
     public void Dispose()
     {
         _watch?.Dispose();
-        _stream.Dispose();
+        _transport.Dispose();
     }
 
     private void OnFrozen()
@@ -214,9 +173,8 @@ internal sealed class Connection : IDisposable
             var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
             _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
             (_bytes, _begin, _end) = (target, 0, _end - _begin);
-            while (ReadsInPlace && !_stream.Socket.Poll(Timeout.Infinite, SelectMode.SelectRead))
-                cancellation.ThrowIfCancellationRequested();
-            _end += await _stream.ReadAtLeastAsync(_bytes.AsMemory(_end), 1, true, cancellation).ConfigureAwait(false);
+            while (ReadsInPlace && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
+            _end += await _transport.ReadAsync(_bytes.AsMemory(_end), cancellation).ConfigureAwait(false);
         }
 
         _begin += length;

@@ -4,13 +4,13 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>Opens the connections of a <see cref="Cluster"/> by the timeouts of its options.</summary>
-internal sealed class NodeConnector(ClusterOptions options, Codec? codec)
+internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer dial)
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ShortestDefaultSession = TimeSpan.FromSeconds(3);
 
-    private readonly NodeProbe _probe = new();
+    private readonly NodeProbe _probe = new(dial);
     private readonly TimeSpan _sessionTimeout =
         options.SessionTimeout ?? Max(options.RequestTimeout, ShortestDefaultSession);
 
@@ -86,7 +86,7 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec)
         limit.CancelAfter(timeout);
         try
         {
-            var connection = await Connection.OpenAsync(path, limit.Token, codec).ConfigureAwait(false);
+            var connection = await Connection.OpenAsync(dial, path, limit.Token, codec).ConfigureAwait(false);
             connection.EndWhenFrozen(_probe, timeout);
             return connection;
         }

@@ -7,7 +7,7 @@ namespace Ocf.Client;
 /// Tells a frozen node from one that has nothing to send: the kernel accepts connections and requests for both. All
 /// connections of a <see cref="Cluster"/> share one probe.
 /// </summary>
-internal sealed class NodeProbe
+internal sealed class NodeProbe(Dialer dial)
 {
     private long _answers;
     private long _probes;
@@ -37,7 +37,7 @@ internal sealed class NodeProbe
         using var limit = new CancellationTokenSource(timeout);
         try
         {
-            using var connection = await Connection.OpenAsync(path, limit.Token).ConfigureAwait(false);
+            using var connection = await Connection.OpenAsync(dial, path, limit.Token).ConfigureAwait(false);
             // Every release refuses call zero at once, whatever its disk, its quorum and the rights of this user.
             await connection.AskAsync(new WatchMembership(), limit.Token, call: 0).ConfigureAwait(false);
             if (await connection.ReadAnyAsync(limit.Token).ConfigureAwait(false) is not null) OnAnswer();

@@ -1,0 +1,87 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace Ocf.Client;
+
+/// <summary>The Unix socket of the node on this machine.</summary>
+internal sealed class SocketTransport : ITransport
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    private readonly NetworkStream _stream;
+
+    private SocketTransport(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
+
+    public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
+
+    /// <inheritdoc cref="Dialer"/>
+    public static Task<ITransport> ConnectAsync(string path, CancellationToken cancellation) =>
+        ConnectAsync(path, null, cancellation);
+
+    /// <summary>The same from an address that the node can read.</summary>
+    public static async Task<ITransport> ConnectAsync(
+        string path, UnixDomainSocketEndPoint? from, CancellationToken cancellation)
+    {
+        // A refusal, because callers retry while a node is unavailable.
+        if (Encoding.UTF8.GetByteCount(path) is 0 or > Connection.MaxPathBytes)
+            throw new RequestRefusedException(
+                $"'{path}': the path of a socket has 1 to {Connection.MaxPathBytes} bytes; name the node's, or a link "
+                + "to it");
+        while (true)
+        {
+            var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+            try
+            {
+                if (from is not null) socket.Bind(from);
+                await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation).ConfigureAwait(false);
+                return new SocketTransport(socket);
+            }
+            catch (SocketException fault)
+            {
+                socket.Dispose();
+                if (fault.SocketErrorCode == SocketError.AccessDenied)
+                    throw new RequestRefusedException(
+                        $"{path}: this user may not; 'access' in the cluster file of the node says which groups may")
+                    {
+                        IsForbidden = true,
+                    };
+                if (fault.SocketErrorCode == SocketError.AddressNotAvailable)
+                    throw new NodeUnavailableException($"{path}: no node answers there: the socket does not exist");
+                // The node's queue of new connections is full: the kernel refuses at once, though the node is well.
+                if (fault.SocketErrorCode != SocketError.WouldBlock)
+                    throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");
+            }
+            catch (OperationCanceledException)
+            {
+                socket.Dispose();
+                throw;
+            }
+
+            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    public int ReadProcessId()
+    {
+        const int socketLevel = 1, peerCredentials = 17;
+        Span<byte> credentials = stackalloc byte[12];
+        _stream.Socket.GetRawSocketOption(socketLevel, peerCredentials, credentials);
+        return BitConverter.ToInt32(credentials);
+    }
+
+    public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
+
+    public bool Poll(int microseconds) => _stream.Socket.Poll(microseconds, SelectMode.SelectRead);
+
+    public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellation) =>
+        _stream.ReadAtLeastAsync(buffer, 1, throwOnEndOfStream: true, cancellation);
+
+    public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation) =>
+        _stream.WriteAsync(bytes, cancellation);
+
+    public Task WriteAsync(IList<ArraySegment<byte>> buffers) => _stream.Socket.SendAsync(buffers);
+
+    public void Break() => _stream.Socket.Shutdown(SocketShutdown.Both);
+
+    public void Dispose() => _stream.Dispose();
+}
