@@ -373,6 +373,12 @@ public sealed class Cluster : ICluster
             connection?.Dispose();
             return null;
         }
+        catch (OperationCanceledException)
+        {
+            // Its timer would keep it open, and probe the node, until the program ends.
+            connection?.Dispose();
+            throw;
+        }
     }
 
     /// <summary>Null if the node ended, or this program did not read for so long that answers were lost.</summary>

@@ -24,6 +24,7 @@ public sealed class Group : IGroup
     private readonly Action<Group, GroupEvent>? _handler;
     private readonly Task _working;
     private volatile RequestRefusedException? _refusal;
+    private bool _isDisposed;
 
     private Group(GroupPlace place, string name, GroupOptions? options, TimeSpan timeout)
     {
@@ -195,7 +196,7 @@ public sealed class Group : IGroup
     /// <summary>Leaves the group.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (_ending.IsCancellationRequested) return;
+        if (Interlocked.Exchange(ref _isDisposed, true)) return;
         await _ending.CancelAsync().ConfigureAwait(false);
         _sender.End();
         await _place.LeaveAsync(hasFailed: false).ConfigureAwait(false);

@@ -22,6 +22,7 @@ public sealed class LockHold : ILockHold
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
     private volatile LockTold _told = Nothing;
+    private Task? _released;
 
     internal LockHold(LockLine line, string name, LockOptions options) =>
         (Line, Name, _options, OnBlocking) = (line, name, options, options.OnBlocking);
@@ -147,12 +148,26 @@ public sealed class LockHold : ILockHold
     /// </summary>
     public async ValueTask DisposeAsync()
     {
-        if (_lost.IsCancellationRequested) return;
-        var stopping = _lost.CancelAsync();
-        await Line.EndAsync(Call).ConfigureAwait(false);
-        // The end of a call has no answer. This finds no lock, and is answered when the masters have the release.
-        var receipt = await Line.AskAsync(new ReleaseLock(Call, ReleaseScope.Alone)).ConfigureAwait(false);
-        await ((Task)receipt.First).WaitAsync(ReceiptTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var released = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (Interlocked.CompareExchange(ref _released, released.Task, null) is { } earlier)
+        {
+            // The first disposal stops a worker, whose own disposal must not end while the lock is still held.
+            await earlier.ConfigureAwait(false);
+            return;
+        }
+
+        var stopping = Task.CompletedTask;
+        try
+        {
+            if (_lost.IsCancellationRequested) return;
+            stopping = _lost.CancelAsync();
+            await EndAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            released.SetResult();
+        }
+
         await stopping.ConfigureAwait(false);
     }
 
@@ -179,6 +194,14 @@ public sealed class LockHold : ILockHold
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
+    }
+
+    private async Task EndAsync()
+    {
+        await Line.EndAsync(Call).ConfigureAwait(false);
+        // The end of a call has no answer. This finds no lock, and is answered when the masters have the release.
+        var receipt = await Line.AskAsync(new ReleaseLock(Call, ReleaseScope.Alone)).ConfigureAwait(false);
+        await ((Task)receipt.First).WaitAsync(ReceiptTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private void OnTold(ClientTold? told)

@@ -19,6 +19,7 @@ public sealed class Hold : IHold
     private readonly TaskCompletionSource<ClientTold?> _decided =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _call;
     private bool _isDisposed;
     private Task _renewing = Task.CompletedTask;
@@ -49,10 +50,17 @@ public sealed class Hold : IHold
     /// <summary>Gives it back, and waits up to five seconds until no read on any node finds this leader.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _isDisposed, true)) return;
+        if (Interlocked.Exchange(ref _isDisposed, true))
+        {
+            // The first disposal stops a worker, whose own disposal must not end while reads still find this leader.
+            await _ended.Task.WaitAsync(ResignationTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return;
+        }
+
         var wasHeld = Token > 0 && !_lost.IsCancellationRequested;
         await _lost.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await EndAsync(wasHeld).WaitAsync(ResignationTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _ended.SetResult();
     }
 
     /// <param name="renewing">Ends when the hold is lost.</param>
