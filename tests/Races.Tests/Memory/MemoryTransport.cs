@@ -1,0 +1,111 @@
+using System.Net.Sockets;
+using Ocf.Client;
+
+namespace Ocf.Tests;
+
+/// <summary>One end of a connection in memory. It fails as a Unix socket does, but a write never waits.</summary>
+internal sealed class MemoryTransport : ITransport
+{
+    private readonly object _gate;
+    private readonly MemoryTransport _peer;
+    private readonly List<byte> _incoming = [];
+    private TaskCompletionSource? _arrival;
+    private bool _isEnded;
+
+    /// <summary>Makes both ends.</summary>
+    public MemoryTransport()
+    {
+        _gate = new object();
+        _peer = new MemoryTransport(this);
+    }
+
+    private MemoryTransport(MemoryTransport peer) => (_gate, _peer) = (peer._gate, peer);
+
+    public MemoryTransport Peer => _peer;
+
+    public bool IsDisposed { get; private set; }
+
+    public SafeSocketHandle? Descriptor => null;
+
+    private bool IsReadable => _incoming.Count > 0 || _isEnded;
+
+    public int ReadProcessId() => 0;
+
+    public void MakeRoom(int bytes) => ObjectDisposedException.ThrowIf(IsDisposed, this);
+
+    public bool Poll(int microseconds)
+    {
+        ObjectDisposedException.ThrowIf(IsDisposed, this);
+        if (microseconds != 0) Arrival()?.Wait(microseconds < 0 ? Timeout.Infinite : microseconds / 1000);
+        lock (_gate) return IsReadable;
+    }
+
+    public async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellation)
+    {
+        ObjectDisposedException.ThrowIf(IsDisposed, this);
+        cancellation.ThrowIfCancellationRequested();
+        if (Arrival() is { } arrival) await arrival.WaitAsync(cancellation).ConfigureAwait(false);
+        lock (_gate)
+        {
+            if (IsDisposed || _incoming.Count == 0) throw new EndOfStreamException();
+            var count = Math.Min(buffer.Length, _incoming.Count);
+            _incoming[..count].CopyTo(buffer.Span);
+            _incoming.RemoveRange(0, count);
+            return count;
+        }
+    }
+
+    public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation) =>
+        cancellation.IsCancellationRequested ? ValueTask.FromCanceled(cancellation)
+        : TryWrite(bytes.Span) ? ValueTask.CompletedTask
+        : ValueTask.FromException(new IOException("the connection has ended"));
+
+    public Task WriteAsync(IList<ArraySegment<byte>> buffers) => TryWrite([.. buffers.SelectMany(buffer => buffer)])
+        ? Task.CompletedTask
+        : Task.FromException(new SocketException((int)SocketError.Shutdown));
+
+    /// <returns>False if the connection has ended.</returns>
+    public bool TryWrite(ReadOnlySpan<byte> bytes)
+    {
+        lock (_gate)
+        {
+            ObjectDisposedException.ThrowIf(IsDisposed, this);
+            if (_isEnded) return false;
+            _peer._incoming.AddRange(bytes);
+            _peer.Wake();
+            return true;
+        }
+    }
+
+    public void Break()
+    {
+        ObjectDisposedException.ThrowIf(IsDisposed, this);
+        End(disposes: false);
+    }
+
+    public void Dispose() => End(disposes: true);
+
+    private void End(bool disposes)
+    {
+        lock (_gate)
+        {
+            IsDisposed |= disposes;
+            _isEnded = _peer._isEnded = true;
+            Wake();
+            _peer.Wake();
+        }
+    }
+
+    /// <summary>Null if there is no need to wait.</summary>
+    private Task? Arrival()
+    {
+        lock (_gate)
+            return IsReadable ? null : (_arrival ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+    }
+
+    private void Wake()
+    {
+        (var arrival, _arrival) = (_arrival, null);
+        arrival?.SetResult();
+    }
+}
