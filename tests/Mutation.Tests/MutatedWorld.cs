@@ -11,6 +11,7 @@ internal sealed class MutatedWorld : AssemblyLoadContext
     private readonly FieldInfo _left;
     private readonly bool[] _reached;
     private readonly Func<string, string, ulong, string> _trial;
+    private readonly Func<string, string, ulong, int, Action, string> _search;
 
     public MutatedWorld(byte[] core)
     {
@@ -22,6 +23,8 @@ internal sealed class MutatedWorld : AssemblyLoadContext
         var here = LoadFromAssemblyPath(typeof(Trial).Assembly.Location);
         _trial = Found(Found(here.GetType(typeof(Trial).FullName ?? "")).GetMethod(nameof(Trial.Text)))
             .CreateDelegate<Func<string, string, ulong, string>>();
+        _search = Found(Found(here.GetType(typeof(SearchTrial).FullName ?? "")).GetMethod(nameof(SearchTrial.Text)))
+            .CreateDelegate<Func<string, string, ulong, int, Action, string>>();
     }
 
     /// <summary>Which mutants the last trials came to.</summary>
@@ -34,11 +37,20 @@ internal sealed class MutatedWorld : AssemblyLoadContext
         return Trial.Parse(_trial(root, file, seed));
     }
 
+    public SearchTrial Search(int mutant, long bound, string path, string strategy, ulong firstSeed, int mostRuns)
+    {
+        _active.SetValue(null, mutant);
+        _left.SetValue(null, bound);
+        return SearchTrial.Parse(_search(path, strategy, firstSeed, mostRuns, () => _left.SetValue(null, bound)));
+    }
+
     protected override Assembly? Load(AssemblyName assemblyName)
     {
         if (assemblyName.Name == "Ocf.Core") return _core;
         var path = Path.Combine(AppContext.BaseDirectory, assemblyName.Name + ".dll");
-        return assemblyName.Name is "Ocf.Sim" or "Ocf.Scenarios" or "Ocf.Config" ? LoadFromAssemblyPath(path) : null;
+        return assemblyName.Name is "Ocf.Sim" or "Ocf.Sim.Coyote" or "Ocf.Scenarios" or "Ocf.Config"
+            ? LoadFromAssemblyPath(path)
+            : null;
     }
 
     private static T Found<T>(T? part)

@@ -2,12 +2,13 @@ using System.Runtime.CompilerServices;
 
 namespace Ocf.Tests;
 
-/// <summary>The tests of the mutants and, with <c>swarm</c>, the search for them.</summary>
+/// <summary>The tests of the mutants and, with <c>swarm</c> or <c>searches</c>, the search for them.</summary>
 internal static class Program
 {
     private const string Usage = """
         swarm [--runs N] [ID...], searches for these mutants; without one it renews all hints and writes the reports
           --runs N     give a mutant up after so many runs of the swarm (default: 20000)
+        searches, compares random, PCT and Coyote on reverted fixes, and writes reports/searches.md
         """;
 
     public static string Root { get; } = FindRoot();
@@ -19,6 +20,7 @@ internal static class Program
             ["swarm", "--runs", var runs, .. var ids] when int.TryParse(runs, out var most) && most > 0 =>
                 Hunt(most, ids),
             ["swarm", .. var ids] => Hunt(BlindSearch.MostRuns, ids),
+            ["searches"] => SearchReport.Write(),
             _ => await Xunit.Runner.InProc.SystemConsole.ConsoleRunner.Run(arguments).ConfigureAwait(true),
         };
     }
