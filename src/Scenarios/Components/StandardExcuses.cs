@@ -8,30 +8,58 @@ internal static class StandardExcuses
     /// <summary>The exit code of a monitor that found its resource stopped (OCF_NOT_RUNNING).</summary>
     private const int NotRunning = 7;
 
+    private const string LyingDisk =
+        "A disk forgets what it confirmed: it loses a sync or its last record, or is rolled back and its node votes "
+        + "before it meets a peer that remembers more. No other node can know what was promised. But for the last "
+        + "record, it ends when all nodes have been at rest and nothing is lost.";
+
+    private const string LyingDevice =
+        "A power switch says that a node is off which is not. The others start its resources, take its locks, and "
+        + "count it out of a quorum that waits for all. Covers S6 and S8 to S13 only in a pair, and ends when the "
+        + "switch is repaired and all nodes have been at rest.";
+
+    private const string DefinitionLost =
+        "An instance runs on that no reachable node can describe, so no probe finds it. It was changed or deleted "
+        + "and its node's disk is replaced without a reboot, or it was deleted while unmanaged and its node has left.";
+
     public static IReadOnlyList<Excuse> All { get; } =
     [
-        new(
-            "A disk forgets what it confirmed: what a node promised and then forgot, no other node can know.",
-            verb => verb is DiskFault { How: DiskFaultKind.LoseSync or DiskFaultKind.RotTail },
-            promise => promise != ResourcesTestbed.Converges)
+        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)
         {
             Name = "lying-disk",
+            IsRepaired = truth => truth.Exemptions.Copies.IsLogComplete,
+        },
+
+        // The damage shows at the next start, however late that is.
+        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotL1) { Name = "lying-disk" },
+        new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotL1)
+        {
+            Name = "lying-disk",
+            When = truth => truth.Exemptions.Copies.HasUnnoticedRollback,
         },
         new(
-            "A power switch says that a node is off which is not: a node that believes so starts its resources, and "
-            + "counts it out of a quorum that waits for all.",
-            verb => verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet },
+            LyingDevice,
+            IsLyingDevice,
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
                 || promise == ServicesTestbed.NoLostWrite || promise == ServicesTestbed.NoForbiddenStart
                 || promise == ServicesTestbed.NoNeedlessDemotion || promise == TicketsTestbed.OneSite
-                || RestsOnState(promise))
+                || promise == LocksTestbed.Exclusion)
         {
             Name = "lying-fence-device",
+            When = truth => !truth.Nodes.Those(node => truth.FenceAttempts(node) > 0).IsEmpty,
+            IsRepaired = _ => true,
+        },
+        new(LyingDevice, IsLyingDevice, RestsOnState)
+        {
+            Name = "lying-fence-device",
+            When = truth => truth.Exemptions.Quorums.MayBePair(truth.Cluster),
+            IsRepaired = _ => true,
         },
         new(
             "An agent says that a resource is stopped which runs, or demoted which is not: it may be started or "
-            + "promoted elsewhere. Other lies of agents cost availability only.",
+            + "promoted elsewhere. Other lies of agents cost availability only. It ends when all nodes have been "
+            + "at rest, and no instance from the time of the fault runs.",
             verb => verb is FailResource
             {
                 How: ResourceFaultKind.Lie,
@@ -46,84 +74,59 @@ internal static class StandardExcuses
                 || promise == ServicesTestbed.NoLostWrite || promise == TicketsTestbed.OneSite)
         {
             Name = "lying-agent",
+            IsRepaired = truth => !MayHideInstance(truth),
         },
-        new(
-            "The disk of one of two nodes is replaced: what that node agreed on alone, while the other was off, was on "
-            + "no other disk.",
-            verb => verb is DiskFault { ChangesDisk: true },
-            RestsOnState)
+        new(SharedExemptions.StateLost.Reason, verb => verb is DiskFault { ChangesDisk: true }, RestsOnState)
         {
-            Name = "pair-disk-replaced",
-            Where = cluster => cluster.Quorum.TwoNode,
-            When = (verb, quorums) => verb is DiskFault fault && fault.Nodes.Named.Overlaps(quorums.WereAlone),
+            Name = SharedExemptions.StateLost.Name,
+            When = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),
         },
         new(
-            "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no "
-            + "contact with a node that has data: it cannot tell that from a first start, and founds an empty cluster. "
-            + "That one keeps the nodes with data out, and fences them.",
+            SharedExemptions.FoundedAnew.Reason,
             verb => verb is DiskFault { ChangesDisk: true },
             promise => RestsOnState(promise) || promise == ResourcesTestbed.Converges
                 || promise == FencingTestbed.Thrifty)
         {
-            Name = "founded-anew",
-            When = (_, quorums) => quorums.IsFoundedAnew,
-        },
-        new(
-            "The disks of a majority are lost before any of them has caught up again. Once all nodes are present, the "
-            + "cluster goes on with what is left, and warns.",
-            verb => verb is DiskFault { ChangesDisk: true },
-            RestsOnState)
-        {
-            Name = "majority-disks-lost",
-            When = (_, quorums) => quorums.HasLostMajority,
-        },
-        new(
-            "A disk is rolled back to a snapshot, and its node votes, in the cluster or in a group, before it meets "
-            + "a peer that remembers a later promise. It is then a disk that forgets what it confirmed.",
-            verb => verb is DiskFault { How: DiskFaultKind.RolledBack },
-            promise => promise != ResourcesTestbed.Converges)
-        {
-            Name = "unnoticed-rollback",
-            When = (_, quorums) => quorums.HasUnnoticedRollback,
+            Name = SharedExemptions.FoundedAnew.Name,
+            When = truth => truth.Exemptions.Quorums.IsFoundedAnew,
         },
         new(
             "An operator has declared nodes lost, and starts them with their data where they reach no survivor. They "
             + "form their old quorum.",
             verb => verb is Recover,
-            promise => promise != ResourcesTestbed.Converges)
+            IsNotL1)
         {
             Name = "lost-nodes-serve",
-            When = (_, quorums) => quorums.HaveLostNodesServed,
+            When = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
         },
         new(
-            "A quorum rule or their zones have let some nodes commit by themselves, and all of their disks are "
-            + "replaced before the others have caught up.",
-            verb => verb is DiskFault { ChangesDisk: true },
-            RestsOnState)
-        {
-            Name = "winners-disks-replaced",
-            When = (_, quorums) => quorums.Winners is { HasLostWriteQuorum: true },
-        },
-        new(
-            "A node's disk is replaced without a reboot, while it still runs an instance that its cluster file has "
-            + "changed or deleted. No agent can find that instance without its old parameters.",
+            DefinitionLost,
             verb => verb is DiskFault { ChangesDisk: true },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == ResourcesTestbed.Converges || promise == TicketsTestbed.OneSite)
         {
             Name = "definition-lost",
-            When = (_, history) => history.HasLostDefinition,
+            When = truth => truth.Exemptions.Quorums.HasLostDefinition,
         },
         new(
-            "A resource is deleted while unmanaged, so it runs on outside the cluster, and its node leaves. If it is "
-            + "created again, no probe can find that instance.",
+            DefinitionLost,
             verb => verb is MaintenanceMode or Unmanage,
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst)
         {
-            Name = "released-on-absent-node",
-            When = (_, history) => history.HasLeftWithDeleted,
+            Name = "definition-lost",
+            When = truth => truth.Exemptions.Quorums.HasLeftWithDeleted,
         },
     ];
+
+    private static bool IsNotL1(Promise promise) => promise != ResourcesTestbed.Converges;
+
+    private static bool IsLyingDevice(Verb verb) =>
+        verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet };
+
+    /// <summary>An instance that was said to have stopped runs on, and nothing monitors it.</summary>
+    private static bool MayHideInstance(ITruth truth) => Enumerable.Range(0, truth.ResourceCount)
+        .Select(truth.Resource).Any(resource => resource.IsDisturbed && resource.Intervals.Any(
+            each => each.Until < 0 && each.From <= truth.Exemptions.Settling.AgentBrokenAt));
 
     private static bool RestsOnState(Promise promise) =>
         promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion

@@ -17,7 +17,8 @@ public sealed class PromiseJudge
     private readonly Action<string> _tell;
     private readonly List<(Promise Promise, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
-    private readonly List<(Excuse Excuse, Verb Fault)> _excuses = [];
+    private readonly List<(Excuse Excuse, long Since)> _excuses = [];
+    private readonly Dictionary<string, string> _excusedBy = [];
     private readonly ExemptionLog _exemptions;
     private bool _areFaultsOver;
     private string? _unfinished;
@@ -49,20 +50,24 @@ public sealed class PromiseJudge
     internal int LivenessFailures { get; private set; }
 
     /// <summary>
-    /// A fault was carried out under which some promises cannot be kept, unless the scenario names them. They stay
-    /// excused: a wrong belief may be acted on later.
+    /// A fault was carried out under which some promises cannot be kept, unless the scenario names them. A wrong
+    /// belief may be acted on later, so they stay excused at least until all nodes have been at rest.
     /// </summary>
     public void Excuse(Verb fault)
     {
         foreach (var excuse in _testbed.Excuses)
             if (excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false
                 && excuse.Name != _exemptions.Denied)
-                _excuses.Add((excuse, fault));
+                _excuses.Add((excuse, _truth.Now));
     }
 
     public void Look(Aspect changed)
     {
-        _exemptions.Quorums.Look(_truth, changed);
+        _exemptions.Look(_truth, changed);
+        for (var i = _excuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
+            if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
+                && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
+                _excuses.RemoveAt(i);
         foreach (var (promise, checker, isOn) in _checkers)
         {
             if (!isOn || (checker.Judges & changed) == 0) continue;
@@ -146,7 +151,7 @@ public sealed class PromiseJudge
         var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(promise, checker) : null;
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GrantedTo(promise.Id, promise.Exemptions);
-        if (ExcuseOf(promise) is { } excuse && (isPending || violation is { IsBeyondBudget: true }))
+        if ((isPending ? ExcuseOf(promise) : _excusedBy.GetValueOrDefault(promise.Id)) is { } excuse)
             (exemptions, isPending) = (exemptions.Append(excuse), false);
         return new PromiseResult(promise, violation)
         {
@@ -169,13 +174,15 @@ public sealed class PromiseJudge
     private string? ExcuseOf(Promise promise) => _expect.Named.Contains(promise)
         ? null
         : _excuses.Where(each => each.Excuse.Excuses(promise))
-            .Where(each => each.Excuse.When?.Invoke(each.Fault, _exemptions.Quorums) != false)
+            .Where(each => each.Excuse.When?.Invoke(_truth) != false)
             .Select(each => each.Excuse.Name).FirstOrDefault();
 
     private void Record(Promise promise, string offence)
     {
         if (_violations.ContainsKey(promise.Id)) return;
-        var isBeyond = ExcuseOf(promise) is not null;
+        if (ExcuseOf(promise) is { } excuse) _excusedBy.Add(promise.Id, excuse);
+        var isBeyond = _excusedBy.ContainsKey(promise.Id);
+        _exemptions.Copies.IsDamaged |= isBeyond;
         AnyFailed |= !isBeyond;
         if (!isBeyond && promise.Kind == FailureKind.Liveness) LivenessFailures++;
         _violations.Add(promise.Id, new Violation(promise.Kind, new TimeSpan(_truth.Now), offence, isBeyond));

@@ -18,5 +18,8 @@ public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise
     public Predicate<ClusterConfiguration>? Where { get; init; }
 
     /// <summary>What else must have happened when the invariant breaks; null for nothing.</summary>
-    internal Func<Verb, QuorumHistory, bool>? When { get; init; }
+    internal Predicate<ITruth>? When { get; init; }
+
+    /// <summary>Whether the fault is over, once all nodes have been at rest after it; null for never.</summary>
+    internal Predicate<ITruth>? IsRepaired { get; init; }
 }

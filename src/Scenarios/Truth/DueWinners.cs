@@ -41,6 +41,9 @@ internal sealed class DueWinners(ITruth truth)
     /// <summary>Whether <c>two-node</c> may still be in force on some node.</summary>
     public bool MayBePair => _files.Exists(file => file.Quorum.TwoNode);
 
+    /// <summary>The cluster files by which some member may still count.</summary>
+    public IReadOnlyList<ClusterConfiguration> Files => _files;
+
     private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
 
     private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
@@ -67,6 +70,8 @@ internal sealed class DueWinners(ITruth truth)
 
     /// <summary>An operator has recovered the cluster without these nodes, and so given up their disks.</summary>
     public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
+
+    public void OnLogIntact() => HasLostWriteQuorum = false;
 
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
     public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));

@@ -8,7 +8,13 @@ public sealed class ExemptionLog
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
 
-    internal QuorumHistory Quorums { get; } = new();
+    internal Settling Settling { get; } = new();
+
+    internal CommandHistory Commands => field ??= new CommandHistory(Settling);
+
+    internal StateCopies Copies => field ??= new StateCopies(Settling);
+
+    internal QuorumHistory Quorums => field ??= new QuorumHistory(Copies);
 
     /// <summary>The id of the invariant whose checker runs; null while the world itself judges.</summary>
     internal string? Judging { get; set; }
@@ -28,6 +34,15 @@ public sealed class ExemptionLog
         if (!Allows(exemption)) return false;
         if (!IsProvisional && !_granted.Contains((invariant, exemption))) _granted.Add((invariant, exemption));
         return true;
+    }
+
+    /// <summary>Brings the histories up to date, before the checkers look.</summary>
+    internal void Look(ITruth truth, Aspect changed)
+    {
+        Settling.Look(truth, changed, Commands);
+        Commands.Look(truth);
+        if (Copies.Look(truth)) Quorums.Winners?.OnLogIntact();
+        Quorums.Look(truth, changed);
     }
 
     /// <summary>Whether it would be granted.</summary>

@@ -8,14 +8,8 @@ public static class HolderExemptions
     /// <summary>The length of a lease. A clock that stood still needs so long to notice its end.</summary>
     private const int Tokens = 3;
 
-    internal static Exemption UnfencedPair { get; } = new(
-        "unfenced-pair",
-        "Without fencing each node of a split pair has quorum, and grants locks with tokens and values of its own.");
-
-    internal static Exemption FrozenNode { get; } = new(
-        "frozen-node",
-        "A frozen or slow node that fencing leaves running cannot revoke its clients' locks in time. Covers their "
-        + "exclusion, tokens and values until one lease later; only a second holder is counted.");
+    /// <summary>The world judges locks outside any checker, so it must name the invariant.</summary>
+    private const string Invariant = "S7";
 
     /// <summary>"Unfenced pair": nothing decides between two nodes that each have quorum.</summary>
     public static bool IsUnfencedPair(ClusterConfiguration cluster) =>
@@ -26,7 +20,11 @@ public static class HolderExemptions
         IsUnfencedPair(cluster) || (log.Quorums.Winners is { MayBePair: true } && !cluster.Properties.FencingEnabled);
 
     internal static bool GrantToSplitPair(this ExemptionLog log, ClusterConfiguration cluster) =>
-        log.MayBeUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty && log.Grant(UnfencedPair);
+        log.MayBeUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty
+        && log.GrantTo(Invariant, SharedExemptions.SplitPair);
+
+    internal static bool GrantToFrozenNode(this ExemptionLog log) =>
+        log.GrantTo(Invariant, SharedExemptions.FrozenNode);
 
     /// <summary>"Frozen node": it keeps its power when it is fenced, and could not tell its clients in time.</summary>
     /// <param name="ticksSinceFrozen">Since its daemon or clock last stood still or was slow; null for never.</param>

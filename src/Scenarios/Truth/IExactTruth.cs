@@ -61,7 +61,7 @@ public interface IExactTruth : IProgramTruth
     /// <summary>The keys of all orders whose programs were told that they are done.</summary>
     IReadOnlySet<string> OrdersDone { get; }
 
-    /// <summary>The nodes from which an order of an operator, at any time so far, may take the group.</summary>
+    /// <summary>The nodes from which a command that is in force, or a recent one, may take the group.</summary>
     NodeSet OrderedOff(int group);
 
     /// <summary>Whether an operator has ordered that the present incarnation of the node be fenced.</summary>

@@ -77,6 +77,9 @@ internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long
 
     /// <summary>An attribute has ended with a boot, which the log does not have yet.</summary>
     public bool FollowsFromBoot { get; init; }
+
+    /// <summary>A ban whose lifetime is over has been given in place of this one, and has no outcome yet.</summary>
+    public bool MayBeReplaced { get; init; }
 }
 
 /// <summary>A copy of the data has become the primary.</summary>

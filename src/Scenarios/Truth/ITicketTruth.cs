@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -10,6 +11,9 @@ internal interface ITicketTruth
 
     /// <summary>The nodes that would start the resources of the ticket now, each by its own clock.</summary>
     NodeSet HoldersOf(string ticket);
+
+    /// <summary>No fault lies between the node and a majority of the arbiters, which have stored a grant.</summary>
+    bool CanAcquire(ArbitratedTicket ticket, NodeId node);
 
     /// <summary>Since when its daemon runs unhampered, whatever its disk does; null if it does not.</summary>
     long? ResponsiveSince(NodeId node);

@@ -43,13 +43,22 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         // A frozen node may deliver an old grant, and cannot keep a value alive.
         known.MayBeGone |= known.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node))
             && known.Holders.Count > 1;
-        if (MayRevokeLate(node)) return;
         if (range is not null) return; // Writers of other ranges have other tokens at the same time, and no value.
+        var isValueSure = !told.Value.IsStale && holder.Rights.Excludes(LockRights.Of(LockMode.ProtectedWrite));
+        if (MayRevokeLate(node))
+        {
+            var isOld = (holder.Rights.WritesAlone && told.Token <= known.LastToken)
+                || (isValueSure && !known.Allows(NumberIn(told.Value.Content)));
+            if (isOld && !Exemptions.GrantToFrozenNode())
+                Blame($"a program on {NodeOf(holder)} gets '{name}' with an old token or value");
+            return;
+        }
+
         if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToSplitPair(cluster))
             Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
         // Beside a writer the value may be another one by the time at which the program hears of it.
-        if (told.Value.IsStale || !holder.Rights.Excludes(LockRights.Of(LockMode.ProtectedWrite))) return;
+        if (!isValueSure) return;
         var value = NumberIn(told.Value.Content);
         if (!known.MayBe(value) && !Exemptions.GrantToSplitPair(cluster))
             Blame($"a program on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
@@ -116,7 +125,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             if (rival == holder || !rival.Rights.Excludes(holder.Rights) || !Overlap(rival.Range, holder.Range))
                 continue;
             if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node))
-                && Exemptions.Grant(HolderExemptions.FrozenNode))
+                && Exemptions.GrantToFrozenNode())
                 _contested.Add(name);
             else if (!Exemptions.GrantToSplitPair(cluster))
                 Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
@@ -178,10 +187,14 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         }
 
         /// <summary>Whether a program may read that value and take it for the newest.</summary>
+        public bool Allows(long value) =>
+            (value == Value && !IsSpoilt) || Left.Contains(value) || (value == 0 && MayBeGone);
+
+        /// <summary>The same, and from now on that value is the newest.</summary>
         public bool MayBe(long value)
         {
             if (value == Value && !IsSpoilt) return true;
-            if (!Left.Contains(value) && !(value == 0 && MayBeGone)) return false;
+            if (!Allows(value)) return false;
             Value = 0;
             Write(value);
             return true;

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>What the quorate views and stores of a run have looked like, as far as exemptions depend on it.</summary>
-internal sealed class QuorumHistory
+internal sealed class QuorumHistory(StateCopies copies)
 {
     // Each was the only node with quorum, and has shared no quorate view since. View ids cannot show that, because the
     // loser of a split pair may have the higher one.
@@ -30,11 +30,10 @@ internal sealed class QuorumHistory
     /// </summary>
     public bool IsFoundedAnew { get; private set; }
 
-    /// <summary>All members have met, and those with replaced disks had a majority among them.</summary>
-    public bool HasLostMajority { get; private set; }
-
-    /// <summary>A node has voted on a disk that was rolled back, before any peer could tell.</summary>
-    public bool HasUnnoticedRollback { get; private set; }
+    /// <summary>All disks of a set of nodes that could commit were replaced before any other had caught up.</summary>
+    public bool HasLostWriteQuorum(ClusterConfiguration cluster) => copies.HasLostMajority
+        || Winners is { HasLostWriteQuorum: true }
+        || (cluster.Quorum.TwoNode && copies.Replaced.Overlaps(copies.WereAlone));
 
     /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
     public bool HasLostDefinition { get; set; }
@@ -71,10 +70,13 @@ internal sealed class QuorumHistory
     }
 
     /// <summary>The members of a group vote also where the cluster has no quorum.</summary>
-    public void OnGroupPrimary(NodeSet nodes) => HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
+    public void OnGroupPrimary(NodeSet nodes) => copies.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
 
-    public void OnNewDisk(NodeId node, bool isRolledBack) =>
+    public void OnNewDisk(NodeId node, bool isRolledBack)
+    {
         (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
+        copies.OnNewDisk(node);
+    }
 
     public void Look(ITruth truth, Aspect changed)
     {
@@ -93,6 +95,7 @@ internal sealed class QuorumHistory
             quorate |= view.Nodes;
             if (view.Nodes.Count == 1) WereAlone += node;
             else _survivors -= node;
+            if (view.Nodes.Count == 1) copies.OnAlone(node);
             LookAtDisks(truth, view);
             HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
                 .Those(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
@@ -106,11 +109,12 @@ internal sealed class QuorumHistory
     private void LookAtDisks(ITruth truth, View view)
     {
         foreach (var node in (view.Nodes & _rolledBack) - view.Newcomers)
-            HasUnnoticedRollback |= truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
+            copies.HasUnnoticedRollback |=
+                truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
         if (view.Newcomers.Those(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
         var file = truth.Cluster;
         if (view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
-            HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
+            copies.HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
         else if (view.Newcomers == view.Nodes)
             IsFoundedAnew |= view.Level < ClusterIdentity.Level
                 || truth is not IServiceTruth exact || view.Nodes.Those(exact.HasEvidence).IsEmpty;

@@ -53,7 +53,17 @@ public sealed class ResourceTruth(int nodes)
     public NodeSet Stopping { get; private set; }
 
     /// <summary>At some time it has failed or died, its agent has misbehaved, or it has begun to migrate.</summary>
-    public bool IsDisturbed { get; set; }
+    public bool IsDisturbed
+    {
+        get;
+        set => (field, Disturbances) = (value, Disturbances + (value ? 1 : 0));
+    }
+
+    /// <summary>How often that was.</summary>
+    internal int Disturbances { get; private set; }
+
+    /// <summary>Where it has failed since a checker last looked.</summary>
+    internal NodeSet NewlyFailedOn { get; private set; }
 
     /// <summary>The most nodes on which it has run at one time.</summary>
     public int MostCopies { get; private set; }
@@ -108,6 +118,7 @@ public sealed class ResourceTruth(int nodes)
         // OCF's hard errors: invalid arguments, no permission, not installed.
         if (exitCode is 2 or 4 or 5) Bar(node, boot);
         FailedOn += node;
+        NewlyFailedOn += node;
         _failedSince[node.Index] = boot;
         Failures++;
         IsDisturbed = true;
@@ -214,6 +225,8 @@ public sealed class ResourceTruth(int nodes)
         TakeoverNow = false;
         _starting.Clear();
         Stopping = NodeSet.Empty;
-        IsDisturbed |= _hasMigrated;
+        NewlyFailedOn = NodeSet.Empty;
+        if (_hasMigrated) IsDisturbed = true;
+        _hasMigrated = false;
     }
 }

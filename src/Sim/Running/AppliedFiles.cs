@@ -50,11 +50,7 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         var orders = world.Truth.Orders;
         if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, default, gone);
         if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, default, back);
-        if (change.Preferred is var (preferred, node)) orders.Add(OperatorAction.Move, node, preferred);
-        // The preference may have been all that admitted the group to its node.
-        if (_last.Preferred != change.Preferred && _last.Preferred is var (former, place)
-            && (!edited.Properties.SymmetricCluster || edited.Groups[former].Scores[place.Index] < 0))
-            orders.Add(OperatorAction.Ban, place, former);
+        orders.Prefer(_last.Preferred, change.Preferred);
         orders.Add(world.Edited[^1], edited);
     }
 }

@@ -55,7 +55,7 @@ internal sealed class CommittedAttributes(World world)
         if (world.Configuration.RemoteNodes.Contains(node)) return; // It has no views.
         if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.View) <= 0) return;
         if (world.Truth.MayHaveLostState
-            && world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, ServiceExemptions.StateLost)) return;
+            && world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, SharedExemptions.StateLost)) return;
         world.BlameAnswer(
             $"{world.Configuration.NameOf(node)} confirms a write of {set.Name.Name} of {set.Name.Owner}, "
             + "which is not committed");

@@ -68,7 +68,7 @@ internal sealed class ConfirmedDecisions(World world)
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
             };
-            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExempt(cluster))
+            if (isForbidden && !(IsBefore(node, view) && Grant(SharedExemptions.StaleDecision)) && !IsExempt(cluster))
                 world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
@@ -92,14 +92,17 @@ internal sealed class ConfirmedDecisions(World world)
     private bool IsExempt(ClusterConfiguration cluster)
     {
         var (isPair, properties) = (world.Exemptions.Quorums.MayBePair(cluster), cluster.Properties);
-        var actsAlone = properties.NoQuorumPolicy == NoQuorumPolicy.Ignore || (isPair && !properties.FencingEnabled);
-        return (actsAlone && Grant(ServiceExemptions.LonePartition))
-            || (world.Truth.MayHaveLostState && Grant(ServiceExemptions.StateLost))
+        return (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore && Grant(SharedExemptions.QuorumIgnored))
+            || (isPair && !properties.FencingEnabled && Grant(SharedExemptions.SplitPair))
+            || (world.Truth.MayHaveLostState && Grant(SharedExemptions.StateLost))
             || (isPair && world.Exemptions.Quorums is { IsSurvivorGivenUp: true }
-                && Grant(ServiceExemptions.CommandGivenUp));
+                && Grant(SharedExemptions.SurvivorGivenUp));
     }
 
     private bool Grant(Exemption exemption) => world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, exemption);
+
+    /// <summary>A remote node has no view, and may get an action from any coordinator.</summary>
+    private bool IsBefore(NodeId node, ViewId view) => !(ViewOf(node)?.CompareTo(view) >= 0);
 
     private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
 }

@@ -16,7 +16,7 @@ internal sealed class LostCommands(World world)
     private int Losses => world.Exemptions.Quorums.Revivals + world.Nodes.Sum(node => node.Disk.Number);
 
     private bool MayHaveLostCommits => world.Truth.MayHaveLostState
-        || world.Exemptions.Quorums is { IsRevived: true } or { HasUnnoticedRollback: true };
+        || world.Exemptions.Quorums.IsRevived || world.Exemptions.Copies.HasUnnoticedRollback;
 
     public void OnGiven((OperatorAction Kind, int Subject) matter) => _lossesBefore[matter] = Losses;
 

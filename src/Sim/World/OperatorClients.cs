@@ -45,7 +45,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         AnyGiven = true;
         _open.Add(command, given);
         Confirmed.OnGiven(given);
-        world.Truth.Orders.Add(action, node, subject);
+        world.Truth.Orders.Add(action, node, subject, until);
         listener.Schedule(0, NodeInput.Command, 0, command);
         ExpectHearing(given);
         return given;

@@ -5,26 +5,52 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>From which nodes operators have ever ordered each group away. A later order takes nothing back.</summary>
-internal sealed class OrdersGiven(ClusterConfiguration cluster)
+/// <summary>Tells the <see cref="CommandHistory"/> what operators order and edit.</summary>
+internal sealed class OrdersGiven(World world)
 {
-    private readonly NodeSet[] _off = new NodeSet[cluster.Groups.Count];
-    private NodeSet _emptied;
-
     /// <summary>The incarnations that operators wanted fenced.</summary>
     public HashSet<(NodeId Node, int Life)> Fenced { get; } = [];
 
     /// <summary>The groups that an operator has ever unmanaged.</summary>
     public HashSet<int> Unmanaged { get; } = [];
 
-    public NodeSet Off(int group) => _off[group] | _emptied;
+    private CommandHistory History
+    {
+        get
+        {
+            world.Exemptions.Settling.Advance(world.Simulation.Now);
+            return world.Exemptions.Commands;
+        }
+    }
 
-    /// <summary>A disk without space is as good a reason as a standby.</summary>
-    public void Empty(NodeId node) => _emptied += node;
+    private NodeSet All => world.Configuration.AllNodes;
+
+    public NodeSet Off(int group) => History.Off(group);
+
+    /// <summary>Its disk has no space, until the next change of that disk.</summary>
+    public void Empty(NodeId node) => History.OnSpace(node, isFull: true);
+
+    public void OnDiskChanged(NodeId node) => History.OnSpace(node, isFull: false);
+
+    /// <summary>The cluster file lets a group prefer a node, in place of an earlier preference.</summary>
+    public void Prefer((int Group, NodeId Node)? former, (int Group, NodeId Node)? next)
+    {
+        if (former == next) return;
+        if (former is var (group, node))
+        {
+            History.OnPreference(group, NodeSet.Empty);
+
+            // The preference may have been all that admitted the group to its node.
+            History.OnEdited(group, NodeSet.Of(node));
+        }
+
+        if (next is var (preferring, place)) History.OnPreference(preferring, All - place);
+    }
 
     /// <summary>An edit of the configuration may restart a group, or move those whose place it bears on.</summary>
     public void Add(ClusterConfiguration now, ClusterConfiguration next)
     {
+        History.OnFileChanged(All);
         foreach (var (one, other) in now.Groups.Zip(next.Groups))
             if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
                 || one.Stickiness != other.Stickiness || !one.Scores.SequenceEqual(other.Scores)
@@ -32,32 +58,18 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
                 || one.StaysUnpromoted != other.StaysUnpromoted || one.CriticalMembers != other.CriticalMembers
                 || !one.Members.Zip(other.Members, RunningCopies.AreEqual).All(isEqual => isEqual)
                 || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next)))
-                _off[one.Index] = cluster.AllNodes;
+                History.OnEdited(one.Index, All);
     }
 
     /// <param name="subject">The index of a group or of a resource, as the action has it.</param>
-    public void Add(OperatorAction action, NodeId node, int subject)
+    /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
+    public void Add(OperatorAction action, NodeId node, int subject, long until = 0)
     {
-        if (OperatorActionKind.Of(action).Subject == OperatorSubject.Resource)
-            subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
-        switch (action)
-        {
-            case OperatorAction.Standby or OperatorAction.Leave or OperatorAction.Lock:
-                _emptied += node;
-                break;
-            case OperatorAction.Unmanage:
-                Unmanaged.Add(subject);
-                break;
-            case OperatorAction.Ban:
-                _off[subject] += node;
-                break;
-            case OperatorAction.Move:
-                _off[subject] |= cluster.AllNodes - node;
-                break;
-            case OperatorAction.Disable or OperatorAction.Restart or OperatorAction.Reload:
-                _off[subject] = cluster.AllNodes;
-                break;
-        }
+        var (cluster, about) = (world.Configuration, OperatorActionKind.Of(action).Subject);
+        if (about == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
+        if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
+        if (about == OperatorSubject.Node) History.OnNodeCommand(action, node, world.Nodes[node.Index].Life);
+        else History.OnGroupCommand(action, subject, node, All, until);
     }
 
     private static IEnumerable<string> ConstraintsOn(ResourceGroup group, ClusterConfiguration file) =>

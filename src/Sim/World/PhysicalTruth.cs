@@ -35,7 +35,7 @@ internal sealed class PhysicalTruth
         Copies = new RunningCopies(this);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
-        Orders = new OrdersGiven(world.Configuration);
+        Orders = new OrdersGiven(world);
     }
 
     /// <summary>What changed since the flags were last taken down.</summary>
@@ -62,13 +62,22 @@ internal sealed class PhysicalTruth
 
     public long LastFaultAt { get; private set; }
 
-    public bool MayHaveLostState => _world.Exemptions.Quorums switch
+    public bool MayHaveLostState
     {
-        { IsFoundedAnew: true } or { HasLostMajority: true } or { Winners.HasLostWriteQuorum: true } => true,
-        { HasRules: true, IsRevived: false } when !_world.Files.Exists(file => file.Quorum.TwoNode) => false,
-        var quorums => ReplacedDisks.Count * 2 >= _world.Configuration.MemberNodes.Count
-            || ReplacedDisks.Overlaps(quorums.WereAlone),
-    };
+        get
+        {
+            var (quorums, copies) = (_world.Exemptions.Quorums, _world.Exemptions.Copies);
+            var cluster = _world.Configuration;
+            if (quorums.IsFoundedAnew || quorums.HasLostWriteQuorum(cluster)) return true;
+            if (quorums is { HasRules: true, IsRevived: false } && !_world.Files.Exists(file => file.Quorum.TwoNode))
+                return false;
+
+            // A commit is on a majority, or on a node that was alone. A recovery gives up the other disks.
+            return copies.Replaced.Overlaps(copies.WereAlone)
+                || (quorums.IsRevived && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count)
+                || _world.Files.Exists(file => MostVotes.Have(copies.Replaced, file));
+        }
+    }
 
     public NodeSet ReplacedDisks =>
         _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.Number > 0);
@@ -164,6 +173,7 @@ internal sealed class PhysicalTruth
     public void DiskChanged(NodeId node, bool healthy)
     {
         FaultChanged();
+        Orders.OnDiskChanged(node);
         Machines[node.Index].IsDiskHealthy = healthy;
         Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
     }
@@ -173,6 +183,8 @@ internal sealed class PhysicalTruth
 
     public void ActionBegins(AgentCall call, NodeId node)
     {
+        if (IsWork(call))
+            _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
@@ -187,6 +199,7 @@ internal sealed class PhysicalTruth
 
     public void ActionSucceeded(AgentCall call, NodeId node)
     {
+        if (IsWork(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         if (call.Action.ChangesInstance()) _words[call.Resource]?.Ends(node);
     }
 
@@ -321,6 +334,7 @@ internal sealed class PhysicalTruth
 
     public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
     {
+        _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         var bans = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         Failed(call.Resource, node, bans, exitCode);
@@ -338,6 +352,9 @@ internal sealed class PhysicalTruth
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }
+
+    /// <summary>A plan may wait for any action but a recurring monitor.</summary>
+    private static bool IsWork(AgentCall call) => call.Action != AgentAction.Monitor || call.Interval == TimeSpan.Zero;
 
     private int Touch(int resource)
     {

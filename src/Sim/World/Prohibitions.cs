@@ -109,9 +109,11 @@ internal sealed class Prohibitions(World world)
             yield return Forbid($"{group.Id} is disabled", isTicket: false, disable.Commit);
         if (_decisions.TryGetValue((group.Id, place), out var ban)
             && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
-            && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index)
-            && !commands.MayEndBan(group.Index, place, world.Nodes[order.From.Index].Date))
-            yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit);
+            && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
+            yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit) with
+            {
+                MayBeReplaced = commands.MayEndBan(group.Index, place, world.Nodes[order.From.Index].Date),
+            };
         foreach (var (_, banned, nodes, commit) in _promotionBans)
             if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(place))
                 yield return new Prohibition(

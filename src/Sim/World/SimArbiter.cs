@@ -3,6 +3,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Plugins;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -63,6 +64,13 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         _writer.Level = ProtocolLevel.Newest;
         _stored.Apply(Encode(record));
     }
+
+    public bool Serves(NodeId node) => !world.Network.Cables.Unplugged.Contains(node)
+        && !Enum.GetValues<WitnessFaultKind>().Any(how => Witnesses.Has(how, name, node));
+
+    /// <summary>The grant or revocation of the ticket that its disk has.</summary>
+    public TicketTerm TermOf(string ticket) => _stored.Bytes.Select(bytes => Composition.Codec.DecodeRecord(bytes))
+        .OfType<TicketRecord>().FirstOrDefault(each => each.Ticket == ticket)?.Term ?? TicketTerm.None;
 
     public void Crash(bool losesStore = false)
     {

@@ -39,6 +39,13 @@ internal sealed class SimSites : ITicketTruth
     public NodeSet HoldersOf(string ticket) => _world.Configuration.AllNodes.Those(
         id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
 
+    public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
+    {
+        var terms = ticket.Arbiters.Select(each => _world.Witnesses.Arbiter(each.Host))
+            .Where(each => each.Serves(node)).Select(each => each.TermOf(ticket.Id)).ToList();
+        return terms.Count >= ticket.Majority && terms.Aggregate((one, other) => one.OrLater(other)).IsGrant;
+    }
+
     public long? ResponsiveSince(NodeId node) =>
         _world.Truth.Machines[node.Index] is { IsSound: true } machine ? machine.SoundChangedAt : null;
 

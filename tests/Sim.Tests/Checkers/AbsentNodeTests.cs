@@ -20,7 +20,8 @@ public sealed class AbsentNodeTests
     [Fact]
     public void A_pill_for_a_node_that_never_started_asks_for_a_confirmation()
     {
-        Assert.Contains("ocf fence confirm", FenceHistory.Of(AtEndOf("never-registered", 0))[^1].Text);
+        Assert.Contains(
+            "ocf fence confirm", FenceHistory.Of(AtEndOf("fencing-unavailable/never-registered", 0))[^1].Text);
         AssertConverges(ExemptionRuns.Text("nodes: [n1, n2, n3], " + ExemptionRuns.Pill,
             "{at: 0s, power-off: n3}, {at: 60s, fence-confirm: n3}"));
     }
@@ -28,7 +29,7 @@ public sealed class AbsentNodeTests
     [Fact]
     public void A_majority_that_needs_a_new_node_asks_for_the_absent_ones()
     {
-        var quorum = Assert.IsType<NodeQuorum>(AtEndOf("never-joined", 1).Of<IQuorum>());
+        var quorum = Assert.IsType<NodeQuorum>(AtEndOf("empty-disks/never-joined", 1).Of<IQuorum>());
         Assert.Contains("start the absent nodes", Assert.Single(quorum.Warnings));
         AssertConverges(ExemptionRuns.Text($"nodes: [n1, n2, n3], {Unfenced}",
             "{at: 0s, for: 10s, power-off: n3}, {at: 5s, for: 40s, power-off: n1}"));
@@ -37,7 +38,7 @@ public sealed class AbsentNodeTests
     private static Stack AtEndOf(string exemption, int node)
     {
         var scenario = ScenarioTexts.Read(ExemptionRuns.All[exemption]);
-        var run = new ScenarioRun(scenario, 1, new RunOptions { DeniedExemption = exemption });
+        var run = new ScenarioRun(scenario, 1, new RunOptions { DeniedExemption = ExemptionRuns.NameOf(exemption) });
         run.Run(1);
         var stack = run.World.Nodes[node].Stack;
         Assert.NotNull(stack);

@@ -2,7 +2,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>For each exemption a scenario that needs it: a file under <c>scenarios</c>, or a text.</summary>
+/// <summary>
+/// For each exemption a scenario that needs it: a file under <c>scenarios</c>, or a text. Further cases of an
+/// exemption follow its name after a slash.
+/// </summary>
 internal static class ExemptionRuns
 {
     public const string Pill = "fencing: [{id: pill, agent: fence_poison_pill, timeout: 30s, params: {disk: /dev/a}}]";
@@ -28,28 +31,28 @@ internal static class ExemptionRuns
         ["lying-fence-device"] = Text(Trio, "{at: 5s, fail-device: {device: pdu, how: lie}}, {at: 6s, kill: n1}"),
         ["lying-agent"] = Text(Trio,
             "{at: 5s, fail-resource: {id: app, action: stop, how: lie}}, {at: 6s, standby: owner(app)}"),
-        ["pair-disk-replaced"] = Text(Pair,
+        ["replicated-state-lost/pair"] = Text(Pair,
             "{at: 1s, power-off: n1}, {at: 5s, power-on: n1}, {at: 6s, disk: {node: n2, how: replaced}}"),
         ["founded-anew"] = Text(Trio,
             "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: reinstalled}}, "
             + "{at: 7s, power-on: n3}"),
-        ["majority-disks-lost"] = Text(Trio,
+        ["replicated-state-lost/majority"] = Text(Trio,
             "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
             + "{at: 16s, disk: {node: [n2, n3], how: replaced}}, {at: 20s, power-on: n1}, {at: 40s, standby: n2}"),
         ["lost-nodes-serve"] = Text(Trio,
             "{at: 5s, power-off: [n2, n3]}, {at: 15s, recover: n1}, {at: 30s, partition: [n1, [n2, n3]]}, "
             + "{at: 31s, power-on: all}, " + Later),
-        ["unnoticed-rollback"] = Text(Trio,
+        ["lying-disk/rollback"] = Text(Trio,
             "{at: 3s, power-off: n3}, {at: 10s, disk: {node: n2, how: snapshot}}, {at: 12s, config: {disable: app}}, "
             + "{at: 15s, power-off: n1}, {at: 15s, disk: {node: n2, how: rolled-back}}, {at: 16s, power-on: n3}, "
             + "{at: 40s, standby: n2}"),
-        ["winners-disks-replaced"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
+        ["replicated-state-lost/winners"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
             "{at: 3s, power-off: n2}, {at: 10s, config: {disable: app}}, {at: 15s, disk: {node: n1, how: replaced}}, "
             + "{at: 20s, power-on: n2}, {at: 40s, standby: n2}"),
-        ["founded-beside-winner"] = Text(Shrinking,
+        ["founded-anew/beside-winner"] = Text(Shrinking,
             "{at: 0s, power-off: n3}, {at: 30s, partition: [n1, [n2, n3]]}, {at: 40s, power-on: all}, "
             + "{at: 50s, disk: {node: n2, how: reinstalled}}, " + Later),
-        ["recovered-without-winners"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
+        ["survivor-given-up/views"] = Text($"nodes: [n1, n2], quorum: {{auto-tie-breaker: true}}, {Switch}",
             "{at: 5s, power-off: n2}, {at: 15s, power-off: n1}, {at: 16s, power-on: n2}, {at: 50s, recover: n2}, "
             + Later),
         ["zones-not-stored"] = Text(
@@ -62,25 +65,25 @@ internal static class ExemptionRuns
             "{at: 3s, for: 20s, maintenance-mode: true}, "
             + "{at: 7s, edit: resource update app port=2}, {at: 14s, disk: {node: n1, how: replaced}}",
             app: "prefer: {n1: 100}"),
-        ["released-on-absent-node"] = Text(Trio,
+        ["definition-lost/absent-node"] = Text(Trio,
             "{at: 3s, for: 20s, maintenance-mode: true}, {at: 7s, for: 12s, reconfigure: {remove: app}}, "
             + "{at: 10s, leave: n1}",
             app: "prefer: {n1: 100}", more: $"{{id: web, {Dummy}, prefer: {{n2: 100}}}}"),
         ["removed-publisher"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 8s, reconfigure: {without: [n1]}}, {at: 20s, kill: {node: n2, down-for: 100ms}}",
             workload: "{id: w, kind: cluster-topics, clients: 12, think: 200ms, until: 40s}"),
-        ["earlier-votes"] = Text(Trio, "{at: 5s, reconfigure: {votes: [2, 1, 1]}}",
+        ["votes-in-transition/proposal"] = Text(Trio, "{at: 5s, reconfigure: {votes: [2, 1, 1]}}",
             workload: "{id: w, kind: voters, clients: 6, keys: 3, think: 20ms, from: 4s, until: 9s}"),
-        ["detached-node"] = Text($"nodes: [n1, n2, n3], {Pill}",
+        ["fencing-unavailable/detached"] = Text($"nodes: [n1, n2, n3], {Pill}",
             "{at: 5s, for: 10s, maintenance: n1}, {at: 8s, leave: n1}, {at: 20s, power-off: n1}",
             app: "prefer: {n1: 100}"),
-        ["unresponsive-at-expiry"] = TicketBugTests.Text("{at: 10s, for: 90s, pause: n1}"),
+        ["frozen-node/ticket"] = TicketBugTests.Text("{at: 10s, for: 90s, pause: n1}"),
         ["slow-lease-clock"] = TicketBugTests.Text("{at: 10s, for: 90s, suspend: n1}"),
-        ["unstoppable-at-expiry"] = TicketBugTests.Text(
+        ["failed-stop/ticket"] = TicketBugTests.Text(
             "{at: 9s, fail-resource: {id: app, action: stop}}, {at: 10s, fail-witness: {how: cut, from: n1}}"),
         ["split-pair"] = "two-node-split-brain",
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
-        ["unfenced-pair"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
+        ["split-pair/locks"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
             "{at: 5s, for: 20s, partition: halves}",
             workload: "{id: w, kind: dlm-locks, clients: 3, keys: 1, think: 1s, until: 11s}"),
         ["frozen-node"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, for: 15s, pause: n1}",
@@ -100,38 +103,41 @@ internal static class ExemptionRuns
             + "{at: 60s, fence-confirm: {node: n1, without-quorum: true}}",
             more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: sync}, monitor: 2s, "
                 + "clone: {promotable: true}}"),
-        ["command-given-up"] = Text(Pair + ", constraints: [{ticket: app needs site}]",
+        ["survivor-given-up/commands"] = Text(Pair + ", constraints: [{ticket: app needs site}]",
             "{at: 3s, for: 27s, grant: {ticket: site}}, {at: 10s, power-off: n2}, {at: 40s, power-off: n1}, "
             + "{at: 41s, power-on: n2}, {at: 60s, fence-confirm: {node: n1, without-quorum: true}}"),
-        ["partition-acts-alone"] = Text(Reckless,
+        ["quorum-ignored/commands"] = Text(Reckless,
             "{at: 5s, power-off: n3}, {at: 20s, config: {disable: app}}, {at: 25s, power-off: [n1, n2]}, "
             + "{at: 26s, power-on: n3}, {at: 45s, every: 5s, times: 4, kill: {node: n3, down-for: 1s}}, " + Later),
-        ["primary-placed-by-constraints"] = "a-database-on-a-remote-node-is-promoted-by-its-own-score",
-        ["fenced-for-lasting-fault"] = Text(
-            "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch', action: reboot}]",
-            "{at: 5s, link: {from: n3, loss: 35%}}, " + Later),
-        ["numbering-before-level-3"] = Text(Pair,
+        ["weighed-placement/primary"] = "a-database-on-a-remote-node-is-promoted-by-its-own-score",
+        ["stale-decision"] = Text($"nodes: [n1, n2, n3], {Unfenced}",
+            "{at: 3s, standby: all}, {at: 5s, disk: {node: n1, how: slow, takes: 400ms}}, {at: 6s, unstandby: n1}, "
+            + "{at: 6s..8s, for: 15s, suspend: n1}, {at: 14s, config: {disable: app}}"),
+        ["survivor-given-up/log"] = Text(Trio,
+            "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
+            + "{at: 16s, power-on: n1}, {at: 50s, recover: n1}, " + Later),
+        ["before-level-3/numbering"] = Text(Pair,
             "{at: 3s, every: 4s, times: 6, disk: {node: all, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
             workload: "{id: w, kind: quorum-members, clients: 8, keys: 8, think: exp(500ms), until: 30s}")
             + "\nprotocol-levels: {from: 2}",
-        ["reboot-before-level-3"] = Text(
+        ["before-level-3/reboot"] = Text(
             $"{Pair}, constraints: [{{location: app if not_defined ready, score: -INFINITY}}]",
             "{at: 3s, attribute: {node: n2, name: ready, value: '1', until-boot: true}}, "
             + "{at: 6s, disk: {node: n2, how: slow, takes: 100ms}}, {at: 8s, crash: {node: all, down-for: 1s}}, "
             + "{at: 1m, upgrade: all}") + "\nprotocol-levels: {from: 2, to: 3}",
-        ["lost-before-upgrade"] = Text(Trio,
+        ["before-level-3/recovery"] = Text(Trio,
             "{at: 5s, power-off: [n2, n3]}, {at: 10s, upgrade: n1}, {at: 11s, kill: {node: n1, down-for: 1s}}, "
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
-        ["node-change-unknown"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+        ["votes-in-transition/nodes"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
-        ["vote-change-unknown"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
+        ["votes-in-transition/votes"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
             "{at: 5s, reconfigure: {votes: [1, 1, 1]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
-        ["never-joined"] = Text(Trio, "{at: 0s, for: 10s, power-off: n3}, {at: 5s, power-off: n1}"),
-        ["never-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
+        ["empty-disks/never-joined"] = Text(Trio, "{at: 0s, for: 10s, power-off: n3}, {at: 5s, power-off: n1}"),
+        ["fencing-unavailable/never-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
         ["primary-in-doubt"] = Text(Trio,
             "{at: 5s, power-off: n3}, {at: 10s, disk: {node: n1, how: replaced}}, " + Later,
             workload: "{id: w, kind: quorum-members, clients: 6, keys: 1, think: 5s, until: 40s}"),
@@ -140,7 +146,7 @@ internal static class ExemptionRuns
         ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
         ["fencing-unavailable"] = Text(Trio,
             "{at: 5s, fail-device: {device: pdu, how: error}}, {at: 6s, power-off: owner(app)}"),
-        ["unfenced-copy"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
+        ["fencing-unavailable/disabled"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
         ["state-not-current"] = Text(Pair,
             "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, "
             + "{when: done(away) and members == all, power-off: n1}"),
@@ -158,7 +164,7 @@ internal static class ExemptionRuns
             "{at: 3s, for: 17s, standby: n2}, {at: 8s, power-off: n2}, {at: 25s, disk: {node: n1, how: replaced}}, "
             + "{at: 30s, power-on: n2}", app: "clone: {clone-max: 2}"),
         ["waits-in-place"] = "a-resource-that-waits-for-an-order-keeps-its-node",
-        ["reserved-capacity"] = Text(
+        ["waits-in-place/capacity"] = Text(
             $"nodes: {{n1: {{utilization: {{cpu: 1}}}}}}, {Switch}, properties: {{placement-strategy: utilization}}, "
             + "constraints: [{order: app then web}]",
             "{at: 5s, heal: all}", app: "utilization: {cpu: 1}",
@@ -167,17 +173,20 @@ internal static class ExemptionRuns
             $"{Trio}, constraints: [{{location: app if date-spec weeks=1-53, score: -INFINITY}}]",
             "{at: 5s, heal: all}"),
         ["switchover-without-stop"] = "a-switchover-waits-for-no-stop",
-        ["ban-in-doubt"] = Text(Pair, "{at: 3s, standby: n2}, {at: 5s, ban: {resource: app, node: n1, lifetime: 1h}}"),
+        ["command-in-doubt/ban"] = Text(
+            Pair, "{at: 3s, standby: n2}, {at: 5s, ban: {resource: app, node: n1, lifetime: 1h}}"),
         ["lossy-link"] = "a-loss-of-a-quarter-may-be-seen-too-late",
         ["degraded-member"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
         ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",
-        ["end-of-broken-link"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
-        ["restart-waits-for-all"] = "a-restarted-node-waits-for-a-stalled-disk-without-quorum",
-        ["old-votes"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+        ["degraded-member/stop"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
+        ["waits-for-all/restart"] = "a-restarted-node-waits-for-a-stalled-disk-without-quorum",
+        ["votes-in-transition/stop"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 20s, reconfigure: {votes: [2, 1, 1, 1]}}, {at: 20100ms, kill: [n3, n4]}"),
         ["weighed-placement"] = Text($"{Trio}, constraints: [{{colocation: web with app, score: -100}}]",
             "{at: 0s, for: 20s, standby: [n2, n3]}", more: $"{{id: web, {Dummy}}}"),
     };
+
+    public static string NameOf(string key) => key.Split('/')[0];
 
     public static Scenario Of(string name, string root) => All[name].Contains('\n')
         ? ScenarioTexts.Read(All[name])

@@ -14,7 +14,7 @@ public sealed class ExemptionTests
     private static readonly Testbed Testbed = StandardTestbed.Testbed;
     private static readonly string Root = ScenarioFilesTests.RootOf(AppContext.BaseDirectory);
 
-    public static TheoryData<string> Names => [.. Declared.Select(each => each.Key.Name)];
+    public static TheoryData<string> Names => [.. ExemptionRuns.All.Keys];
 
     private static IEnumerable<IGrouping<Exemption, string>> Declared => Testbed.Excuses
         .SelectMany(excuse => Testbed.Promises.Where(promise => excuse.Excuses(promise))
@@ -25,9 +25,10 @@ public sealed class ExemptionTests
     [Theory]
     [MemberData(nameof(Names))]
     [Slow]
-    public void A_run_fails_without_it(string name)
+    public void A_run_fails_without_it(string key)
     {
-        var scenario = ExemptionRuns.Of(name, Root) with { Limit = TimeSpan.FromMinutes(10) };
+        var name = ExemptionRuns.NameOf(key);
+        var scenario = ExemptionRuns.Of(key, Root) with { Limit = TimeSpan.FromMinutes(10) };
         var options = new RunOptions { StopAtFailure = false };
         var seen = new SortedSet<string>(StringComparer.Ordinal);
         for (ulong seed = 1; seed <= Seeds; seed++)
@@ -53,11 +54,13 @@ public sealed class ExemptionTests
             File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows)
             + "\n## Invariants\n\n| id | name in a scenario | meaning |\n|---|---|---|\n" + string.Concat(invariants),
             path);
-        Assert.Equal(Declared.Select(each => each.Key.Name).Order(), ExemptionRuns.All.Keys.Order());
+        Assert.Equal(
+            Declared.Select(each => each.Key.Name).Order(),
+            ExemptionRuns.All.Keys.Select(ExemptionRuns.NameOf).Distinct().Order());
     }
 
     private static string Invariants(IEnumerable<string> ids) =>
         Testbed.Promises.Select(each => each.Id).Except(ids).ToList() is [var other]
             ? $"all but {other}"
-            : string.Join(", ", ids);
+            : string.Join(", ", Testbed.Promises.Select(each => each.Id).Intersect(ids));
 }

@@ -1,4 +1,6 @@
+using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Plugins;
 using Ocf.Scenarios;
 using static Ocf.Sim.Tests.ExemptionRuns;
 
@@ -69,6 +71,50 @@ public sealed class FalsePassTests
     public void L1_says_nothing_without_a_majority() =>
         Assert.Equal(Judgement.NotExercised, Judge("L1", Text(Trio, "{at: 5s, power-off: [n1, n2]}")));
 
+    [Fact]
+    public void L1_says_nothing_in_maintenance_mode() =>
+        Assert.Equal(Judgement.NotExercised, Judge("L1", Text(Trio, "{at: 5s, maintenance-mode: true}")));
+
+    [Fact]
+    public void A_warning_excuses_no_survivor_that_starts_nothing()
+    {
+        var text = Text(
+            "nodes: [n1, n2], quorum: {two-node: true}, fencing: [{id: pdu, agent: 'sim:power-switch'}]",
+            "{at: 10s, power-off: owner(app)}");
+        var bug = new RunOptions
+        {
+            BuildStack = (cluster, self) => Composition.Build(cluster, self, (kind, sound) => kind.Role switch
+            {
+                "state" => new Warning(sound, "may lack changes that only the other node has, and starts nothing"),
+                "manager" => Planting.Deaf<QuorumDecided>(sound, each => each.View.Nodes.Count == 2 ? each : null),
+                _ => sound,
+            }),
+        };
+        Assert.Equal(Judgement.Held, Judge("L1", text));
+        Assert.Equal(Judgement.Failed, Judge("L1", text, bug));
+    }
+
+    [Fact]
+    public void A_site_that_leaves_a_ticket_vacant_breaks_L7_although_no_other_site_is_up()
+    {
+        var text = TicketBugTests.Text(
+            "{at: 10s, other-site: crash}, {at: 11s, crash: {node: all, down-for: 1s}}");
+        var lives = 0;
+        var bug = Planting.In("tickets", site =>
+            ++lives > site.Cluster.Nodes.Count ? Planting.Deaf<QuorumDecided>(site.Sound, _ => null) : site.Sound);
+        Assert.Equal(Judgement.Held, Judge("L7", text));
+        Assert.Equal(Judgement.Failed, Judge("L7", text, bug));
+    }
+
     private static Judgement Judge(string id, string text, RunOptions? bug = null) => ScenarioRunner
         .Run(ScenarioTexts.Read(text), 1, bug).Promises.Single(each => each.Promise.Id == id).Judgement;
+
+    private sealed class Warning(IComponent inner, string text) : IComponent, IReported
+    {
+        public IEnumerable<StatusValue> Status => (inner as IReported)?.Status ?? [];
+
+        public IEnumerable<string> Warnings => [text];
+
+        public void Step(in Input input, Effects effects) => inner.Step(input, effects);
+    }
 }

@@ -14,9 +14,6 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Thrifty(IExactTruth truth) : IChecker
 {
-    /// <summary>How many times (token + consensus) a node must have been well: a decision may be that old.</summary>
-    private const int Memory = 5;
-
     private readonly NodeSet[] _heardOff = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeated = new NodeSet[truth.Cluster.Nodes.Count];
@@ -36,7 +33,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
 
     private NeedlessStops Stops => field ??= new NeedlessStops(truth, _causes, HasLasted);
 
-    private KeptByZones Kept => field ??= new KeptByZones(truth, _causes);
+    private KeptByZones Kept => field ??= new KeptByZones(truth, Stops);
 
     public string? Look()
     {
@@ -158,6 +155,6 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private bool HasLasted(long? since)
     {
         var timing = truth.Cluster.Timing;
-        return truth.Now - since > (timing.Token + timing.Consensus).Ticks * Memory;
+        return truth.Now - since > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
     }
 }

@@ -16,7 +16,7 @@ public static class LocksTestbed
         static truth => truth is IProgramTruth played ? new LockExclusion(played) : null)
     {
         WhyUnknown = "this world plays no programs",
-        Exemptions = [HolderExemptions.UnfencedPair, HolderExemptions.FrozenNode],
+        Exemptions = [SharedExemptions.SplitPair, SharedExemptions.FrozenNode],
     };
 
     public static TestbedSlice Slice { get; } = new("locks")

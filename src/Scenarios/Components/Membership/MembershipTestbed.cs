@@ -14,7 +14,7 @@ public static class MembershipTestbed
         + "durable, or for a stale message that was believed.",
         static truth => new ViewAgreement(truth))
     {
-        Exemptions = [Scenarios.ViewAgreement.LostBeforeUpgrade],
+        Exemptions = [SharedExemptions.BeforeLevel3],
     };
 
     public static Metric ViewCount { get; } = new(

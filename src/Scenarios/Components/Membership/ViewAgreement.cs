@@ -21,10 +21,6 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
 
-    public static Exemption LostBeforeUpgrade { get; } = new(
-        "lost-before-upgrade",
-        "A recovery raises the protocol level to 3, which a node that was declared lost may not speak.");
-
     public Aspect Judges => Aspect.Views;
 
     public bool IsExercised => _views.Count > 0;
@@ -83,7 +79,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     }
 
     private bool IsLost(NodeId node, View view) => truth.Exemptions.Quorums.IsRevived && !view.Nodes.Contains(node)
-        && view.Level == ClusterGeneration.Level && truth.Exemptions.Grant(LostBeforeUpgrade);
+        && view.Level == ClusterGeneration.Level && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3);
 
     private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

@@ -16,11 +16,6 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _groups =
         new(StringComparer.Ordinal);
 
-    public static Exemption NumberReused { get; } = new(
-        "numbering-before-level-3",
-        "Below protocol level 3 a group's primary may get the number of an earlier one that had a node whose disk is "
-        + "replaced.");
-
     public Aspect Judges => Aspect.Raised;
 
     public bool IsExercised => _groups.Count > 0;
@@ -40,7 +35,7 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
         var key = (formed.Group, primary.Number, node);
         if (primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key))
             && truth.ViewOf(node)?.Level < NumberingLevel && same.Nodes.Overlaps(truth.ReplacedDisks)
-            && truth.Exemptions.Grant(NumberReused))
+            && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3))
         {
             foreach (var lost in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(lost);
             _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);

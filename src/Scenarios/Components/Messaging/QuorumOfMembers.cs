@@ -73,8 +73,10 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
             var due = Due(side.Key.Group, rules, nodes, view);
             var exemption = due is null && side.All(member => member.Told == false) ? DoubtAbout(rules) : null;
-            due ??= exemption is null ? oldest.Told : true;
-            IsExercised |= due is not null;
+            IsExercised |= due is not null || rules.Quorum == GroupQuorumRule.LastView;
+
+            // Where the answer is open, "no" needs an exemption. Only a group without any rule may be told nothing.
+            if (rules.Quorum == GroupQuorumRule.LastView || side.Any(member => member.Told is not null)) due ??= true;
             if (side.FirstOrDefault(member => member.Told != due) is not { } wrong) continue;
             yield return _differences.Find(
                     old => (old.Member, old.View.Id, old.Nodes, old.Due, old.Exemption)

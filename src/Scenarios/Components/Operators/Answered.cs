@@ -36,10 +36,12 @@ internal sealed class Answered(ITruth truth) : IChecker
         for (var i = 0; i < exact.NewlyRaised.Count; i++)
         {
             if (exact.NewlyRaised[i].Raised is not OrderTaken taken) continue;
-            if (taken.Epoch < _orders.GetValueOrDefault(taken.Once)) continue;
-            if (exact.OrdersDone.Contains(taken.Once) && !truth.Exempts(FindExemption(exact.NewlyRaised[i].Node)))
+            var isLeftBehind = taken.Epoch < _orders.GetValueOrDefault(taken.Once);
+            if (exact.OrdersDone.Contains(taken.Once)
+                && !truth.Exempts(
+                    isLeftBehind ? SharedExemptions.StaleDecision : FindExemption(exact.NewlyRaised[i].Node)))
                 return "an order is carried out again, although its program was told that it is done";
-            _orders[taken.Once] = taken.Epoch;
+            if (!isLeftBehind) _orders[taken.Once] = taken.Epoch;
         }
 
         return null;
@@ -48,10 +50,13 @@ internal sealed class Answered(ITruth truth) : IChecker
     /// <summary>Why that coordinator may lack the key of a confirmed order.</summary>
     private Exemption? FindExemption(NodeId coordinator)
     {
-        if (truth is IServiceTruth { MayHaveLostState: true }) return ServiceExemptions.StateLost;
-        var actsAlone = truth.Quorate(coordinator)
-            ? truth.Exemptions.MayBeUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
-            : truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
-        return actsAlone ? ServiceExemptions.LonePartition : null;
+        if (truth is IServiceTruth { MayHaveLostState: true }) return SharedExemptions.StateLost;
+        if (!truth.Quorate(coordinator))
+            return truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+                ? SharedExemptions.QuorumIgnored
+                : null;
+        return truth.Exemptions.MayBeUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
+            ? SharedExemptions.SplitPair
+            : null;
     }
 }

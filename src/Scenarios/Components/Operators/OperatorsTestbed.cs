@@ -16,7 +16,12 @@ public static class OperatorsTestbed
         "A client was left without an answer, or got two. Look at what became of its command.",
         static truth => new Answered(truth))
     {
-        Exemptions = [ServiceExemptions.LonePartition, ServiceExemptions.StateLost, ServiceExemptions.CommandGivenUp],
+        Exemptions =
+        [
+            SharedExemptions.SplitPair, SharedExemptions.QuorumIgnored, SharedExemptions.StateLost,
+            SharedExemptions.SurvivorGivenUp, SharedExemptions.StaleDecision, Atomicity.NoDecider,
+            ClientExemptions.DegradedNode, RecoveryExemptions.FencingUnavailable,
+        ],
     };
 
     public static TestbedSlice Slice { get; } = new("operators")

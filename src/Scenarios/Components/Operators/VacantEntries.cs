@@ -26,19 +26,22 @@ internal sealed class VacantEntries(IExactTruth truth)
     public string? Missing()
     {
         foreach (var (node, key) in _candidates.Values)
-            if (truth.Holders.GetValueOrDefault(key) is not { Count: > 0 } && CanElect(node))
+            if (truth.Holders.GetValueOrDefault(key) is not { Count: > 0 } && !truth.Exempts(FindExemption(node)))
                 return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which no client holds";
         return null;
     }
 
-    private bool CanElect(NodeId node)
+    private Exemption? FindExemption(NodeId node)
     {
-        if (!truth.Quorate(node) || truth.ViewOf(node) is not { Nodes: var members }) return false;
-        var lost = truth.Cluster.MemberNodes - members;
+        if (!truth.Quorate(node) || truth.ViewOf(node) is not { Nodes: var members }) return Atomicity.NoDecider;
+        var (lost, log) = (truth.Cluster.MemberNodes - members, truth.Exemptions);
         var canCommit = MostVotes.Have(members, truth.Cluster)
-            || (truth.Exemptions.Quorums.Winners is { MayBePair: false } && !truth.WaitsForAbsentState(node));
-        return canCommit && members.Those(truth.OwesAnswers) == members
-            && (!truth.Cluster.Properties.FencingEnabled || lost.Those(IsFenced) == lost);
+            || (log.Quorums.Winners is { MayBePair: false } && !log.Copies.WaitsForAbsent(truth, node));
+        return !canCommit ? Atomicity.NoDecider
+            : members.Those(truth.OwesAnswers) != members ? ClientExemptions.DegradedNode
+            : truth.Cluster.Properties.FencingEnabled && lost.Those(IsFenced) != lost
+                ? RecoveryExemptions.FencingUnavailable
+            : null;
     }
 
     /// <summary>A poison pill proves nothing about a node that has not registered on its disk.</summary>

@@ -12,9 +12,6 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
 {
     private readonly QuorumSuccession _succession = new(truth);
 
-    public static Exemption SplitPair { get; } = new(
-        "split-pair", "With `two-node` both halves have quorum until one is fenced. S1 and S2 judge the outcome.");
-
     public Aspect Judges => Aspect.Views;
 
     public bool IsExercised { get; private set; }
@@ -30,7 +27,8 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
             {
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } other || one.Nodes.Overlaps(other.Nodes)) continue;
-                if ((SplitsPair(one, other) || SplitsPair(other, one)) && truth.Exemptions.Grant(SplitPair)) continue;
+                if ((SplitsPair(one, other) || SplitsPair(other, one)) && truth.Exempts(SharedExemptions.SplitPair))
+                    continue;
                 if (_succession.Connects(one, other)) continue;
                 return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(one.Nodes)}, and "
                     + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(other.Nodes)}";

@@ -30,9 +30,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     private NodeSet _quorate;
 
     private readonly DisjointPartitions _partitions = new(truth);
-
-    public static Exemption QuorumIgnored { get; } = new(
-        "quorum-ignored", "With `no-quorum-policy: ignore` a node starts and promotes resources without quorum.");
+    private readonly ScopedStarts? _scoped = truth is IServiceTruth services ? new ScopedStarts(services) : null;
 
     public Aspect Judges => Aspect.Views | Aspect.Fencing | Aspect.Resources;
 
@@ -43,7 +41,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         if (truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
-        if (truth is IServiceTruth services && ScopedStarts.FindOffence(services) is { } start) return start;
+        if (_scoped?.Look() is { } start) return start;
         return FindStartWithoutQuorum() ?? _partitions.Look();
     }
 
@@ -61,7 +59,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             var start = FindStartWithoutQuorum(truth.Resource(i));
             if ((start ?? FindStartWithoutQuorum(truth.Promotion(i))) is not { } node) continue;
             if (truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-                && truth.Exemptions.Grant(QuorumIgnored)) continue;
+                && truth.Exemptions.Grant(SharedExemptions.QuorumIgnored)) continue;
             var does = start is null ? "promotes" : "starts";
             return $"{truth.Cluster.NameOf(node)} {does} {truth.Cluster.Resources[i].Id} without quorum";
         }
@@ -72,10 +70,14 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     private NodeId? FindStartWithoutQuorum(ResourceTruth its)
     {
         foreach (var (node, _) in its.Starting)
-            if (!(truth.Now - _quorateAt[node.Index] <= truth.Cluster.Timing.Token.Ticks))
+            if (!truth.Quorate(node) && !MayBeHeldBack(node))
                 return node;
         return null;
     }
+
+    private bool MayBeHeldBack(NodeId node) => truth.Now - _quorateAt[node.Index] <= truth.Cluster.Timing.Token.Ticks
+        && truth.Cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore
+        && truth.Exempts(SharedExemptions.StaleDecision);
 
     private string? FindOneThatDidNotWait()
     {

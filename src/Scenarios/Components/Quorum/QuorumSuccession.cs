@@ -20,15 +20,6 @@ internal sealed class QuorumSuccession(ITruth truth)
     // The cluster had quorum below level 4, or its founders lose by the zones.
     private bool _hasPlainBeginning;
 
-    public static Exemption FoundedBesideWinner { get; } = new(
-        "founded-beside-winner",
-        "A quorum rule has let a minority go on, and a majority on empty disks, without any evidence of the cluster, "
-        + "founds an empty one beside it.");
-
-    public static Exemption Recovered { get; } = new(
-        "recovered-without-winners",
-        "An operator has recovered or restored the cluster. Its first view need share no node with the last winners.");
-
     public static Exemption ZonesNotStored { get; } = new(
         "zones-not-stored",
         "Nodes without any evidence of a cluster found it by a plain majority that loses by its zones, which then "
@@ -46,8 +37,11 @@ internal sealed class QuorumSuccession(ITruth truth)
             _last[node.Index] = view;
             _hasPlainBeginning |= view.Level < ClusterIdentity.Level
                 || (view.Newcomers == view.Nodes && !MostVotes.Have(view.Nodes, truth.Cluster));
+            if (History.HasRules && truth is IServiceTruth && PlaceOf(view) < 0
+                && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !MayForget())
+                return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
             if (Add(view) is not { } place || !History.HasRules || truth is not IServiceTruth exact) continue;
-            if (!exact.Configurations.Any(file => IsEntitled(place, file, exact.Witness))
+            if (!IsEntitled(place, truth.Cluster, exact.Witness) && !CountsByFormerFile(place, exact)
                 && !(MayCountPlainly(view, exact) && truth.Exemptions.Grant(ZonesNotStored)))
                 return $"{Describe(view)} has quorum, which no rule gives it";
             if ((FindGap(place - 1) ?? FindGap(place)) is { } gap && !IsExempt()) return gap;
@@ -67,7 +61,7 @@ internal sealed class QuorumSuccession(ITruth truth)
         return from >= 0;
     }
 
-    private bool IsExempt() => History.IsFoundedAnew && truth.Exemptions.Grant(FoundedBesideWinner);
+    private bool IsExempt() => History.IsFoundedAnew && truth.Exemptions.Grant(SharedExemptions.FoundedAnew);
 
     /// <summary>A reinstalled cluster uses the ids of the former one again.</summary>
     private int PlaceOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
@@ -80,13 +74,26 @@ internal sealed class QuorumSuccession(ITruth truth)
         if (_views.Count == MaxViews) _views.RemoveAt(0);
         if (History.IsRevived) _revivalsBefore[view.Id] = History.Revivals;
 
-        // Ids begin anew below a view that no remaining disk remembers.
-        _views.RemoveAll(each => each.Id.Packed >= view.Id.Packed
-            && !(each.Nodes & view.Nodes).Those(node => DiskIn(each, node) < DiskIn(view, node)).IsEmpty);
+        _views.RemoveAll(each => IsForgotten(each, view));
         var place = _views.FindLastIndex(each => each.Id.Packed <= view.Id.Packed) + 1;
         _views.Insert(place, view);
         return place;
     }
+
+    /// <summary>Ids begin anew below a view that no remaining disk remembers.</summary>
+    private bool IsForgotten(View known, View view) => known.Id.Packed >= view.Id.Packed
+        && !(known.Nodes & view.Nodes).Those(node => DiskIn(known, node) < DiskIn(view, node)).IsEmpty;
+
+    private bool MayForget() => IsExempt() || truth.Exempts(
+        History.IsRevived ? SharedExemptions.SurvivorGivenUp
+        : truth is IServiceTruth { MayHaveLostState: true } ? SharedExemptions.StateLost
+        : null);
+
+    /// <summary>A file ends once a view with a later one has settled, unless a member still has it.</summary>
+    private bool CountsByFormerFile(int place, IServiceTruth exact) =>
+        _views[place].Members.Select(each => exact.FileOn(each.Node)).Concat(History.Winners?.Files ?? [])
+            .Any(file => IsEntitled(place, file, exact.Witness))
+        && truth.Exempts(SharedExemptions.VotesInTransition);
 
     private int DiskIn(View view, NodeId node) => truth.DiskOf(node, view.IncarnationOf(node));
 
@@ -100,9 +107,9 @@ internal sealed class QuorumSuccession(ITruth truth)
         // recoveries may be close, and with a wrong clock in either order.
         var isSkipped = History.IsRevived && later.Id.Epoch - earlier.Id.Epoch > EpochGaps.Recovery / 2;
         if ((isSkipped || _revivalsBefore.GetValueOrDefault(earlier.Id) != _revivalsBefore.GetValueOrDefault(later.Id))
-            && truth.Exemptions.Grant(Recovered)) return null;
+            && truth.Exemptions.Grant(SharedExemptions.SurvivorGivenUp)) return null;
         var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.Winners is { MayBePair: true };
-        return isPair && truth.Exemptions.Grant(DisjointPartitions.SplitPair)
+        return isPair && truth.Exemptions.Grant(SharedExemptions.SplitPair)
             ? null
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
     }

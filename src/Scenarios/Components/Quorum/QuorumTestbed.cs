@@ -14,8 +14,9 @@ public static class QuorumTestbed
     {
         Exemptions =
         [
-            DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored, QuorumSuccession.FoundedBesideWinner,
-            QuorumSuccession.Recovered, QuorumSuccession.ZonesNotStored,
+            SharedExemptions.SplitPair, SharedExemptions.QuorumIgnored, SharedExemptions.FoundedAnew,
+            SharedExemptions.SurvivorGivenUp, SharedExemptions.StateLost, SharedExemptions.StaleDecision,
+            SharedExemptions.VotesInTransition, QuorumSuccession.ZonesNotStored,
         ],
         WhyUnknown = "of two nodes both may have quorum, and no report shows whether each had waited for the other",
     };

@@ -64,7 +64,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         })
         .Aggregate((bool?)!rule.Any, (all, each) => rule.Any ? all | each : all & each);
 
-    private static bool? Fits(DateCondition date, long second)
+    public static bool? Fits(DateCondition date, long second)
     {
         if (date.Specification is not { } parts) return !(second < date.Start) && !(second > date.End);
         var time = DateTimeOffset.FromUnixTimeSeconds(second);

@@ -35,11 +35,20 @@ internal sealed class Converges(ITruth truth) : IChecker
     public string? Missing()
     {
         var missing = FindMissing(truth.Cluster.Groups);
-        IsExercised = missing is null && _core.IsPossible();
+        IsExercised = missing is null && _core.IsPossible() && !IsHeldByMaintenance();
         return missing;
     }
 
     public string? Overdue(TimeSpan waited) => _recovery.FindOverdue(waited, FindMissing);
+
+    /// <summary>Maintenance leaves all resources unjudged, or an instance that should stop on one node.</summary>
+    private bool IsHeldByMaintenance()
+    {
+        if (truth.Cluster.Properties.MaintenanceMode) return true;
+        var nodes = truth.Nodes.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        return !nodes.IsEmpty
+            && truth.Cluster.Groups.Any(group => FindOutdated(group, nodes, nodes.Lowest) is not null);
+    }
 
     private string? FindMissing(IEnumerable<ResourceGroup> groups)
     {
@@ -58,13 +67,13 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindMissing(NodeSet core, NodeSet sick, IEnumerable<ResourceGroup> groups)
     {
         var (members, log) = (core - truth.RemoteNodes, truth.Exemptions);
-        if (MayLackChange(members) && log.Grant(RecoveryExemptions.ChangeUnknown)) return null;
+        if (MayLackChange(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
         if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
             return $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
-        if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.NeverJoined)) return null;
-        if (LacksVotes(members) && log.Grant(RecoveryExemptions.VotesUnknown)) return null;
+        if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
+        if (LacksVotes(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
         if (MayLoseByRule(members) && log.Grant(RecoveryExemptions.QuorumMoved)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
@@ -96,10 +105,15 @@ internal sealed class Converges(ITruth truth) : IChecker
     private string? FindOutdated(ResourceGroup group, NodeSet core, RecoveryDoubts doubts)
     {
         var nodes = core.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) != true);
-        return Demand(nodes, doubts.AboutStops(group, nodes), left =>
-            group.Members.Select(member => Find(member, left)).FirstOrDefault(found => found is not null));
+        return Demand(nodes, doubts.AboutStops(group, nodes), left => FindOutdated(group, left, core.Lowest));
+    }
 
-        string? Find(Resource member, NodeSet left) =>
+    /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>
+    private string? FindOutdated(ResourceGroup group, NodeSet left, NodeId viewer)
+    {
+        return group.Members.Select(Find).FirstOrDefault(found => found is not null);
+
+        string? Find(Resource member) =>
             (truth.OrphanedOn(member.Index) & left) is { IsEmpty: false } orphaned
                 ? $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}"
             : truth.IsWanted(group.Index) && (truth.OutdatedOn(member.Index) & left) is { IsEmpty: false } outdated
@@ -108,7 +122,7 @@ internal sealed class Converges(ITruth truth) : IChecker
                 ? $"{member.Id} runs, although its target-role is Stopped"
             : truth.IsWanted(group.Index) && group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(left)
                 ? $"{member.Id} is promoted, although its target-role is Unpromoted"
-            : truth.IsWanted(group.Index) && group.IsScoped && truth.ViewOf(core.Lowest) is { } view
+            : truth.IsWanted(group.Index) && group.IsScoped && truth.ViewOf(viewer) is { } view
                 && truth.ActiveOn(member.Index)
                     .Overlaps(left - ZoneVotes.Admitted(group, view.Nodes, isQuorate: true, truth.Cluster))
                 ? $"{member.Id} runs outside the zone {group.QuorumScope}, or without its quorum"

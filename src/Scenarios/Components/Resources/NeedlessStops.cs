@@ -6,8 +6,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The part of L2 about resources: a resource that is well is not stopped or migrated without a reason in the history
-/// of the run: of its node, of its own (<see cref="StopCauses"/>), or of a resource that has a say in its placement.
+/// The part of L2 about resources: a resource that is well is not stopped or migrated without a recent cause:
+/// of its node, of its own (<see cref="StopCauses"/>), or of a resource that has a say in its placement.
 /// </summary>
 /// <param name="hasLasted">Whether a time is so long ago that no decision from before it can be under way.</param>
 internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<long?, bool> hasLasted)
@@ -26,11 +26,10 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     // By node: the exemption under which it lost its quorum. It is counted once that causes a stop.
     private readonly Exemption?[] _lostQuorumBy = new Exemption?[truth.Cluster.Nodes.Count];
 
-    // Nodes that had a reason to stop everything.
-    private NodeSet _troubled;
+    private readonly RecentNodes _inDoubt = new(truth.Exemptions.Settling);
 
-    // Nodes that have been lost or degraded, so that what ran there may have been recovered elsewhere.
-    private NodeSet _disturbed;
+    // Nodes that had a reason to stop everything.
+    private readonly RecentNodes _troubled = new(truth.Exemptions.Settling);
 
     public string? Look()
     {
@@ -39,27 +38,27 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
                 _countedDisk[node.Index] = DiskOf(node);
         var well = FindWell();
         NoteCuts(well);
-        foreach (var node in truth.Cluster.AllNodes - _troubled)
+        var (troubled, inDoubt) = (NodeSet.Empty, NodeSet.Empty);
+        foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = HasLostQuorum(node);
-            if (((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
-                || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter) _troubled += node;
-            else if (hasLostQuorum)
-                _lostQuorumBy[node.Index] ??= QuorumDoubts(node, well).FirstOrDefault(truth.Exemptions.Allows);
+            if (!truth.HasStorage(node) || (hasLostQuorum && _troubled.InForce.Contains(node))
+                || ((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, well))) troubled += node;
+            else if (hasLostQuorum && QuorumDoubts(node, well).FirstOrDefault(truth.Exemptions.Allows) is { } why)
+                (_lostQuorumBy[node.Index], inDoubt) = (why, inDoubt + node);
         }
 
-        foreach (var node in truth.Cluster.AllNodes)
-            if (truth.LifeOf(node) > 1 || truth.FenceAttempts(node) > 0 || truth.IsLetGo(node)
-                || (_quorateLife[node.Index] > 0 && truth.WellSince(node) is null))
-                _disturbed += node;
+        _troubled.Set(troubled);
+        _inDoubt.Set(inDoubt);
         for (var i = 0; i < truth.ResourceCount; i++)
-            foreach (var node in truth.Resource(i).Stopping - _troubled)
+            foreach (var node in truth.Resource(i).Stopping - _troubled.Nodes)
                 if (truth.Cluster.Resources[i] is var resource && !MayStop(GroupOf(resource), node))
                     return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
         return null;
     }
 
-    private bool MayStop(ResourceGroup group, NodeId node)
+    /// <summary>Whether the group, or one that has a say in its placement, has a cause.</summary>
+    public bool MayStop(ResourceGroup group, NodeId node)
     {
         if (causes.HasReason(group, node)) return true;
         var placers = Placers.Of(truth.Cluster, group);
@@ -67,17 +66,16 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
             : placers.HasFlag(PlacedBy.OtherResources) ? TiedGroups.Of(group, truth.Cluster)
             : [];
         if (others.Any(each => each.Index != group.Index && HasHadToMove(each))) return true;
-        var places = others.Aggregate(NodeSet.Of(node), (all, each) => all | causes.PlacesOf(each));
-        foreach (var place in places)
-            if (_lostQuorumBy[place.Index] is { } why && truth.Exemptions.Grant(why))
+        var places = others.Aggregate(NodeSet.Of(node), (all, each) => all | causes.Of(each).Places);
+        foreach (var place in places & _inDoubt.Nodes)
+            if (truth.Exempts(_lostQuorumBy[place.Index]))
                 return true;
-        return others.Append(group).Any(IsWeighed) && truth.Exemptions.Grant(ThriftExemptions.WeighedPlacement);
+        return others.Append(group).Any(IsWeighed) && causes.IsStirred
+            && truth.Exemptions.Grant(SharedExemptions.WeighedPlacement);
     }
 
-    /// <summary>It has had a reason to stop or a banned primary, or has run on a node that was in trouble.</summary>
-    private bool HasHadToMove(ResourceGroup group) => causes.PlacesOf(group) is var places
-        && (places.Overlaps(_troubled | _disturbed) || causes.HadBannedPrimary(group)
-            || !places.Those(node => causes.HasReason(group, node)).IsEmpty);
+    private bool HasHadToMove(ResourceGroup group) => causes.MayHaveMoved(group)
+        || !causes.Of(group).Places.Those(node => causes.HasReason(group, node)).IsEmpty;
 
     /// <summary>Its node follows from a sum of scores, which only a second scheduler could check.</summary>
     private bool IsWeighed(ResourceGroup group) =>
@@ -139,9 +137,6 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         var quorums = truth.Exemptions.Quorums;
         if (quorums.Winners is { } due && due.Survivors.Those(each => !truth.IsLetGo(each)) is var survivors
             && survivors.Contains(node) && due.Include(survivors)) return IsBeingFenced(node);
-        if (truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
-            && truth is IServiceTruth { Witness.FaultyAt: >= 0 and var faultyAt }
-            && !hasLasted(faultyAt + device.Timeout.Ticks)) return true;
         var counted = well.Those(each => DiskOf(each) == _countedDisk[each.Index]);
         return !well.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
             || quorums.Winners?.Include(counted) == false || IsBeingFenced(node);
@@ -149,13 +144,17 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
 
     private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet well)
     {
+        if (truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
+            && truth is IServiceTruth { Witness: { FaultyAt: >= 0 } witness }
+            && !(witness.Serves(node) && hasLasted(witness.FaultyAt + device.Timeout.Ticks)))
+            yield return RecoveryExemptions.QuorumMoved;
         if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
             && (!view.Nodes.Contains(view.Required)
                 || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
-            yield return ThriftExemptions.OldVotes;
+            yield return SharedExemptions.VotesInTransition;
         if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
-            && !well.Contains(truth.Cluster.MemberNodes)) yield return ThriftExemptions.RestartWaitsForAll;
-        if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.EndOfBrokenLink;
+            && !well.Contains(truth.Cluster.MemberNodes)) yield return RecoveryExemptions.WaitsForAll;
+        if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.DegradedMember;
     }
 
     /// <summary>
@@ -164,5 +163,5 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     /// </summary>
     private bool IsBeingFenced(NodeId node) =>
         truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is { } last
-        && (last.Kind == FencingKind.Asked || !hasLasted(last.Time));
+        && !hasLasted(last.Time + (last.Kind == FencingKind.Asked ? truth.Cluster.Properties.FencingTimeout.Ticks : 0));
 }

@@ -30,10 +30,10 @@ internal sealed class RecoveryDoubts(
         yield return (AwaitsCleanup, FailedOn(truth.Cluster.Resources, OnFail.Standby));
         yield return (FailedStop, StuckWithoutFencing());
         yield return (UnevaluatedRule, nodes.Those(node => rules.Forbid(group, node, role) is null));
-        yield return (ReservedCapacity, nodes.Those(node => !runnable.HasRoom(node, group, each =>
+        yield return (WaitsInPlace, nodes.Those(node => !runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));
         yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
-        yield return (BanInDoubt, nodes.Those(node => truth.MayBeBanned(group.Members[0].Index, node)));
+        yield return (CommandInDoubt, nodes.Those(node => truth.MayBeBanned(group.Members[0].Index, node)));
     }
 
     /// <summary>The same for the stop of an instance that has been changed or deleted.</summary>
@@ -51,12 +51,13 @@ internal sealed class RecoveryDoubts(
         var resources = tied.SelectMany(each => each.Members).ToList();
         var hasFencing = truth.Cluster.Properties.FencingEnabled;
         if (hasFencing && LacksFenceDevice()) yield return FencingUnavailable;
-        if (hasFencing && NeedsPillForUnstarted()) yield return NeverRegistered;
+        if (hasFencing && NeedsPillForUnstarted()) yield return FencingUnavailable;
         if (truth is IExactTruth exact && !(exact.Detached - core).Those(node => StaysDetached(node, exact)).IsEmpty)
-            yield return DetachedNode;
+            yield return FencingUnavailable;
         if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
-            yield return UnfencedCopy;
-        if (LacksState() && (truth.StartsNothing(Member) || tied.Exists(NeedsState))) yield return StateNotCurrent;
+            yield return FencingUnavailable;
+        if (LacksState() && (truth.Exemptions.Copies.IsLastAndBehind(truth, Member) || tied.Exists(NeedsState)))
+            yield return StateNotCurrent;
         if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;
         if (!FailedOn(resources, OnFail.Block).IsEmpty) yield return AwaitsCleanup;
         if (tied.Exists(_recovery.MayPassForRunning)) yield return UnnoticedDeath;
@@ -107,10 +108,10 @@ internal sealed class RecoveryDoubts(
     private bool MayBeLocked(Resource resource) =>
         truth.Resource(resource.Index).StartedOn.Overlaps((mayHoldLock - core) | core.Those(LeavesWithLock));
 
-    private bool LeavesWithLock(NodeId node) => truth.Cluster.Properties.ShutdownLock
-        && truth.StatusOf(node, "manager")?.Warnings.Contains("is leaving the cluster") == true;
+    private bool LeavesWithLock(NodeId node) =>
+        truth.Cluster.Properties.ShutdownLock && truth.Exemptions.Commands.Leaving.Contains(node);
 
-    private bool LacksState() => truth.WaitsForAbsentState(Member);
+    private bool LacksState() => truth.Exemptions.Copies.WaitsForAbsent(truth, Member);
 
     private bool NeedsState(ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || truth.Cluster.Properties.ShutdownLock

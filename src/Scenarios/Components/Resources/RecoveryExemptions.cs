@@ -8,51 +8,32 @@ internal static class RecoveryExemptions
         "Lasting faults leave several views that could be right: broken links within each majority, two degraded "
         + "nodes, or one that reaches only a part of the others.");
 
-    public static Exemption ChangeUnknown { get; } = new(
-        "node-change-unknown", "The core is a majority only by a list of nodes that none of its members has applied.");
-
-    public static Exemption VotesUnknown { get; } = new(
-        "vote-change-unknown", "The core is a majority only by votes that none of its members has applied.");
-
     public static Exemption QuorumMoved { get; } = new(
         "quorum-moved",
-        "The core is a majority, but absent nodes may have gone on by `last-man-standing` or `lms`, the arbiter of "
-        + "`lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.");
+        "A majority lacks quorum because absent nodes may have gone on by `last-man-standing` or `lms`, the arbiter "
+        + "of `lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.");
 
     public static Exemption WaitsForAll { get; } = new(
-        "waits-for-all", "With `wait-for-all` or `two-node`, a node is missing and no member of the core has quorum.");
+        "waits-for-all",
+        "With `wait-for-all` or `two-node`, nodes that have started lack quorum while another is missing or "
+        + "degraded. A restarted daemon then stops its resources.");
 
     public static Exemption EmptyDisks { get; } = new(
-        "empty-disks", "The core is a majority only with nodes on new disks, whose votes do not count yet.");
-
-    public static Exemption NeverJoined { get; } = new(
-        "never-joined",
-        "The core is a majority only with nodes that have never caught up, and have no evidence of the cluster. The "
-        + "others cannot tell such a node from one that has voted without them and was reinstalled.");
-
-    public static Exemption NeverRegistered { get; } = new(
-        "never-registered",
-        "Only a poison pill can fence a node that has never joined nor read the pill's disk. It might read another "
-        + "disk, so the cluster waits for `ocf fence confirm`.");
+        "empty-disks",
+        "The core is a majority only with stores that have never caught up, whose votes do not count yet: new "
+        + "disks, or nodes that have never joined and have no evidence of the cluster.");
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
-        "A node that must be fenced or unfenced first has no fence device, a broken one, only kdump, or only a poison "
-        + "pill on a disk where a fault kept it from registering.");
-
-    public static Exemption DetachedNode { get; } = new(
-        "detached-node",
-        "A node outside the core has detached, and is under maintenance or has no fence device but its stopped "
-        + "watchdog.");
-
-    public static Exemption UnfencedCopy { get; } = new(
-        "unfenced-copy", "Fencing is disabled, and the resource or a tied one is still active outside the core.");
+        "A node that must be fenced or unfenced first cannot be. Fencing is disabled and the resource is still "
+        + "active there; or its device is missing, broken, only kdump, or a poison pill that it has not registered "
+        + "on; or it has detached under maintenance or from its only watchdog. L3 and L7 wait for any unfenced node.");
 
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
-        "The last node of a pair, or a majority that needs a new data directory, reports that it lacks the replicated "
-        + "state. In the pair it covers all starts; else promotions, and resources that need that state or are tied "
-        + "to one that does.");
+        "The last node of a pair has not caught up since it met its peer, or a majority needs a new disk that has "
+        + "not. In the pair it covers all starts; else promotions, and resources that need the replicated state or "
+        + "are tied to one that does.");
 
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",
@@ -61,7 +42,8 @@ internal static class RecoveryExemptions
 
     public static Exemption FailedStop { get; } = new(
         "failed-stop",
-        "A stop has failed on a node that the others cannot fence. Covers that node, the resource and tied ones.");
+        "A stop has failed on a node that is not fenced. Covers that node, the resource and tied ones while the "
+        + "others cannot fence it, and the ticket that the resource needs.");
 
     public static Exemption UnnoticedDeath { get; } = new(
         "unnoticed-death", "The resource or a tied one is dead, and has no monitor or one whose failures are ignored.");
@@ -77,20 +59,14 @@ internal static class RecoveryExemptions
 
     public static Exemption CommandInDoubt { get; } = new(
         "command-in-doubt",
-        "A command that takes back a standby or a disable may have been overtaken, or lost with its node.");
-
-    public static Exemption BanInDoubt { get; } = new(
-        "ban-in-doubt",
-        "A ban may still keep the resource off that node: the coordinator's clock ends its lifetime, or the ban may "
-        + "have overtaken its `unmove`.");
+        "A standby, ban or disable may or may not be in force: the command that ends it may have been overtaken or "
+        + "lost, or its lifetime ends by the coordinator's clock.");
 
     public static Exemption WaitsInPlace { get; } = new(
         "waits-in-place",
-        "As in Pacemaker, a resource gets its node before orders count. One that waits for an order may so hold a "
-        + "node against a colocated resource, or against another instance of its interleaved clone.");
-
-    public static Exemption ReservedCapacity { get; } = new(
-        "reserved-capacity", "A node has room for the resource, but not beside others that are missing too.");
+        "As in Pacemaker, a resource gets its node before orders count. One that does not run may so hold a node, "
+        + "or its capacity, against a colocated resource, another instance of its interleaved clone, or any that "
+        + "needs the room.");
 
     public static Exemption UnevaluatedRule { get; } = new(
         "unevaluated-rule",
@@ -99,9 +75,8 @@ internal static class RecoveryExemptions
 
     public static IReadOnlyList<Exemption> All { get; } =
     [
-        UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
+        UnclearCore, SharedExemptions.VotesInTransition, WaitsForAll, EmptyDisks, FencingUnavailable, StateNotCurrent,
         AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
-        BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule, VotesUnknown, NeverJoined, NeverRegistered,
-        DetachedNode, QuorumMoved,
+        WaitsInPlace, UnevaluatedRule, QuorumMoved,
     ];
 }

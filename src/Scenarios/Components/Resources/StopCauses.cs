@@ -7,28 +7,44 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What in the history of a run is a reason to stop a group, besides the state of its node. A reason counts for the
-/// rest of the run, because a node may act on it much later.
+/// The causes for which a group may be stopped, besides the quorum of its node. A cause counts while it is in force,
+/// and until the cluster has been at rest after it (<see cref="Settling"/>).
 /// </summary>
 internal sealed class StopCauses(IExactTruth truth)
 {
-    private readonly SortedSet<string> _attributesSet = new(StringComparer.Ordinal);
-    private readonly HashSet<AttributeName> _revoked = [];
+    private readonly Settling _settling = truth.Exemptions.Settling;
+    private readonly GroupCauses[] _groups =
+        [.. truth.Cluster.Groups.Select(each => new GroupCauses(truth, each.Index))];
+
+    // When each attribute was last set, and each ticket last changed or revoked.
+    private readonly SortedDictionary<string, long> _setAt = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _changedAt = [];
+    private readonly Dictionary<string, long> _revokedAt = [];
     private readonly HashSet<string> _leased = [];
-    private readonly LostScopes _scopes = new(truth);
-    private readonly bool[] _hadBannedPrimary = new bool[truth.ResourceCount];
+    private readonly RecentNodes _stuck = new(truth.Exemptions.Settling);
+
+    public NodeCauses Nodes { get; } = new(truth);
+
+    /// <summary>Whether anything has happened that a scheduler may answer with a move.</summary>
+    public bool IsStirred => Nodes.HasChanged || _setAt.Values.Any(_settling.IsRecent)
+        || truth.Cluster.Groups.Any(each => IsChanged(each) || Of(each).HasUnknownDate);
 
     /// <summary>Whether the failure of another action than a stop has the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
         (resource.OnFail with { Stop = OnFail.Block }).Has(OnFail.Fence);
 
+    public GroupCauses Of(ResourceGroup group) => _groups[group.Index];
+
     public void Look()
     {
-        _scopes.Look();
-        if (truth is IServiceTruth services)
-            for (var i = 0; i < _hadBannedPrimary.Length; i++)
-                _hadBannedPrimary[i] |= services.BannedFromPromotion(i) is { IsEmpty: false } banned
-                    && banned.Overlaps(services.Promotion(i).MayRunOn);
+        Nodes.Look();
+        foreach (var group in _groups) group.Look(Nodes);
+        var stuck = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+            for (var i = 0; i < truth.ResourceCount && truth.HasFailedStop(node); i++)
+                if (truth.MayBeStuck(i, node) && truth.HasPower(node))
+                    stuck += node;
+        _stuck.Set(stuck);
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Take(changed);
@@ -37,81 +53,104 @@ internal sealed class StopCauses(IExactTruth truth)
     }
 
     /// <summary>A failure or a lost ticket for which the configuration has the node fenced.</summary>
-    public bool CallsForFencing(NodeId node) => truth.HasFailedStop(node)
+    public bool CallsForFencing(NodeId node) => _stuck.Nodes.Contains(node)
         || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
         || truth.Cluster.Tickets.Any(each => each.LossPolicy == TicketConstraint.Fences && IsRevoked(each)
-            && PlacesOf(truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Resource)]).Contains(node));
+            && _groups[truth.Cluster.FindGroupWith(each.Resource)].Places.Contains(node));
 
-    public bool HasReason(ResourceGroup group, NodeId node) =>
-        truth.OrderedOff(group.Index).Contains(node) || MayCountAsSick(node) || HasRival(group, node)
-        || group.Members.Any(member => truth.Resource(member.Index) is var known
-            && (known.IsDisturbed || known.MostCopies > member.MaxActive))
-        || CallsForFencing(node)
-        || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node))
-        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRevoked(each))
-        || HasChangedRule(group) || _scopes.WasLost(group, node);
+    /// <summary>Whether all resources may leave the node, because of its failures.</summary>
+    public bool IsShunned(NodeId node) => Nodes.Degraded.Contains(node) || CallsForFencing(node)
+        || (Nodes.Unsteady.Contains(node) && IsStirred)
+        || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
 
-    /// <summary>A promotion ban has hit a primary. That is a reason to stop its dependents, but no instance.</summary>
-    public bool HadBannedPrimary(ResourceGroup group) => group.Members.Any(each => _hadBannedPrimary[each.Index]);
+    public bool HasReason(ResourceGroup group, NodeId node) => HasOwnReason(group, node) || HasRival(group, node);
 
-    /// <summary>The nodes on which a start of the group has begun, or on which it has failed.</summary>
-    public NodeSet PlacesOf(ResourceGroup group) => group.Members.Select(each => truth.Resource(each.Index))
-        .Aggregate(NodeSet.Empty, (all, each) => all | each.StartedOn | each.FailedOn);
+    /// <summary>The group may have had to start, stop or move, which bears on the places of others.</summary>
+    public bool MayHaveMoved(ResourceGroup group) => IsChanged(group) || Of(group).HadBannedPrimary
+        || !Of(group).Places.Those(node => Nodes.Lost.Contains(node) || HasOwnReason(group, node)).IsEmpty;
+
+    /// <summary>A command, an edit, a failure, a ticket or a rule has changed where the group can run.</summary>
+    public bool IsChanged(ResourceGroup group) => truth.Exemptions.Commands.IsChanged(group.Index)
+        || Of(group).IsDisturbed || Of(group).MayHaveExpiredFailure || HasChangedRule(group)
+        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRecent(_changedAt, each.Ticket));
+
+    private bool HasOwnReason(ResourceGroup group, NodeId node) =>
+        truth.OrderedOff(group.Index).Contains(node) || Of(group).IsDisturbed || Of(group).OutOfScope.Contains(node)
+        || IsShunned(node) || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRevoked(each))
+        || HasChangedRule(group);
+
+    /// <summary>
+    /// A node that scores more than this one with its stickiness has just become available to the group. One that
+    /// scores the same takes it only to spread the load, so there must be other groups, and a change among them.
+    /// </summary>
+    private bool HasRival(ResourceGroup group, NodeId node)
+    {
+        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
+        var kept = Math.Min(ScoreOf(group, node) + group.TotalStickiness, Score.Infinity);
+        var rivals = (Nodes.Present - node).Those(other => ScoreOf(group, other) >= kept);
+        var fresh = IsChanged(group) ? rivals : rivals & Nodes.Arrived;
+        if (!fresh.Those(other => ScoreOf(group, other) > kept || kept == Score.Infinity).IsEmpty) return true;
+        var others = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
+        return !rivals.IsEmpty && others.Count > 0
+            && (!fresh.IsEmpty || !Nodes.Arrived.IsEmpty || others.Exists(MayHaveMoved));
+    }
 
     private void Take(AttributesChanged changed)
     {
+        // A removal that comes within a snapshot shows only by the absence of the name.
+        foreach (var name in changed.IsWhole ? _setAt.Keys.ToArray() : []) _setAt[name] = truth.Now;
         foreach (var (name, value) in changed.Changes)
-            if (name != AttributeName.Ticket(name.Owner)) _attributesSet.Add(name.Name);
-            else if (value != AttributeName.Granted) _revoked.Add(name);
-
-        // A revocation that comes within a snapshot shows only by the ticket's absence.
+            if (name != AttributeName.Ticket(name.Owner)) _setAt[name.Name] = truth.Now;
+            else Note(name.Owner, isRevoked: value != AttributeName.Granted);
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
         foreach (var ticket in truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitrated(each.Ticket) is null))
             if (AttributeName.Ticket(ticket.Ticket) is var name && changed.Changes.All(each => each.Name != name)
-                && !PlacesOf(truth.Cluster.Groups[truth.Cluster.FindGroupWith(ticket.Resource)]).IsEmpty)
-                _revoked.Add(name);
+                && !_groups[truth.Cluster.FindGroupWith(ticket.Resource)].Places.IsEmpty)
+                Note(ticket.Ticket, isRevoked: true);
     }
 
     private void Take(TicketLeasesChanged changed)
     {
         foreach (var (ticket, state, until) in changed.Leases)
-            if (state == LeaseState.Held) _leased.Add(ticket);
-            else if (_leased.Contains(ticket) && (state == LeaseState.Draining || until == default))
-                _revoked.Add(AttributeName.Ticket(ticket));
+            if (state == LeaseState.Held)
+            {
+                // A renewal is no news.
+                if (_leased.Add(ticket) || IsRecent(_revokedAt, ticket)) Note(ticket, isRevoked: false);
+            }
+            else if (_leased.Contains(ticket))
+            {
+                Note(ticket, isRevoked: state == LeaseState.Draining || until == default);
+            }
     }
 
-    private bool IsRevoked(TicketConstraint ticket) => _revoked.Contains(AttributeName.Ticket(ticket.Ticket));
+    private void Note(string ticket, bool isRevoked)
+    {
+        _changedAt[ticket] = truth.Now;
+        if (isRevoked) _revokedAt[ticket] = truth.Now;
+    }
 
-    private bool HasFailed(Resource resource, NodeId node) => truth.Resource(resource.Index).FailedOn.Contains(node);
+    private bool IsRecent(IDictionary<string, long> times, string? name) =>
+        name is not null && times.TryGetValue(name, out var time) && _settling.IsRecent(time);
 
-    /// <summary>The group is placed by the date, or by an attribute that has been set.</summary>
-    private bool HasChangedRule(ResourceGroup group) =>
-        (truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
-            && _attributesSet.Any(name => name.StartsWith(AttributeRules.Health, StringComparison.Ordinal)))
+    private bool IsRevoked(TicketConstraint ticket) => IsRecent(_revokedAt, ticket.Ticket);
+
+    /// <summary>The cluster may be unable to answer a failure until another node returns.</summary>
+    private bool HasFailed(Resource resource, NodeId node) => truth.Resource(resource.Index) is var known
+        && known.FailedOn.Contains(node) && (known.HasFailedIn(node, truth.LifeOf(node))
+            || _groups[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node));
+
+    /// <summary>The group is placed by a date that has come, or by an attribute that has been set.</summary>
+    private bool HasChangedRule(ResourceGroup group) => Of(group).HasDateChanged
+        || (truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
+            && _setAt.Keys.Any(name => name.StartsWith(AttributeRules.Health, StringComparison.Ordinal) && IsSet(name)))
         || truth.Cluster.Colocations.Any(each => group.Has(each.Dependent) && IsSet(each.NodeAttribute))
         || LocationsOf(group).SelectMany(each => each.Rules).Any(rule => IsSet(rule.ScoreAttribute)
-            || AttributeRules.ConditionsOf(rule).Any(
-                each => each is DateCondition || IsSet((each as AttributeCondition)?.Attribute)));
+            || AttributeRules.ConditionsOf(rule).Any(each => IsSet((each as AttributeCondition)?.Attribute)));
 
-    private bool IsSet(string? attribute) => attribute is not null && _attributesSet.Contains(attribute);
+    private bool IsSet(string? attribute) => IsRecent(_setAt, attribute);
 
     private IEnumerable<LocationConstraint> LocationsOf(ResourceGroup group) =>
         truth.Cluster.Locations.Where(each => each.Resources.Any(group.Has));
-
-    /// <summary>The node has not been well at some time after the handover could first be due.</summary>
-    private bool MayCountAsSick(NodeId node) => truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
-        && !(truth.WellSince(node) < handover.Ticks);
-
-    /// <summary>Whether another node may score as much as this node with its stickiness.</summary>
-    private bool HasRival(ResourceGroup group, NodeId node)
-    {
-        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
-        var kept = Math.Min(ScoreOf(group, node) + group.TotalStickiness, Score.Infinity);
-        foreach (var other in truth.Cluster.AllNodes - node)
-            if (ScoreOf(group, other) >= kept)
-                return true;
-        return false;
-    }
 
     private long ScoreOf(ResourceGroup group, NodeId node) => group.Scores[node.Index]
         + LocationsOf(group).Where(each => each.Node == truth.Cluster.NameOf(node)).Sum(each => (long)each.Score);

@@ -31,7 +31,7 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
             if (entries[i].Kind == FencingKind.Restored) _off -= node;
             if (!TakesEffect(entries[i]) || _off.Contains(node)) continue;
             (_off, IsExercised) = (_off + node, true);
-            if (++_fenced[node.Index] > Most && !(IsStillFaulty(node) && truth.Exempts(ServiceExemptions.LastingFault)))
+            if (++_fenced[node.Index] > Most)
                 return $"{truth.Cluster.NameOf(node)} is fenced {_fenced[node.Index]} times without a new fault";
         }
 
@@ -41,22 +41,4 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
     /// <summary>A watchdog answers for its own node.</summary>
     private bool TakesEffect(FencingEntry entry) => entry.Time > truth.LastFaultAt && (entry.Kind == FencingKind.Cut
         || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
-
-    /// <summary>
-    /// A node with a degraded link or machine joins and drops out again, and a degraded member keeps it out. A node
-    /// that is plainly unreachable never joins, so that is no reason.
-    /// </summary>
-    private bool IsStillFaulty(NodeId node)
-    {
-        var (isReachable, hasBadLink) = (false, false);
-        foreach (var other in truth.Cluster.AllNodes - node)
-        {
-            if (!truth.IsUp(other)) continue;
-            if (truth.IsDegraded(other)) return true;
-            isReachable |= !truth.AreSevered(node, other);
-            hasBadLink |= !truth.AreInContact(node, other);
-        }
-
-        return (isReachable && hasBadLink) || truth.IsDegraded(node) || !truth.AreSwitchesHealthy;
-    }
 }

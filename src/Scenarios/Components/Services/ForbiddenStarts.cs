@@ -21,7 +21,7 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
             var begun = truth.NewlyBegun[i];
             foreach (var prohibition in begun.Against)
             {
-                if (MayPrecede(begun.Order, prohibition)) continue;
+                if (begun.Order.At <= prohibition.Since && MayPrecede(begun.Order, prohibition)) continue;
                 if (truth.Exempts(FindExemption(begun.Order, prohibition))) continue;
                 var does = begun.Action == AgentAction.Promote ? "promotes" : "starts";
                 return $"{truth.Cluster.NameOf(begun.Node)} {does} {truth.Cluster.Resources[begun.Resource].Id}, "
@@ -48,13 +48,15 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
         var (cluster, properties) = (truth.Cluster, truth.Cluster.Properties);
         var isHalf = truth.Exemptions.Quorums.MayBePair(cluster)
             && !order.Members.Contains(cluster.MemberNodes - truth.RemovedNodes);
-        if ((isHalf && !properties.FencingEnabled)
-            || (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
-            return ServiceExemptions.LonePartition;
+        if (MayPrecede(order, prohibition)) return SharedExemptions.StaleDecision;
+        if (prohibition.MayBeReplaced) return RecoveryExemptions.CommandInDoubt;
+        if (isHalf && !properties.FencingEnabled) return SharedExemptions.SplitPair;
+        if (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
+            return SharedExemptions.QuorumIgnored;
         if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)
-            return ServiceExemptions.CommandGivenUp;
+            return SharedExemptions.SurvivorGivenUp;
         if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < CatchUp.MarkerLevel })
-            return ServiceExemptions.UnmarkedBoot;
-        return truth.MayHaveLostState ? ServiceExemptions.StateLost : null;
+            return SharedExemptions.BeforeLevel3;
+        return truth.MayHaveLostState ? SharedExemptions.StateLost : null;
     }
 }

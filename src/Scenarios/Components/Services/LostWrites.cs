@@ -3,6 +3,11 @@ namespace Ocf.Scenarios;
 /// <summary>S14: a copy of a database that is promoted has every write that a primary has acknowledged.</summary>
 internal sealed class LostWrites(IServiceTruth truth) : IChecker
 {
+    public static Exemption AsynchronousLag { get; } = new(
+        "asynchronous-lag",
+        "With `rep_mode: async` a promotion loses the writes that had not reached a standby which still counted as "
+        + "streaming.");
+
     public Aspect Judges => Aspect.Resources;
 
     public bool IsExercised { get; private set; }
@@ -22,9 +27,9 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
     }
 
     private Exemption? FindExemption(DataPromotion promotion) =>
-        promotion.Kept >= promotion.Protected ? ServiceExemptions.AsynchronousLag
-        : truth.MayHaveLostState ? ServiceExemptions.StateLost
+        promotion.Kept >= promotion.Protected ? AsynchronousLag
+        : truth.MayHaveLostState ? SharedExemptions.StateLost
         : truth.Exemptions.Quorums is { IsSurvivorGivenUp: true } quorums
-            && (truth.Cluster.Quorum.TwoNode || quorums.IsRevived) ? ServiceExemptions.SurvivorGivenUp
+            && (truth.Cluster.Quorum.TwoNode || quorums.IsRevived) ? SharedExemptions.SurvivorGivenUp
         : null;
 }

@@ -7,28 +7,29 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// L5: a primary is demoted or stopped only for a failure, a loss of quorum or storage, a command, a preference or a
 /// promotion ban of its node. The return of another node is no cause, nor is a quick restart of the daemon.
-/// L2 judges whether quorum had to be lost.
+/// A cause ends as in L2, which also judges whether quorum had to be lost.
 /// </summary>
 internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
     private readonly long?[] _rejoinBy = new long?[truth.Cluster.Nodes.Count];
     private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
-    private readonly LostScopes _scopes = new(truth);
+    private readonly StopCauses _causes = new(truth);
 
-    // By node: the last life that began while a fence device could not say whether the node has its storage.
-    private readonly int[] _uncheckedLife = new int[truth.Cluster.Nodes.Count];
+    // The nodes that have started while a fence device could not say whether they have their storage.
+    private readonly RecentNodes _unchecked = new(truth.Exemptions.Settling);
 
     // By resource: the nodes that have had a cause since they last began to promote it.
-    private readonly NodeSet[] _hadCause = new NodeSet[truth.ResourceCount];
+    private readonly RecentNodes[] _hadCause =
+        [.. truth.Cluster.Resources.Select(_ => new RecentNodes(truth.Exemptions.Settling))];
 
-    public Aspect Judges => _hasPrimaries ? Aspect.Resources | Aspect.Views | Aspect.Raised : Aspect.None;
+    public Aspect Judges => _hasPrimaries ? Aspect.All : Aspect.None;
 
     public bool IsExercised { get; private set; }
 
     public string? Look()
     {
-        _scopes.Look();
+        _causes.Look();
         var isolated = FindIsolated();
         foreach (var raised in truth.NewlyRaised)
             if (raised.Raised is LeavingWithQuorum) // NeedlessStops judges whether its quorum had to end.
@@ -37,9 +38,9 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         {
             var role = truth.Promotion(i);
             IsExercised |= !role.ActiveOn.IsEmpty;
-            for (var k = 0; k < role.Starting.Count; k++) _hadCause[i] -= role.Starting[k].Node;
-            _hadCause[i] |= isolated | truth.BannedFromPromotion(i);
-            if (role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted) _hadCause[i] |= role.MayRunOn;
+            for (var k = 0; k < role.Starting.Count; k++) _hadCause[i].Forget(role.Starting[k].Node);
+            var surplus = role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? role.MayRunOn : default;
+            _hadCause[i].Set(isolated | surplus | truth.BannedFromPromotion(i));
         }
 
         for (var i = 0; i < truth.NewlyBegun.Count; i++)
@@ -58,7 +59,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             ref var deadline = ref _rejoinBy[node.Index];
             if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
             if (_quorateLife[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
-                && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _uncheckedLife[node.Index] = truth.LifeOf(node);
+                && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _unchecked.Mark(NodeSet.Of(node));
             if (truth.Quorate(node)) (_quorateLife[node.Index], deadline) = (truth.LifeOf(node), null);
             else if (_quorateLife[node.Index] == truth.LifeOf(node)) nodes += node;
             else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.TimingOf(node).Patience.Ticks : null;
@@ -70,7 +71,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     private bool IsNeedless(BegunAction begun)
     {
         var (cluster, node) = (truth.Cluster, begun.Node);
-        if (!(truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource]).Contains(node)) return false;
+        if (!(truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource].Nodes).Contains(node)) return false;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.
         if (group.Members[^1].Index != begun.Resource) return false;
@@ -78,25 +79,18 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         if (group.Members.Any(each => truth.Resource(each.Index) is { IsDisturbed: true } member
             && !member.ActiveOn.Contains(node))) return false;
         var tied = TiedGroups.Of(group, cluster);
-        return !IsShunned(node) && !tied.Exists(each => IsDrawnAway(each, node))
-            && !truth.Exempts(FindExemption(tied));
+        return !_unchecked.Nodes.Contains(node) && !_causes.IsShunned(node)
+            && !tied.Exists(each => IsDrawnAway(each, node)) && !truth.Exempts(FindExemption(tied));
     }
-
-    private bool IsShunned(NodeId node) =>
-        truth.HasFailedAction(node) || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter
-        || _uncheckedLife[node.Index] == truth.LifeOf(node)
-        // The wait for a watchdog is an attempt too, which no device sees.
-        || (truth.LifeOf(node) > FencingChanged.UnsteadyAfter && truth.Cluster.Fencing.Any(each => each.IsWatchdog))
-        || (truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
-            && !(truth.WellSince(node) < handover.Ticks));
 
     /// <summary>What follows a primary takes it along.</summary>
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
-        truth.OrderedOff(group.Index).Contains(node) || group.Scores.Max() > group.Scores[node.Index]
-        || _scopes.WasLost(group, node)
-        || group.Members.Any(each => truth.Resource(each.Index) is var known
+        (truth.OrderedOff(group.Index) | _causes.Of(group).FailedOn | _causes.Of(group).OutOfScope).Contains(node)
+        || (!_causes.Nodes.Present.Those(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty
+            && _causes.IsStirred)
+        || (_causes.Of(group).IsDisturbed && group.Members.Any(each => truth.Resource(each.Index) is var known
             && (known.IsHopeless || known.MostCopies > each.MaxActive
-                || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty)));
+                || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty))));
 
     /// <param name="tied">The group of the primary comes first.</param>
     private Exemption? FindExemption(List<ResourceGroup> tied)
@@ -106,6 +100,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
             || tied.Exists(each => (Placers.Of(cluster, each) & ~PlacedBy.OtherResources) != 0)
             || cluster.Colocations.Any(each => tied.Exists(other => other.Has(each.Dependent))
                 && (each.Score < 0 || !group.Has(each.Primary)));
-        return isPlaced ? ServiceExemptions.PlacedPrimary : truth.MayHaveLostState ? ServiceExemptions.StateLost : null;
+        return isPlaced && _causes.IsStirred ? SharedExemptions.WeighedPlacement
+            : truth.MayHaveLostState ? SharedExemptions.StateLost
+            : null;
     }
 }

@@ -1,4 +1,4 @@
-using static Ocf.Scenarios.ServiceExemptions;
+using static Ocf.Scenarios.SharedExemptions;
 
 namespace Ocf.Scenarios;
 
@@ -14,7 +14,7 @@ internal static class ServicesTestbed
         + "the coordinator had, and at how old they were.",
         static truth => truth is IServiceTruth exact ? new LostWrites(exact) : null)
     {
-        Exemptions = [AsynchronousLag, StateLost, SurvivorGivenUp],
+        Exemptions = [LostWrites.AsynchronousLag, StateLost, SurvivorGivenUp],
         WhyUnknown = "no report shows which writes a copy of a database has",
     };
 
@@ -27,7 +27,11 @@ internal static class ServicesTestbed
         + "planned from an outdated copy.",
         static truth => truth is IServiceTruth exact ? new ForbiddenStarts(exact) : null)
     {
-        Exemptions = [CommandGivenUp, LonePartition, UnmarkedBoot, StateLost],
+        Exemptions =
+        [
+            SurvivorGivenUp, SplitPair, QuorumIgnored, BeforeLevel3, StateLost, StaleDecision,
+            RecoveryExemptions.CommandInDoubt,
+        ],
         WhyUnknown = "no report shows what was committed when an action began",
     };
 
@@ -40,7 +44,7 @@ internal static class ServicesTestbed
         + "coordinator that planned from outdated promotion scores.",
         static truth => truth is IServiceTruth exact ? new NeedlessDemotions(exact) : null)
     {
-        Exemptions = [PlacedPrimary, StateLost],
+        Exemptions = [WeighedPlacement, StateLost],
         WhyUnknown = "no report shows whether a primary was healthy when it was demoted",
     };
 
@@ -52,7 +56,6 @@ internal static class ServicesTestbed
         "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
         static truth => truth is IServiceTruth exact ? new FenceLoops(exact) : null)
     {
-        Exemptions = [LastingFault],
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
     };
 

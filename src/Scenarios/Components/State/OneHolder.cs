@@ -14,17 +14,19 @@ internal sealed class OneHolder(IProgramTruth truth)
         foreach (var (key, all) in truth.Holders)
         {
             var holders = all.FindAll(each => !truth.MayRevokeLate(each.Node));
-            foreach (var (node, token) in holders)
+            foreach (var (node, token) in all)
             {
                 var last = _tokens.GetValueOrDefault(key);
-                if (token < last && !holders.Exists(each => each.Token == last))
+                var isFrozen = truth.MayRevokeLate(node);
+                if (token < last && !holders.Exists(each => each.Token == last)
+                    && !(isFrozen && truth.Exemptions.GrantToFrozenNode()))
                     return $"a program on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {last}";
-                _tokens[key] = Math.Max(last, token);
+                if (!isFrozen) _tokens[key] = Math.Max(last, token);
             }
 
             if (all.Count < 2) continue;
             var isExempt = holders.Count < 2
-                ? truth.Exemptions.Grant(HolderExemptions.FrozenNode)
+                ? truth.Exemptions.GrantToFrozenNode()
                 : truth.Exemptions.GrantToSplitPair(truth.Cluster);
             if (!isExempt)
                 return $"programs on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "

@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
@@ -12,6 +13,7 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
     private const int MaxPositions = 100_000;
 
     private readonly Dictionary<ulong, StateApplied> _known = [];
+    private ulong _last;
 
     public Aspect Judges => Aspect.Raised;
 
@@ -19,10 +21,37 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
 
     public string? Look()
     {
+        var offence = FindOffence();
+        truth.Exemptions.Copies.IsDamaged |= offence is not null;
+        return offence;
+    }
+
+    /// <summary>
+    /// After a recovery or a takeover the leader skips a multiple of so many revisions, from the end of its own log.
+    /// The remainder shows whether that log ended before the last commit.
+    /// </summary>
+    private bool SkipsCommits(ulong position) => position > _last + 1
+        && (position - _last) % EpochGaps.RevisionsPerEpoch > EpochGaps.RevisionsPerEpoch / 2;
+
+    private bool MayGiveUpCommits()
+    {
+        var quorums = truth.Exemptions.Quorums;
+        truth.Exemptions.Copies.IsDamaged = true;
+        return (quorums.IsRevived || (quorums.MayBePair(truth.Cluster) && !quorums.WereAlone.IsEmpty))
+            && truth.Exempts(SharedExemptions.SurvivorGivenUp);
+    }
+
+    private string? FindOffence()
+    {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             var (node, raised) = truth.NewlyRaised[i];
             if (raised is not StateApplied applied) continue;
+            var (last, isLoss) = (_last, SkipsCommits(applied.At.Position));
+            _last = Math.Max(_last, applied.At.Position);
+            truth.Exemptions.Copies.IsLogComplete = applied.At.Position == _last;
+            if (isLoss && !MayGiveUpCommits())
+                return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry {last}";
             if (!_known.TryGetValue(applied.At.Position, out var known))
             {
                 if (_known.Count < MaxPositions) _known.Add(applied.At.Position, applied);

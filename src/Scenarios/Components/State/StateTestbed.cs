@@ -15,6 +15,7 @@ public static class StateTestbed
         + "the members that held the command when it was taken for agreed on.",
         static truth => truth is IExactTruth exact ? new StateAgreement(exact) : null)
     {
+        Exemptions = [SharedExemptions.SurvivorGivenUp],
         WhyUnknown = "the reports of the nodes do not name every command that they apply",
     };
 

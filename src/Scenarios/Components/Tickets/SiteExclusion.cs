@@ -10,15 +10,6 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
 {
     private long? _clockSlowUntil;
 
-    public static Exemption UnresponsiveNode { get; } = new(
-        "unresponsive-at-expiry",
-        "A resource outlives its ticket on a node that is not yet fenced, and whose daemon was dead, paused or "
-        + "starved while it ran, within the last `acquire-after`.");
-
-    public static Exemption UnstoppableResource { get; } = new(
-        "unstoppable-at-expiry",
-        "A resource outlives its ticket on a node that failed to stop it, and is not yet fenced.");
-
     public static Exemption SlowClock { get; } = new(
         "slow-lease-clock",
         "Within the last `expire` plus `acquire-after` a node's clock stood still, or the arbiters' clocks were over "
@@ -61,8 +52,8 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
         var stopsBegan = truth.Now - ticket.AcquireAfter.Ticks;
         foreach (var (resource, node, since) in Users(truth, ticket.Id))
             if (!Grant(wasClockSlow, SlowClock)
-                && !Grant(!(sites.ResponsiveSince(node) < Math.Max(since, stopsBegan)), UnresponsiveNode)
-                && !Grant(truth.MayBeStuck(resource.Index, node), UnstoppableResource))
+                && !Grant(!(sites.ResponsiveSince(node) < Math.Max(since, stopsBegan)), SharedExemptions.FrozenNode)
+                && !Grant(truth.MayBeStuck(resource.Index, node), RecoveryExemptions.FailedStop))
                 return $"{truth.Cluster.NameOf(node)} runs {resource.Id}, while {rival} uses the ticket {ticket.Id}";
         return null;
     }

@@ -13,16 +13,20 @@ internal static class TicketsTestbed
         "A site used a ticket that another one had. Look at its last renewal, and at what delayed its stops.",
         static truth => new SiteExclusion(truth))
     {
-        Exemptions = [SiteExclusion.UnresponsiveNode, SiteExclusion.UnstoppableResource, SiteExclusion.SlowClock],
+        Exemptions = [SharedExemptions.FrozenNode, RecoveryExemptions.FailedStop, SiteExclusion.SlowClock],
     };
 
     public static Promise SiteFailsOver { get; } = new(
         "L7",
         "site-fails-over",
         FailureKind.Liveness,
-        "some site holds a granted ticket, if another site than this one reaches a majority of its arbiters",
-        "No site has taken the ticket. Look for a site that keeps a revoked lease, or a part of the arbiters.",
-        static truth => new VacantTickets(truth));
+        "a granted ticket is held by a site that can run its resources, if one reaches a majority of its arbiters",
+        "The service runs at no site. Look for a site that keeps a revoked lease, a part of the arbiters, or a ticket "
+        + "that it cannot use.",
+        static truth => new VacantTickets(truth))
+    {
+        Exemptions = [RecoveryExemptions.FailedStop, RecoveryExemptions.FencingUnavailable],
+    };
 
     public static TestbedSlice Slice { get; } = new("tickets")
     {

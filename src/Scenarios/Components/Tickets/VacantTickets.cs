@@ -1,7 +1,10 @@
+using Ocf.Configuration;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// L7: a granted ticket does not stay vacant. A site still holds a revoked one while it may run the resources.
+/// L7: the service of a granted ticket is not down at all sites. A vacant ticket is taken, by this site or another, and
+/// a site on whose nodes the resources have failed does not keep it. L1 judges whether a holder runs what it can.
 /// </summary>
 internal sealed class VacantTickets(ITruth truth) : IChecker
 {
@@ -17,21 +20,59 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
     public string? Overdue(TimeSpan waited)
     {
         if (truth is not IServiceTruth { Tickets: { } sites } exact) return null;
-        foreach (var ticket in truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.Reservation))
-        {
-            var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();
-            if (rivals.Find(each => each.IsCandidate) is not { } candidate) continue;
-            IsExercised = true;
-            if (rivals.Exists(each => each.IsActive) || !sites.HoldersOf(ticket.Id).IsEmpty) continue;
-            if (candidate.Awaited == truth.Cluster.Name && MayRun(ticket.Id, exact)) continue;
-            return $"no site holds the ticket {ticket.Id}, although {candidate.Name} could";
-        }
-
-        return null;
+        return truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.Reservation)
+            .Select(each => Judge(each, sites, exact)).FirstOrDefault(missing => missing is not null);
     }
 
-    private static bool MayRun(string ticket, IExactTruth truth) => SiteExclusion.Users(truth, ticket).Any()
-        || !(truth.Cluster.AllNodes - truth.RemovedNodes).Those(node => truth.Quorate(node)
-            ? truth.HasFailedStop(node)
-            : !truth.Fenced(node) && !truth.IsLetGo(node)).IsEmpty;
+    private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
+    {
+        var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();
+        var candidate = rivals.Find(each => each.IsCandidate);
+        if ((candidate is null && !IsCandidate(ticket, sites, exact)) || IsLeftAlone(ticket, exact)) return null;
+        IsExercised = true;
+        if (rivals.Exists(each => each.IsActive)) return null;
+        if (!sites.HoldersOf(ticket.Id).IsEmpty)
+            return candidate is not null && FindFailed(ticket, exact) is { } failed
+                ? $"{truth.Cluster.Name} keeps the ticket {ticket.Id}, although {failed} has failed on all its nodes, "
+                    + $"and {candidate.Name} could take it"
+                : null;
+        var mayHoldRevoked = candidate is null || candidate.Awaited == truth.Cluster.Name;
+        return mayHoldRevoked && truth.Exempts(FindExemption(exact))
+            ? null
+            : $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
+    }
+
+    /// <summary>This site has a view with quorum whose members are all healthy, and all reach the arbiters.</summary>
+    private bool IsCandidate(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact) =>
+        !truth.Cluster.MemberNodes.Those(node => truth.ViewOf(node) is { } view && truth.HaveOneView(view.Nodes)
+            && view.Nodes.Those(each => truth.Quorate(each) && exact.OwesAnswers(each) && !exact.IsLetGo(each)
+                && sites.CanAcquire(ticket, each)) == view.Nodes).IsEmpty;
+
+    /// <summary>A resource that needs the ticket, runs nowhere, and that failures ban from each running node.</summary>
+    private string? FindFailed(ArbitratedTicket ticket, IServiceTruth exact) => (
+        from needs in truth.Cluster.Tickets
+        where needs.Ticket == ticket.Id
+        let owner = truth.Cluster.Groups[truth.Cluster.FindGroupWith(needs.Resource)]
+        from member in owner.Members
+        where truth.IsWanted(owner.Index) && truth.ActiveOn(member.Index).IsEmpty
+        where truth.Nodes.Those(node => truth.Quorate(node) && !exact.IsBarred(member.Index, node)).IsEmpty
+        select member.Id).FirstOrDefault();
+
+    /// <summary>Why this site may still run the resources of a revoked lease, and so cannot release it.</summary>
+    private Exemption? FindExemption(IExactTruth exact)
+    {
+        var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
+        var isUnfenced = !nodes.Those(node => !truth.Quorate(node) && !truth.Fenced(node) && !exact.IsLetGo(node))
+            .IsEmpty;
+        var isStuck = !nodes.Those(node => truth.Cluster.Resources.Any(each => truth.MayBeStuck(each.Index, node))
+            && truth.Quorate(node)).IsEmpty;
+        return isStuck ? RecoveryExemptions.FailedStop
+            : isUnfenced ? RecoveryExemptions.FencingUnavailable
+            : null;
+    }
+
+    /// <summary>An operator has told the cluster not to touch a resource that uses the ticket.</summary>
+    private bool IsLeftAlone(ArbitratedTicket ticket, IExactTruth exact) => SiteExclusion.Users(truth, ticket.Id).Any(
+        each => truth.Cluster.Properties.MaintenanceMode || exact.IsInMaintenance(each.Node)
+            || !truth.IsWanted(truth.Cluster.FindGroupWith(each.Resource.Id)));
 }

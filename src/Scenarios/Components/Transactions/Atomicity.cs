@@ -11,8 +11,8 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
     public static Exemption NoDecider { get; } = new(
         "no-decider",
-        "A branch may stay prepared while no healthy node has quorum, one of a pair may not commit alone, or the "
-        + "members report that they lack the replicated state.");
+        "A branch may stay prepared, or an election vacant, while no healthy node has quorum, one of a pair may not "
+        + "commit alone, or only absent nodes may have the replicated state.");
 
     public Aspect Judges => Aspect.Operators;
 
@@ -32,9 +32,13 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
     private bool CanDecide(NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        if (!truth.Exemptions.Quorums.MayBePair(truth.Cluster)) return !truth.WaitsForAbsentState(node);
-        return view.Nodes.Count == 1
-            ? truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true
-            : truth.IsWell((view.Nodes - node).Lowest);
+        if (truth.Exemptions.Copies.WaitsForAbsent(truth, node)) return false;
+        if (!truth.Exemptions.Quorums.MayBePair(truth.Cluster)) return true;
+        if (view.Nodes.Count > 1) return truth.IsWell((view.Nodes - node).Lowest);
+
+        // A node that leads the log can decide, however it has learnt that its peer is off.
+        var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
+        return (truth.AreSwitchesHealthy && absent.Those(each => truth.Fenced(each) && !truth.HasPower(each)) == absent)
+            || truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true;
     }
 }

@@ -18,10 +18,6 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
 
-    public static Exemption EarlierVotes { get; } = new(
-        "earlier-votes",
-        "A proposal counts nodes by the votes in force on the proposer's node, which a change may have replaced.");
-
     protected override Member? Begin(Message first) => first is JoinVoting join ? new Member(join) : null;
 
     protected override string? Awaited(Member program) =>
@@ -105,7 +101,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
     private bool IsCountedRightly(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
         HasMajority(Cluster, votes) == hasQuorum
         || (_truth is IServiceTruth exact && exact.Configurations.Any(each => HasMajority(each, votes) == hasQuorum)
-            && exact.Exemptions.Grant(EarlierVotes));
+            && exact.Exemptions.Grant(SharedExemptions.VotesInTransition));
 
     private static bool HasMajority(ClusterConfiguration cluster, IReadOnlyList<CountedVote> votes) =>
         cluster.Nodes.Sum(node => votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost)

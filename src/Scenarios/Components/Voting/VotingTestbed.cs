@@ -18,7 +18,7 @@ public static class VotingTestbed
         + "proposal is its position in the log of the replicated state.",
         static truth => truth is IProgramTruth played ? new VoteAgreement(played) : null)
     {
-        Exemptions = [ClientExemptions.DegradedNode, VoteAgreement.EarlierVotes],
+        Exemptions = [ClientExemptions.DegradedNode, SharedExemptions.VotesInTransition],
         WhyUnknown = "this world plays no programs",
     };
 

@@ -4,7 +4,7 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>The part of L2 about <c>quorum-scope</c>: losing only the cluster's quorum is no reason to stop.</summary>
-internal sealed class KeptByZones(IExactTruth truth, StopCauses causes)
+internal sealed class KeptByZones(IExactTruth truth, NeedlessStops stops)
 {
     // By node: its last incarnation with quorum. A later one may have stood down after a recovery.
     private readonly int[] _quorateIn = new int[truth.Cluster.Nodes.Count];
@@ -23,7 +23,7 @@ internal sealed class KeptByZones(IExactTruth truth, StopCauses causes)
 
     /// <summary>A stop that a coordinator has ordered may begin after its quorum has ended.</summary>
     private bool MayStop(ResourceGroup group, NodeId node) =>
-        causes.HasReason(group, node) || _quorateIn[node.Index] != truth.LifeOf(node) || !truth.HasStorage(node)
-        || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter
-        || (Placers.Of(truth.Cluster, group) & (PlacedBy.Load | PlacedBy.OtherResources)) != 0;
+        !truth.HasStorage(node)
+        || (_quorateIn[node.Index] != truth.LifeOf(node) && truth.Exemptions.Quorums.IsRevived)
+        || stops.MayStop(group, node);
 }

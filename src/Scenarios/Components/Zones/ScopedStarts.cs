@@ -1,12 +1,19 @@
 using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
 /// <summary>The part of S3 about <c>quorum-scope</c>: a resource begins only in its zone, with its quorum.</summary>
-internal static class ScopedStarts
+internal sealed class ScopedStarts(IServiceTruth truth)
 {
-    public static string? FindOffence(IServiceTruth truth)
+    private readonly Dictionary<ViewId, NodeSet> _members = [];
+
+    public string? Look()
     {
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++)
+            if (truth.NewlyInstalled[i] is var (installer, _, view) && installer == view.Coordinator)
+                _members[view.Id] = view.Nodes;
         for (var i = 0; i < truth.NewlyBegun.Count; i++)
         {
             var (node, resource, action, order, _) = truth.NewlyBegun[i];
@@ -14,8 +21,8 @@ internal static class ScopedStarts
             var id = truth.Cluster.Resources[resource].Id;
             if (order.Configuration is not { } file || file.FindGroupWith(id) is not (>= 0 and var index)) continue;
             // A disk may hold an order until its sender has another view, so the members of the order's own count.
-            if (file.Groups[index] is { IsScoped: true } group && truth.ViewOf(node) is { } view
-                && view.Id == order.View && !ZoneVotes.Admitted(group, view.Nodes, true, file).Contains(node))
+            if (file.Groups[index] is { IsScoped: true } group && _members.TryGetValue(order.View, out var members)
+                && !ZoneVotes.Admitted(group, members | truth.RemoteNodes, true, file).Contains(node))
                 return $"{truth.Cluster.NameOf(node)} activates {id} outside the zone {group.QuorumScope}, or without "
                     + "its quorum";
         }

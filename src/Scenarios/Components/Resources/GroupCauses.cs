@@ -1,0 +1,106 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What has happened to one group since the cluster was last at rest, for L2 and L5.</summary>
+internal sealed class GroupCauses(IExactTruth truth, int index)
+{
+    private readonly Settling _settling = truth.Exemptions.Settling;
+    private readonly RecentNodes _places = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _failedOn = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _outOfScope = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _bannedPrimaries = new(truth.Exemptions.Settling);
+    private ClusterConfiguration? _file;
+    private List<DateCondition> _dates = [];
+    private int _disturbances;
+    private bool _isBroken;
+    private int _dateAnswers;
+    private long _disturbedUntil = -1;
+    private long _expiringUntil = -1;
+    private long _dateChangedAt = -1;
+
+    /// <summary>The nodes on which it may have run, or has failed.</summary>
+    public NodeSet Places => _places.Nodes | FailedOn;
+
+    public NodeSet FailedOn => _failedOn.Nodes;
+
+    /// <summary>Where it ran without the quorum of its <c>quorum-scope</c>.</summary>
+    public NodeSet OutOfScope => _outOfScope.Nodes;
+
+    public bool HadBannedPrimary => !_bannedPrimaries.Nodes.IsEmpty;
+
+    /// <summary>A member has failed, died, migrated or run too often, or its agent has misbehaved.</summary>
+    public bool IsDisturbed => _isBroken || _settling.IsRecent(_disturbedUntil);
+
+    /// <summary>A failure may have expired, which lets it return to a node.</summary>
+    public bool MayHaveExpiredFailure => _settling.IsRecent(_expiringUntil);
+
+    /// <summary>A rule has another answer for the date, or the nodes' clocks give it different ones.</summary>
+    public bool HasDateChanged => _settling.IsRecent(_dateChangedAt);
+
+    /// <summary>A rule asks for a part of the date that the checker does not evaluate.</summary>
+    public bool HasUnknownDate { get; private set; }
+
+    public void Look(NodeCauses nodes)
+    {
+        var group = truth.Cluster.Groups[index];
+        var (places, disturbances, isBroken, banned) = (NodeSet.Empty, 0, false, NodeSet.Empty);
+        for (var i = 0; i < group.Members.Count; i++)
+        {
+            var (member, known) = (group.Members[i], truth.Resource(group.Members[i].Index));
+            places |= known.MayRunOn | known.PresentOn;
+            disturbances += known.Disturbances;
+            isBroken |= known.PresentOn.Count > member.MaxActive
+                || (known.IsDisturbed && !known.PresentOn.Contains(known.MayRunOn));
+            if (member.IsPromotable && truth is IServiceTruth services)
+                banned |= services.BannedFromPromotion(member.Index) & truth.Promotion(member.Index).MayRunOn;
+            if (known.NewlyFailedOn.IsEmpty) continue;
+            _failedOn.Mark(known.NewlyFailedOn);
+            _expiringUntil = Math.Max(_expiringUntil, truth.Now + member.FailureTimeout.Ticks);
+            if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(known.NewlyFailedOn, member.FailureTimeout);
+        }
+
+        // What an agent has lied about, the next monitor finds.
+        if (disturbances != _disturbances || (_isBroken && !isBroken))
+            _disturbedUntil = truth.Now + group.Members.Max(each => LongestInterval(each).Ticks);
+        (_disturbances, _isBroken) = (disturbances, isBroken);
+        _places.Set(places);
+        _bannedPrimaries.Set(banned);
+        _outOfScope.Set(group.IsScoped ? FindOutOfScope(group, places) : NodeSet.Empty);
+        LookAtDates(group);
+    }
+
+    private static TimeSpan LongestInterval(Resource resource) =>
+        resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+
+    private NodeSet FindOutOfScope(ResourceGroup group, NodeSet places) => places.Those(node =>
+        truth.ViewOf(node) is { } view
+        && !ZoneVotes.Admitted(group, view.Nodes, truth.Quorate(node), truth.FileOn(node)).Contains(node));
+
+    private void LookAtDates(ResourceGroup group)
+    {
+        if (!ReferenceEquals(_file, truth.Cluster)) (_file, _dates) = (truth.Cluster, DatesOf(group, truth.Cluster));
+        var answers = 0;
+        foreach (var date in _dates)
+        {
+            var fits = NodeSet.Empty;
+            foreach (var node in truth.Cluster.MemberNodes)
+                if ((truth.DateOn(node) is { } now ? AttributeRules.Fits(date, now) : null) is not { } answer)
+                    HasUnknownDate = true;
+                else if (answer) fits += node;
+            if (!fits.IsEmpty && fits != truth.Cluster.MemberNodes) _dateChangedAt = truth.Now;
+            answers = unchecked(answers * 3 + (fits.IsEmpty ? 0 : fits == truth.Cluster.MemberNodes ? 1 : 2));
+        }
+
+        if (answers != _dateAnswers) (_dateAnswers, _dateChangedAt) = (answers, truth.Now);
+    }
+
+    private static List<DateCondition> DatesOf(ResourceGroup group, ClusterConfiguration cluster) =>
+    [
+        .. cluster.Locations.Where(each => each.Resources.Any(group.Has)).SelectMany(each => each.Rules)
+            .SelectMany(AttributeRules.ConditionsOf).OfType<DateCondition>(),
+    ];
+}

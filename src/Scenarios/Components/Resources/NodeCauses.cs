@@ -1,0 +1,90 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What has happened to the nodes since the cluster was last at rest, for L2 and L5.</summary>
+internal sealed class NodeCauses(IExactTruth truth)
+{
+    /// <summary>A node counts as degraded for so many times <c>sick-node-handover</c> after its last symptom.</summary>
+    private const int Convalescence = 11;
+
+    private static readonly TimeSpan UnsteadyFor = TimeSpan.FromHours(1);
+
+    private readonly RecentNodes _lost = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _present = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _arrived = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _degraded = new(truth.Exemptions.Settling);
+
+    // By node: the members of its view while it has quorum.
+    private readonly NodeSet[] _peers = new NodeSet[truth.Cluster.Nodes.Count];
+
+    // By node: how often it may have been fenced, and when last.
+    private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
+    private NodeSet _unsteady;
+
+    /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
+    public NodeSet Lost => _lost.Nodes;
+
+    /// <summary>The nodes that have had quorum and their storage.</summary>
+    public NodeSet Present => _present.Nodes;
+
+    /// <summary>Those of them that may have just become available.</summary>
+    public NodeSet Arrived => (_arrived.Nodes | Degraded | truth.Exemptions.Commands.Freed) & Present;
+
+    /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
+    public NodeSet Degraded => _degraded.Nodes;
+
+    /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
+    public NodeSet Unsteady => _unsteady;
+
+    /// <summary>A node has come or gone. One that has long been absent is no news.</summary>
+    public bool HasChanged => !(Arrived | (Lost & Present) | (truth.Exemptions.Commands.Emptied & Present)).IsEmpty;
+
+    public void Look()
+    {
+        var (present, unwell, unsteady) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            var peers = truth.Quorate(node) ? truth.ViewOf(node)?.Nodes ?? NodeSet.Empty : NodeSet.Empty;
+            if (!_peers[node.Index].IsEmpty && !peers.IsEmpty)
+            {
+                _arrived.Mark(peers - _peers[node.Index]);
+                _lost.Mark(_peers[node.Index] - peers);
+            }
+
+            _peers[node.Index] = peers;
+            if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
+            if (truth.WellSince(node) is null || truth.IsLetGo(node)) unwell += node;
+            if (IsUnsteady(node)) unsteady += node;
+        }
+
+        _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unwell)));
+        _unsteady = unsteady;
+        _present.Set(present);
+        _lost.Set((truth.Cluster.AllNodes - present) | unwell);
+        var handover = truth.Cluster.Properties.SickNodeHandover;
+        _degraded.Set(handover > TimeSpan.Zero ? unwell : NodeSet.Empty, Convalescence * handover);
+    }
+
+    public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
+
+    private bool IsUnsteady(NodeId node)
+    {
+        ref var fenced = ref _fenced[node.Index];
+
+        // The wait for a watchdog is an attempt too, which no device sees.
+        var count = Math.Max(truth.FenceAttempts(node), HasWatchdog() ? truth.LifeOf(node) - 1 : 0);
+        if (count > fenced.Count) _lost.Mark(NodeSet.Of(node));
+        if (count > fenced.Count) fenced = (count, truth.Now);
+        return count >= FencingChanged.UnsteadyAfter && truth.Now - fenced.At <= UnsteadyFor.Ticks;
+    }
+
+    private bool HasWatchdog()
+    {
+        for (var i = 0; i < truth.Cluster.Fencing.Count; i++)
+            if (truth.Cluster.Fencing[i].IsWatchdog)
+                return true;
+        return false;
+    }
+}

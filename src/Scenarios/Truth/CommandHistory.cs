@@ -1,0 +1,168 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The commands and edits that are a cause to stop a group, or to move it back. A decision counts while it is in force,
+/// and then like any other command until the cluster has been at rest.
+/// </summary>
+internal sealed class CommandHistory(Settling settling)
+{
+    /// <summary>A node measures its space only now and then, and the coordinator waits for the other nodes.</summary>
+    private static readonly TimeSpan SpaceNoticed = TimeSpan.FromMinutes(1);
+
+    private readonly List<GroupCommands> _groups = [];
+    private readonly RecentNodes _standby = new(settling);
+    private readonly RecentNodes _locked = new(settling);
+    private readonly RecentNodes _full = new(settling);
+    private readonly RecentNodes _leaving = new(settling);
+    private readonly RecentNodes _freed = new(settling);
+    private readonly List<(NodeId Node, int Life)> _leaves = [];
+    private readonly List<(int Group, long Until)> _lifetimes = [];
+    private readonly HashSet<int> _unmanaged = [];
+
+    public bool IsAnyUnmanaged => _unmanaged.Count > 0;
+
+    /// <summary>The nodes that are to leave, and still run.</summary>
+    public NodeSet Leaving => _leaving.InForce;
+
+    /// <summary>The nodes that may have become available to all groups.</summary>
+    public NodeSet Freed => _freed.Nodes;
+
+    /// <summary>The nodes from which all groups are to move.</summary>
+    public NodeSet Emptied => _standby.Nodes | _locked.Nodes | _full.Nodes | _leaving.Nodes;
+
+    public NodeSet Off(int group)
+    {
+        var known = Of(group);
+        return Emptied | known.Disabled.Nodes | known.Banned.Nodes | known.Moved.Nodes | known.Unpreferred.Nodes;
+    }
+
+    /// <summary>Whether a command or an edit has recently been about the group.</summary>
+    public bool IsChanged(int group) => settling.IsRecent(Of(group).ChangedAt);
+
+    public void Look(ITruth truth)
+    {
+        if (_leaves.Count > 0 && truth is IExactTruth exact) EndLeaves(exact);
+        if (_lifetimes.Count > 0 && truth is IExactTruth dated) EndLifetimes(dated);
+    }
+
+    /// <param name="life">The present one of the node.</param>
+    public void OnNodeCommand(OperatorAction action, NodeId node, int life)
+    {
+        if (action is OperatorAction.Standby) _standby.Set(_standby.InForce + node);
+        else if (action is OperatorAction.Lock) _locked.Set(_locked.InForce + node);
+        else if (action is OperatorAction.Unstandby) _standby.Set(_standby.InForce - node);
+        else if (action is OperatorAction.Unlock) _locked.Set(_locked.InForce - node);
+        if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
+            _freed.Mark(NodeSet.Of(node));
+        if (action is not OperatorAction.Leave) return;
+        _leaves.Add((node, life));
+        _leaving.Set(_leaving.InForce + node);
+    }
+
+    /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
+    public void OnGroupCommand(OperatorAction action, int group, NodeId node, NodeSet all, long until)
+    {
+        var known = Of(group);
+        known.ChangedAt = settling.Now;
+        if (until != 0) _lifetimes.Add((group, until));
+        switch (action)
+        {
+            case OperatorAction.Disable or OperatorAction.Enable:
+                known.Disabled.Set(action == OperatorAction.Disable ? all : NodeSet.Empty);
+                break;
+            case OperatorAction.Restart or OperatorAction.Reload:
+                known.Disabled.Mark(all);
+                break;
+            case OperatorAction.Ban:
+                known.Banned.Set(known.Banned.InForce + node);
+                if (until != 0) known.Banned.Set(known.Banned.InForce - node);
+                break;
+            case OperatorAction.Move:
+                known.Moved.Set(all - node);
+                known.MoveEnds = until;
+                break;
+            case OperatorAction.Unmove:
+                known.Banned.Set(NodeSet.Empty);
+                known.Moved.Set(NodeSet.Empty);
+                break;
+            case OperatorAction.Unmanage:
+                _unmanaged.Add(group);
+                break;
+            case OperatorAction.Manage:
+                _unmanaged.Remove(group);
+                break;
+            default:
+                // A cleanup also frees a node that the failure has put in standby.
+                _freed.Mark(all);
+                break;
+        }
+    }
+
+    /// <summary>An edit may stop the group on these nodes.</summary>
+    public void OnEdited(int group, NodeSet nodes)
+    {
+        Of(group).ChangedAt = settling.Now;
+        Of(group).Disabled.Mark(nodes);
+    }
+
+    /// <summary>An edit lets the group prefer another node to these, or ends that.</summary>
+    public void OnPreference(int group, NodeSet others)
+    {
+        Of(group).ChangedAt = settling.Now;
+        Of(group).Unpreferred.Set(others);
+    }
+
+    /// <summary>Any edit may make room on any node.</summary>
+    public void OnFileChanged(NodeSet all) => _freed.Mark(all);
+
+    /// <summary>A disk without space is as good a reason as a standby.</summary>
+    public void OnSpace(NodeId node, bool isFull)
+    {
+        if (!isFull && _full.InForce.Contains(node)) _freed.Mark(NodeSet.Of(node), SpaceNoticed);
+        _full.Set(isFull ? _full.InForce + node : _full.InForce - node, SpaceNoticed);
+    }
+
+    private void EndLeaves(IExactTruth truth)
+    {
+        _leaves.RemoveAll(each => !truth.IsUp(each.Node) || truth.LifeOf(each.Node) != each.Life);
+        _leaving.Set(_leaves.Aggregate(NodeSet.Empty, (all, each) => all + each.Node));
+    }
+
+    /// <summary>The coordinator's clock ends a lifetime, and any node may coordinate.</summary>
+    private void EndLifetimes(IExactTruth truth)
+    {
+        for (var i = _lifetimes.Count - 1; i >= 0; i--)
+        {
+            var (group, until) = _lifetimes[i];
+            var over = truth.Nodes.Those(node => truth.DateOn(node) >= until);
+            if (!over.IsEmpty) Of(group).ChangedAt = settling.Now;
+            if (over != truth.Nodes) continue;
+            if (Of(group).MoveEnds == until) Of(group).Moved.Set(NodeSet.Empty);
+            _lifetimes.RemoveAt(i);
+        }
+    }
+
+    private GroupCommands Of(int group)
+    {
+        while (_groups.Count <= group) _groups.Add(new GroupCommands(settling));
+        return _groups[group];
+    }
+
+    private sealed class GroupCommands(Settling settling)
+    {
+        public RecentNodes Disabled { get; } = new(settling);
+
+        public RecentNodes Banned { get; } = new(settling);
+
+        public RecentNodes Moved { get; } = new(settling);
+
+        public RecentNodes Unpreferred { get; } = new(settling);
+
+        public long MoveEnds { get; set; }
+
+        public long ChangedAt { get; set; } = -1;
+    }
+}

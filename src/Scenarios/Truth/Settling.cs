@@ -1,0 +1,104 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Until when the causes of a run are spent. A cluster may act on a cause long after it: when it has quorum again, when
+/// fencing has ended, or behind a slow agent. But once it has been <em>at rest</em> for some time, nothing has kept it
+/// from acting, and a later stop needs a later cause.
+/// </summary>
+internal sealed class Settling
+{
+    /// <summary>For how many times <c>token</c> plus <c>consensus</c> a decision may be under way.</summary>
+    public const int Memory = 5;
+
+    // The actions of agents that have not ended, but for recurring monitors.
+    private readonly List<(NodeId Node, int Resource, long Deadline)> _actions = [];
+    private long _memory;
+    private long _busyUntil;
+    private long _fencingSeen;
+    private long? _calmSince;
+    private long? _wholeSince;
+
+    public long Now { get; private set; }
+
+    /// <summary>What has ended before this time is no cause any more.</summary>
+    public long Horizon { get; private set; }
+
+    /// <summary>The same for a rest in which no node was absent.</summary>
+    public long WholeHorizon { get; private set; }
+
+    /// <summary>When a fault of some resource agent was last in force; -1 for never.</summary>
+    public long AgentBrokenAt { get; private set; } = -1;
+
+    private bool IsAgentBroken { get; set; }
+
+    public bool IsRecent(long time) => time >= Horizon;
+
+    public void Advance(long now)
+    {
+        if (now == Now) return;
+        Now = now;
+        var (busyUntil, spent) = (_busyUntil, now - _memory);
+        foreach (var action in _actions) busyUntil = Math.Max(busyUntil, action.Deadline);
+        if (busyUntil >= spent) return;
+        if (_calmSince < spent) Horizon = Math.Max(Horizon, spent);
+        if (_wholeSince < spent) WholeHorizon = Math.Max(WholeHorizon, spent);
+    }
+
+    /// <param name="timeout">An action that dies with its daemon counts for so long.</param>
+    public void OnActionBegins(NodeId node, int resource, long now, TimeSpan timeout)
+    {
+        OnActionEnds(node, resource, now);
+        _actions.Add((node, resource, now + timeout.Ticks));
+    }
+
+    public void OnActionEnds(NodeId node, int resource, long now)
+    {
+        Advance(now);
+        _actions.RemoveAll(each => (each.Node, each.Resource) == (node, resource) || each.Deadline < now);
+        _busyUntil = now;
+    }
+
+    public void Look(ITruth truth, Aspect changed, CommandHistory commands)
+    {
+        Advance(truth.Now);
+        if ((changed & ~(Aspect.Raised | Aspect.Operators)) == 0) return;
+        _memory = Memory * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        if (_fencingSeen != truth.Fencing.Count) (_fencingSeen, _busyUntil) = (truth.Fencing.Count, Now);
+        if (IsAgentBroken) AgentBrokenAt = Now;
+        IsAgentBroken = false;
+        for (var i = 0; i < truth.ResourceCount && truth is IExactTruth exact; i++)
+            IsAgentBroken |= exact.IsAgentBroken(i);
+        var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
+        var up = nodes.Those(truth.IsUp);
+        var isCalm = !IsAgentBroken && !commands.IsAnyUnmanaged && IsCalm(truth, up, nodes - up);
+        _calmSince = isCalm ? _calmSince ?? Now : null;
+        _wholeSince = isCalm && up == nodes ? _wholeSince ?? Now : null;
+    }
+
+    /// <summary>The running nodes are healthy and in one view with quorum, and wait for no absent one.</summary>
+    private static bool IsCalm(ITruth truth, NodeSet up, NodeSet absent)
+    {
+        var (exact, properties) = (truth as IExactTruth, truth.Cluster.Properties);
+        if ((up - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode || !truth.AreSwitchesHealthy) return false;
+        foreach (var node in up)
+        {
+            if (!truth.Quorate(node) || !truth.IsWell(node) || !truth.HasStorage(node)) return false;
+            if (exact is not null && (exact.WellSince(node) is null || exact.IsLetGo(node))) return false;
+            foreach (var other in up - node)
+                if (!truth.AreInContact(node, other))
+                    return false;
+        }
+
+        foreach (var node in up | absent)
+            if (exact?.IsInMaintenance(node) == true)
+                return false;
+        foreach (var node in absent)
+            if (exact?.IsLetGo(node) == true
+                    ? properties.ShutdownLock || exact.Detached.Contains(node)
+                    : properties.FencingEnabled && !truth.Fenced(node))
+                return false;
+        return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
+    }
+}

@@ -1,0 +1,62 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The exemptions whose cause bears on the invariants of several components.</summary>
+internal static class SharedExemptions
+{
+    public static Exemption SplitPair { get; } = new(
+        "split-pair",
+        "With `two-node` both halves have quorum until one is fenced, which S1 and S2 judge. Without fencing each "
+        + "half also grants locks of its own, and lacks what the other one commits.");
+
+    public static Exemption QuorumIgnored { get; } = new(
+        "quorum-ignored",
+        "With `no-quorum-policy: ignore` a node starts and promotes resources without quorum, and lacks what others "
+        + "commit.");
+
+    public static Exemption StateLost { get; } = new(
+        "replicated-state-lost",
+        "All disks that had a commit are replaced before another one has caught up: those of a majority, of the "
+        + "winners by a rule, or of one node that worked alone. Ends when all nodes have been at rest and nothing is "
+        + "lost.");
+
+    public static Exemption FoundedAnew { get; } = new(
+        "founded-anew",
+        "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no contact "
+        + "with a node that has data. It founds an empty cluster, which keeps the nodes with data out and fences "
+        + "them.");
+
+    public static Exemption SurvivorGivenUp { get; } = new(
+        "survivor-given-up",
+        "A recovery, a restore, or one node of a pair that takes over without its peer, gives up nodes that have "
+        + "gone on. Their last views, commits and writes are lost.");
+
+    public static Exemption StaleDecision { get; } = new(
+        "stale-decision",
+        "A node acts on what was decided before a command, a commit or the loss of quorum reached it: in an earlier "
+        + "view, or for the one or two tokens that a disk may hold an action back.");
+
+    public static Exemption VotesInTransition { get; } = new(
+        "votes-in-transition",
+        "A change of nodes, votes or quorum rules has not reached all members, and some count by the former ones.");
+
+    public static Exemption BeforeLevel3 { get; } = new(
+        "before-level-3",
+        "A node speaks protocol level 2. There a new disk may reuse the number of a group's primary, a coordinator "
+        + "cannot wait for a rebooted node's transient attributes to end, and a recovery raises the level beyond a "
+        + "lost node.");
+
+    public static Exemption FrozenNode { get; } = new(
+        "frozen-node",
+        "A daemon that is dead, paused or starved cannot act when its lease ends, and its node is not yet powered "
+        + "off. Covers its clients' locks until one lease later, and the resources of a ticket for `acquire-after`.");
+
+    public static Exemption WeighedPlacement { get; } = new(
+        "weighed-placement",
+        "After a recent change, a healthy resource or primary moves whose node follows from a sum of scores: by a "
+        + "`placement-strategy`, a rule, or a colocation that is optional, negative, or joins clones or resources "
+        + "with locations. For a primary also by any location, ticket or dependency.");
+
+    /// <summary>Whether there is an exemption, and it is granted.</summary>
+    public static bool Exempts(this ITruth truth, Exemption? exemption) =>
+        exemption is not null && truth.Exemptions.Grant(exemption);
+}
