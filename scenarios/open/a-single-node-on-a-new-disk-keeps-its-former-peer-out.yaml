@@ -1,4 +1,8 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# L1 demands too much. The only configured node has an empty disk, so it founds a cluster with a new id. The store of n2
+# is the last copy of the former one. The two logs have no common history, so n2 could join only if one were discarded
+# unasked. n1 runs the service meanwhile, and both nodes warn.
+# Remedy: move the data directory of n2 away.
 ocf: 1
 name: a-single-node-on-a-new-disk-keeps-its-former-peer-out
 summary: A pair shrinks to one node, which gets a new disk and founds an empty cluster. Its peer is added again with the old data, and stays out until an operator empties its data directory.

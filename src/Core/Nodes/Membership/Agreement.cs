@@ -83,7 +83,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Proposal is { Propose.Members: var members } proposal && state is { View.Nodes: var present, IsSpent: false }
         && members != present && members.Contains(present) && now - proposal.AskedAt >= state.Deadline(members)
         && (present & state.Contacts.SlowDisks).Contains(proposal.Missing)
-        && state.Contacts.HaveMostVotes(present) && !state.Contacts.HaveMostVotes(proposal.FindVoters());
+        && state.Contacts.HaveMostVotes(present) && proposal.FindVoters() is var rest
+        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.HaveMostVotes(rest));
 
     /// <summary>
     /// Nodes that do not take part in the agreement under way: those that have not answered, or the founder whose view

@@ -20,11 +20,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private readonly int[] _misses = new int[NodeSet.Capacity];
     private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
     private readonly RemoteReach _reach = new(configuration);
+    private readonly RivalAttachments _rivals = new(configuration);
     private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _picture;
     private QuorumDecided? _decided;
     private NodeSet _dismissed;
-    private NodeSet _off;
     private bool _isSpent;
 
     // When the remote nodes of the view must have taken it; null until they were told.
@@ -33,6 +33,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
+        _rivals.Take(input.Event);
         switch (input.Event)
         {
             case ConnectivityChanged changed:
@@ -45,12 +46,6 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;
-                break;
-            case NodesKnownOff off:
-                // They may have been attached to the other half of the pair.
-                if (configuration.Quorum.TwoNode && (off.Nodes - _off).Overlaps(configuration.MemberNodes))
-                    _refusals.Forgive(configuration.RemoteNodes);
-                _off = off.Nodes;
                 break;
             case PeerStuck stuck:
                 _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;
@@ -111,6 +106,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
         if (_decided?.View is { } own)
             nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
+        if (headed is not null) nodes -= _rivals.FindTaken(nodes, picture, headed);
         foreach (var node in nodes)
             if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, picture))
                 nodes -= node;
@@ -137,7 +133,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         {
             var said = picture.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
             if (!picture.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
-                || said.Beacon == (view.Id.Packed | ViewId.Spent))
+                || said.Beacon == (view.Id.Packed | ViewId.Spent) || _rivals.HasOvertaken(said, view))
             {
                 _isSpent = true;
             }

@@ -32,8 +32,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Records = [AttachedRecord.Wire],
         Hears =
         [
-            typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked),
-            typeof(Reconfigured), typeof(NodesDismissed), typeof(NodesKnownOff),
+            typeof(ConnectivityChanged), typeof(PeerStuck), .. Mandate.Events, typeof(DiskAsked), typeof(Reconfigured),
+            typeof(NodesDismissed),
         ],
         Raises =
         [

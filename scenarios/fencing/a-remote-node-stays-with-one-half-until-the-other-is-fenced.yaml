@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-remote-node-follows-the-fenced-half-and-is-fenced-too
-summary: A pair splits, and a remote node that reaches both halves attaches to the one that is being fenced from its storage. The other half then fences the healthy remote node.
-tags: [no-needless-fencing, two-node, remote]
+name: a-remote-node-stays-with-one-half-until-the-other-is-fenced
+summary: A pair splits, and a remote node reaches both halves. The half that is being fenced from its storage does not take it from the winner, so it is not fenced.
+tags: [two-node, remote]
 seeds: 1..50
 limit: 6m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}
@@ -22,6 +21,7 @@ steps:
 expect:
   always:
     - {id: runs-once, that: "active(app) <= 1"}
+    - {id: remote-keeps-storage, that: "has_storage(x1)", from: 5s}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
   sometimes:
