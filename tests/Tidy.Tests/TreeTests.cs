@@ -11,6 +11,7 @@ public sealed partial class TreeTests
         ["tests/Core.Tests/Harness"] = "the smallest world in which whole nodes run",
         ["tests/Core.Tests/Paper"] = "one class for each section of the paper",
         ["tests/Interop.Tests"] = "the packages, with clients in other languages and programs of other projects",
+        ["tests/Mutation.Tests/Exploration"] = "reverted fixes, and the searches that have to find them",
         ["tests/Mutation.Tests/Swarm"] = "mutants made by hand, and the swarm that has to find them",
         ["tests/Races.Tests"] = "the threads of the client and of the C library, under Coyote",
         ["tests/Real.Tests/Lab"] = "the lab, which runs the nodes that the other tests of that project run too",
