@@ -12,6 +12,10 @@ internal sealed class QuorumHistory(StateCopies copies)
     private NodeSet _survivors;
     private NodeSet _rolledBack;
 
+    // The nodes that have had quorum on their present disks, and those of them whose cluster has been founded anew.
+    private NodeSet _withData;
+    private NodeSet _foreign;
+
     // By the last recovery, and still on the disks of that time.
     private NodeSet _lost;
 
@@ -26,7 +30,8 @@ internal sealed class QuorumHistory(StateCopies copies)
 
     /// <summary>
     /// A view with quorum has had only empty disks, of which one had replaced another. It lacked a node, and no
-    /// member's machine had evidence of the cluster, or it was below protocol level 4.
+    /// member's machine had evidence of the cluster, or it was below protocol level 4. Or it lacked only removed nodes,
+    /// and one of them is added again with its data.
     /// </summary>
     public bool IsFoundedAnew { get; private set; }
 
@@ -75,6 +80,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     public void OnNewDisk(NodeId node, bool isRolledBack)
     {
         (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
+        (_withData, _foreign) = (_withData - node, _foreign - node);
         copies.OnNewDisk(node);
     }
 
@@ -92,6 +98,7 @@ internal sealed class QuorumHistory(StateCopies copies)
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
+            _withData += node;
             quorate |= view.Nodes;
             if (view.Nodes.Count == 1) WereAlone += node;
             else _survivors -= node;
@@ -102,6 +109,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         }
 
         if (quorate.Count == 1) _survivors |= quorate;
+        IsFoundedAnew |= _foreign.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
     }
@@ -113,6 +121,8 @@ internal sealed class QuorumHistory(StateCopies copies)
                 truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
         if (view.Newcomers.Those(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
         var file = truth.Cluster;
+        if (view.Newcomers == view.Nodes && view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
+            _foreign |= _withData - view.Nodes;
         if (view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
             copies.HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
         else if (view.Newcomers == view.Nodes)

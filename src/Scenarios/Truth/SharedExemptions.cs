@@ -22,8 +22,8 @@ internal static class SharedExemptions
     public static Exemption FoundedAnew { get; } = new(
         "founded-anew",
         "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no contact "
-        + "with a node that has data. It founds an empty cluster, which keeps the nodes with data out and fences "
-        + "them.");
+        + "with a node that has data; or all nodes have empty disks, and a removed one with data is added again. The "
+        + "empty cluster that they have founded keeps the nodes with data out and fences them.");
 
     public static Exemption SurvivorGivenUp { get; } = new(
         "survivor-given-up",

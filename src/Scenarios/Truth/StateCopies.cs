@@ -76,9 +76,17 @@ internal sealed class StateCopies(Settling settling)
         if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes) || due?.Include(due.Keepers(nodes)) == true)
             return false;
         var behind = nodes.Those(each => IsBehind(truth, each));
-        return !nodes.Contains(view.Required)
+        return !nodes.Contains(view.Required) || HasStartedAlone(truth, node)
             || (!behind.IsEmpty && (due is not null || !MostVotes.Have(nodes - behind, truth.Cluster)));
     }
+
+    /// <summary>
+    /// Half of a pair without fencing cannot tell a dead peer from a split, so it commits nothing until an operator
+    /// confirms (a-pair-without-fencing-promotes-nothing-on-one-node).
+    /// </summary>
+    private bool HasStartedAlone(ITruth truth, NodeId node) => HolderExemptions.IsUnfencedPair(truth.Cluster)
+        && truth is IExactTruth exact && _currentIn[node.Index] != exact.LifeOf(node)
+        && (truth.Cluster.MemberNodes & truth.Fencing.ByOperator).Those(truth.Fenced).IsEmpty;
 
     private bool IsBehind(ITruth truth, NodeId node) =>
         _behind.Contains(node) && _currentIn[node.Index] != (truth as IExactTruth)?.LifeOf(node);

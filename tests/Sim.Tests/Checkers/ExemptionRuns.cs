@@ -81,6 +81,9 @@ internal static class ExemptionRuns
         ["slow-lease-clock"] = TicketBugTests.Text("{at: 10s, for: 90s, suspend: n1}"),
         ["failed-stop/ticket"] = TicketBugTests.Text(
             "{at: 9s, fail-resource: {id: app, action: stop}}, {at: 10s, fail-witness: {how: cut, from: n1}}"),
+        ["founded-anew/removed"] = "a-single-node-on-a-new-disk-keeps-its-former-peer-out",
+        ["state-not-current/unfenced"] = "a-pair-without-fencing-promotes-nothing-on-one-node",
+        ["empty-disks/former-votes"] = "a-majority-waits-for-a-last-winner-that-lost-its-disk",
         ["split-pair"] = "two-node-split-brain",
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
         ["split-pair/locks"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",

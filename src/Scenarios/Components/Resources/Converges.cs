@@ -69,7 +69,9 @@ internal sealed class Converges(ITruth truth) : IChecker
         var (members, log) = (core - truth.RemoteNodes, truth.Exemptions);
         if (MayLackChange(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
         if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
-            return $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+            return MayWaitForStalled(members, sick) && log.Grant(RecoveryExemptions.EmptyDisks)
+                ? null
+                : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
         if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
         if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
@@ -204,8 +206,21 @@ internal sealed class Converges(ITruth truth) : IChecker
         }
 
         remember &= joined;
-        return remember != core && !MostVotes.Have(remember, truth.Cluster)
-            && !(truth.Exemptions.Quorums.Winners is { } due && due.Include(due.Keepers(core)));
+        var due = truth.Exemptions.Quorums.Winners;
+        return remember != core && !(due?.Files ?? [truth.Cluster]).All(file => MostVotes.Have(remember, file))
+            && due?.Include(due.Keepers(core)) != true;
+    }
+
+    /// <summary>
+    /// Nodes without a vote wait outside while quorum needs a member whose disk is degraded
+    /// (a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// </summary>
+    private bool MayWaitForStalled(NodeSet core, NodeSet sick)
+    {
+        var (inside, joined) = (core.Those(truth.Quorate), truth.Exemptions.Quorums.HadQuorum);
+        return truth is IServiceTruth exact && !sick.Those(exact.IsDegraded).IsEmpty && !inside.IsEmpty
+            && truth.ViewOf(inside.Lowest)?.Nodes == (inside | sick) && !MostVotes.Have(inside, truth.Cluster)
+            && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
 
     private bool MayLoseByRule(NodeSet core) =>

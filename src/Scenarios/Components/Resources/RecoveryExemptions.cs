@@ -31,9 +31,9 @@ internal static class RecoveryExemptions
 
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
-        "The last node of a pair has not caught up since it met its peer, or a majority needs a new disk that has "
-        + "not. In the pair it covers all starts; else promotions, and resources that need the replicated state or "
-        + "are tied to one that does.");
+        "The last node of a pair has not caught up since it met its peer, which covers all starts. Or it has "
+        + "started alone without fencing, or a majority needs a new disk that has not caught up. That covers "
+        + "promotions, and resources that need the replicated state or are tied to one that does.");
 
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",
