@@ -25,6 +25,7 @@ internal sealed class Prohibitions(World world)
     private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
     private readonly ulong[] _applied = new ulong[world.Configuration.Nodes.Count];
+    private readonly HashSet<ulong> _terms = [];
     private IReadOnlyList<ClusterEntry> _changed = [];
     private ulong _committed;
 
@@ -51,7 +52,10 @@ internal sealed class Prohibitions(World world)
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
             && !world.Configuration.RemoteNodes.Contains(node)) _changed = changed.Entries;
         if (raised is not StateApplied { At: var at }) return;
-        if (at.Position > _committed)
+        // A second recovery may go on below the positions of a first one that its survivor does not know of
+        // (a-second-recovery-commits-attributes-at-lower-positions).
+        var opensView = _terms.Add(at.Term) && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
+        if (at.Position > _committed || (opensView && world.Exemptions.Quorums.Revivals > 1))
         {
             var members = world.Truth.Beliefs.ViewOf(node)?.Nodes ?? NodeSet.Empty;
             for (var i = 0; i < _changed.Count; i++) Take(_changed[i], new Commit(at, world.Simulation.Now, members));
