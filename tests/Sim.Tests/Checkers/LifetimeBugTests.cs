@@ -15,7 +15,8 @@ public sealed class LifetimeBugTests
             Path.Combine(MuseumSwarm.Root, "scenarios", "resources", "a-move-ends-with-its-lifetime.yaml"));
         var wrong = Planting.Hears<LifetimeDue>("manager", due => due with { Date = due.Date + seconds });
         Assert.Equal(Verdict.Held, ScenarioRunner.Run(scenario, 1).Verdict);
-        var failed = ScenarioRunner.Run(scenario, 1, wrong).Claims.Where(each => each.Verdict == Verdict.Failed);
+        var failed = ScenarioRunner.Run(scenario, 1, wrong with { StopAtFailure = false }).Claims
+            .Where(each => each.Verdict == Verdict.Failed);
         Assert.Equal(claim, Assert.Single(failed).Claim.Id);
     }
 }
