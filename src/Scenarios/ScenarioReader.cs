@@ -41,6 +41,7 @@ public static class ScenarioReader
             ("pass", Outcome.Pass), ("fail", Outcome.Fail), ("unknown", Outcome.Unknown));
         var levels = ReadLevels(values, file.Take("protocol-levels"));
         var clusterNode = file.Require("cluster");
+        var otherNode = file.Take("other-cluster");
         var networkNode = file.Take("network");
         var agents = AgentModels.Read(values, file.Take("agents"));
         var workloadNode = file.Take("workload");
@@ -57,9 +58,11 @@ public static class ScenarioReader
         var given = testbed;
         testbed = WithPlugins(testbed, parts, values, cluster.Mapping.Place);
         var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);
+        var other = OtherClusterReader.Read(values, otherNode, cluster.Mapping, parts.Configuration, testbed);
         var context = new ReadContext(values, parts.Configuration, names, testbed.Verbs)
         {
             CheckEdit = new ClusterEdits(parts.Configuration, cluster.Mapping).Check,
+            OtherCluster = other?.Context,
         };
         var network = NetworkReader.Read(context, networkNode);
         var workloads = new WorkloadReader(context, testbed).Read(workloadNode);
@@ -74,6 +77,7 @@ public static class ScenarioReader
             Workloads = workloads,
             Agents = agents,
             ProtocolLevels = levels,
+            OtherCluster = other?.Parts,
             Text = values.Source.Text,
         };
     }

@@ -47,6 +47,9 @@ public sealed record Scenario(
     /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
     internal LevelRange? ProtocolLevels { get; init; }
 
+    /// <summary>The cluster at another site of the arbitrated tickets; null if models stand for all of them.</summary>
+    internal ClusterParts? OtherCluster { get; init; }
+
     /// <summary>Of a run of the one swarm: its places in <see cref="Testbed.Features"/>.</summary>
     internal IReadOnlyList<int> Features { get; init; } = [];
 

@@ -18,6 +18,9 @@ internal sealed class ReadContext(
     /// <summary>What is wrong with a command that edits the cluster file; null if nothing is.</summary>
     public required Func<string, string?> CheckEdit { get; init; }
 
+    /// <summary>For the verbs that act on <c>other-cluster</c>; null if the file has none.</summary>
+    public ReadContext? OtherCluster { get; init; }
+
     public void Error(Place place, string code, string message) => values.Diagnostics.Error(place, code, message);
 
     /// <summary>Index of a step that is named by its id, or -1 with a complaint.</summary>

@@ -25,6 +25,9 @@ internal sealed class StepRun(IStage stage, Step step, Dice dice, NodeId loopNod
     public void Do(Verb verb, SpanDistribution? lasts, Action done) =>
         Begin(stage, verb, lasts, step, dice, default, done);
 
+    /// <summary>Another verb in the place of this one, on another cluster.</summary>
+    public void DoOn(IStage other, Verb verb, Action done) => Begin(other, verb, lasts, step, dice, default, done);
+
     /// <summary>Makes the verb concrete, and has the stage note it.</summary>
     public Decision Decide(Verb verb)
     {

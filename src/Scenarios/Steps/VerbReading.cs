@@ -20,7 +20,7 @@ internal sealed class VerbReading(
     public bool InRolling => inRolling;
 
     /// <summary>After so long the verb is undone: said beside it, or in its value.</summary>
-    public SpanDistribution? For { get; private set; } = lasts;
+    public SpanDistribution? For { get; set; } = lasts;
 
     public void Error(Place place, string code, string message) => context.Error(place, code, message);
 

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the simulator knows about arbitrated tickets, and about the sites that it only models.</summary>
+/// <summary>What the simulator knows about arbitrated tickets, and about the other sites.</summary>
 internal interface ITicketTruth
 {
     /// <summary>One for each ticket at each other site.</summary>
@@ -27,6 +27,9 @@ internal interface IRivalSite
     string Name { get; }
 
     string Ticket { get; }
+
+    /// <summary>The truth of a whole cluster at that site; null for a model.</summary>
+    IServiceTruth? Cluster => null;
 
     /// <summary>It has the lease, or has yet to stop the resources.</summary>
     bool IsActive { get; }

@@ -9,16 +9,25 @@ internal sealed record OtherSite(RivalAct Does) : DirectVerb
     internal static VerbKind Word { get; } = new(
         "other-site", VerbFamily.Outside,
         """
-        description: Something happens at the other sites under tickets, of which the simulator runs a model.
-        enum: [cut, crash, take]
-        enumDescriptions:
-          - They reach no arbiter until the end of for.
-          - They lose power until the end of for.
-          - An operator at the first of them revokes each ticket, and grants it there.
+        description: >-
+          Something happens at the other sites under tickets. One of them may be other-cluster; the simulator runs a
+          model of each other one.
+        anyOf:
+          - enum: [cut, crash, take]
+            enumDescriptions:
+              - They reach no arbiter until the end of for.
+              - They lose power until the end of for.
+              - An operator at the first of them revokes each ticket, and grants it there.
+          - type: object
+            minProperties: 1
+            maxProperties: 1
+            description: One verb with its value, which acts on other-cluster and names its nodes.
         examples:
           - take
         """,
-        (reading, value) => new OtherSite(reading.Values.Word(value, "'other-site'", RivalAct.Cut, Acts)))
+        (reading, value) => value is YamlMapping verb
+            ? AtOtherCluster.Read(reading, verb)
+            : new OtherSite(reading.Values.Word(value, "'other-site'", RivalAct.Cut, Acts)))
     {
         For = UseOfFor.Allowed,
     };

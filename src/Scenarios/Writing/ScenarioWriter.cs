@@ -31,6 +31,9 @@ public static class ScenarioWriter
             .AddUnlessEmpty("protocol-levels", levels)
             .Add("cluster", scenario.Drawn?.Write()
                 ?? new ClusterWriter(scenario.Cluster, scenario.Name, scenario.Devices, scenario.Clocks).Write())
+            .Add("other-cluster", scenario.OtherCluster is { } other
+                ? new ClusterWriter(other.Configuration, "", other.Devices, other.Clocks).Write()
+                : null)
             .AddUnlessEmpty("network", Network(scenario))
             .Add("agents", AgentModelsWriter.Tree(scenario.Agents))
             .Add("workload", Workloads(scenario))

@@ -31,9 +31,6 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         if (_wanted is not null && _wanted != _sent) world.Tell(null, CommandStory.FileReplaced);
-        // The simulated devices act by the edited cluster, and would turn into power switches
-        // (a-node-unfences-itself-after-an-edit).
-        edited = AgentScopes.Apply(edited, null, SimulatedCluster.Describe);
         var file = world.Drafts.Add(change.AppliedTo(edited), next => applied.Add(next, edited, change), change.Length);
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
             && world.Nodes.All(node => node.Steps == 0))

@@ -14,9 +14,13 @@ internal sealed class DeedLog
 
     public bool IsCut { get; private set; }
 
+    /// <summary>Gets the deeds instead, for the log of a run that has several stages.</summary>
+    public Action<Deed>? PassTo { get; init; }
+
     public void Add(Deed deed)
     {
-        if (_deeds.Count < Kept) _deeds.Add(deed);
+        if (PassTo is not null) PassTo(deed);
+        else if (_deeds.Count < Kept) _deeds.Add(deed);
         else IsCut = true;
     }
 }

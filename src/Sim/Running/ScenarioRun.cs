@@ -1,5 +1,6 @@
 using Ocf.Kernel;
 using Ocf.Plugins;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -34,6 +35,7 @@ internal sealed class ScenarioRun
     // The failures of liveness that have a standstill.
     private (int Claims, int Promises) _stalled;
     private long _lastChange;
+    private long _calmSince;
     private long _nextGlance;
     private long _nextDeadline = -1;
 
@@ -161,6 +163,10 @@ internal sealed class ScenarioRun
         var changed = _world.Truth.Changed;
         _world.Truth.Changed = Aspect.None;
         _lastChange = _world.Simulation.Now;
+
+        // A site renews its lease every few seconds, and would keep the run going until its limit.
+        if (changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged))
+            _calmSince = _lastChange;
         var now = new TimeSpan(_lastChange);
         _story.Look();
         _promises.Look(changed);
@@ -213,11 +219,11 @@ internal sealed class ScenarioRun
     }
 
     private bool IsSettled(long now) =>
-        _promises.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _lastChange >= Calm && _judge.AllDecided;
+        _promises.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided;
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 
-    private static World WorldOf(Scenario scenario, ulong seed, RunOptions options)
+    private World WorldOf(Scenario scenario, ulong seed, RunOptions options)
     {
         var (before, after) = Upgrade.LevelsOf(scenario);
         var world = new WorldOptions
@@ -233,6 +239,9 @@ internal sealed class ScenarioRun
             CrashAt = options.CrashAt,
             Reordering = options.Reordering,
             Testbed = scenario.Testbed,
+            OtherCluster = scenario.OtherCluster is { } other
+                ? home => new RivalCluster(home, other, options.BuildStack, _deeds)
+                : null,
         };
         return new World(
             scenario.Cluster, options.BuildStack, new CodecFormat(Composition.CodecOf(scenario.Cluster)),

@@ -18,6 +18,16 @@ internal static class Harm
     private static int Lasting(YamlMapping file, VerbList verbs)
     {
         var steps = (file.Find("steps") as YamlSequence)?.Items ?? [];
+        YamlNode[] there = [.. steps.OfType<YamlMapping>().Select(AtOtherCluster).OfType<YamlMapping>()];
+        return Lasting(steps, verbs) + Lasting(there, verbs);
+    }
+
+    /// <summary>The step as that cluster sees it; null if it does nothing there.</summary>
+    private static YamlMapping? AtOtherCluster(YamlMapping step) =>
+        step.Find("other-site") is YamlMapping verb ? step with { Entries = [.. step.Entries, .. verb.Entries] } : null;
+
+    private static int Lasting(IReadOnlyList<YamlNode> steps, VerbList verbs)
+    {
         var count = 0;
         for (var i = 0; i < steps.Count; i++)
             foreach (var verb in verbs.Kinds)

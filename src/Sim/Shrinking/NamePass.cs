@@ -7,16 +7,16 @@ internal static class NamePass
 {
     public static void Run(Trials trials)
     {
-        foreach (var name in Names(trials.File).Reverse())
+        foreach (var name in Names(trials.File, "cluster").Union(Names(trials.File, "other-cluster")).Reverse())
         {
             if (trials.IsOver) return;
             trials.Try(NameRemover.Remove(trials.File, name), otherSeedsToo: true);
         }
     }
 
-    private static IEnumerable<string> Names(YamlMapping file)
+    private static IEnumerable<string> Names(YamlMapping file, string key)
     {
-        if (file.Find("cluster") is not YamlMapping cluster) yield break;
+        if (file.Find(key) is not YamlMapping cluster) yield break;
         foreach (var place in YamlPlaces.Of(cluster))
         {
             if (place is { Key: "id", Node: YamlScalar id }) yield return id.Value;

@@ -14,7 +14,7 @@ internal sealed class NameRemover(string name)
         var entries = new List<YamlEntry>();
         foreach (var entry in file.Entries)
         {
-            var isText = entry.Key.Value is not ("cluster" or "network" or "workload" or "steps");
+            var isText = entry.Key.Value is not ("cluster" or "other-cluster" or "network" or "workload" or "steps");
             if (isText) entries.Add(entry);
             else if (remover.Without(entry.Value, isTop: true) is { } rest) entries.Add(entry with { Value = rest });
         }

@@ -28,5 +28,6 @@ internal static class PartPass
     }
 
     private static bool MayGo(YamlPlace place) =>
-        place.Keys[0] is "network" or "workload" || (place.Keys.Count > 1 && place.Keys[0] is "cluster" or "steps");
+        place.Keys[0] is "network" or "workload" or "other-cluster"
+        || (place.Keys.Count > 1 && place.Keys[0] is "cluster" or "steps");
 }

@@ -58,6 +58,13 @@ internal sealed class Simulation(SlotOrder? order = null)
         return true;
     }
 
+    /// <summary>Follows the clock of another simulation, up to the next event at most.</summary>
+    public void MoveTo(long time)
+    {
+        Invariant.That(time >= Now && !(NextTime < time), time, Now);
+        Now = time;
+    }
+
     /// <summary>Takes out what is chosen, with the time at which it would have happened.</summary>
     public List<(long Time, Occurrence Occurrence)> Remove(Predicate<Occurrence> chosen)
     {

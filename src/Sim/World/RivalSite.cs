@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// it is as dangerous as the assumptions allow. It starts its resources at once, needs all of <c>acquire-after</c> to
 /// stop them after an expiry, and has the slowest permitted clock. Other sites name no lessee, like release 0.2.0.
 /// </summary>
-internal sealed class RivalSite(World world, string name, ArbitratedTicket ticket) : IRivalSite
+internal sealed class RivalSite(World world, string name, ArbitratedTicket ticket) : IRival
 {
     private const int MaxAttempts = 30;
 
@@ -39,7 +39,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
     private Instant Now => new(_clock.Read(world.Simulation.Now));
 
-    public void Begin(RivalAct act)
+    public Action Do(RivalAct act)
     {
         if (act == RivalAct.Take)
         {
@@ -53,11 +53,10 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
 
         if (act == RivalAct.Crash) (_client, _change, _stoppedAt) = (NewClient(world, name, ticket), null, default);
         Advance();
-    }
-
-    public void End(RivalAct act)
-    {
-        if (_faults.Remove(act)) Advance();
+        return () =>
+        {
+            if (_faults.Remove(act)) Advance();
+        };
     }
 
     public void Advance()

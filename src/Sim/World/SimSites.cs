@@ -13,11 +13,15 @@ namespace Ocf.Sim;
 internal sealed class SimSites : ITicketTruth
 {
     private readonly World _world;
-    private readonly List<RivalSite> _rivals = [];
+    private readonly List<IRival> _rivals = [];
 
     public SimSites(World world)
     {
         _world = world;
+
+        // The first world has the arbiters and the rivals.
+        if (world.Options.Arbiters is not null) return;
+        Cluster = world.Options.OtherCluster?.Invoke(world);
         foreach (var (slot, ticket) in world.Configuration.ArbitratedTickets.Index())
         {
             var record = new TicketRecord(
@@ -25,11 +29,15 @@ internal sealed class SimSites : ITicketTruth
                 TicketTerm.None, "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
             foreach (var arbiter in ticket.Arbiters) world.Witnesses.Arbiter(arbiter.Host).Preload(record);
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
-                _rivals.Add(new RivalSite(world, site, ticket));
+                _rivals.Add(site == Cluster?.Name ? Cluster.RivalFor(ticket) : new RivalSite(world, site, ticket));
         }
 
-        foreach (var rival in _rivals) rival.Advance();
+        foreach (var model in _rivals.OfType<RivalSite>()) model.Advance();
+        Cluster?.Begin();
     }
+
+    /// <summary>The site that is a whole cluster; null if all are models.</summary>
+    public RivalCluster? Cluster { get; }
 
     public IReadOnlyList<IRivalSite> Rivals => _rivals;
 
@@ -41,8 +49,12 @@ internal sealed class SimSites : ITicketTruth
 
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
     {
-        var terms = ticket.Arbiters.Select(each => _world.Witnesses.Arbiter(each.Host))
-            .Where(each => each.Serves(node)).Select(each => each.TermOf(ticket.Id)).ToList();
+        var terms = (
+            from host in ticket.Arbiters.Select(each => each.Host)
+            where _world.Witnesses.Arbiter(host).Serves(node)
+            select _world.Options.Arbiters is { } shared
+                ? shared.TermOf(host, ticket.Id)
+                : _world.Witnesses.Arbiter(host).TermOf(ticket.Id)).OfType<TicketTerm>().ToList();
         return terms.Count >= ticket.Majority && terms.Aggregate((one, other) => one.OrLater(other)).IsGrant;
     }
 
@@ -62,8 +74,8 @@ internal sealed class SimSites : ITicketTruth
     public Action Do(RivalAct act)
     {
         var rivals = act == RivalAct.Take ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
-        foreach (var rival in rivals) rival.Begin(act);
-        return () => rivals.ForEach(rival => rival.End(act));
+        var ends = rivals.ConvertAll(rival => rival.Do(act));
+        return () => ends.ForEach(end => end());
     }
 
     /// <summary>A copy of this site asks for each ticket. Returns how to switch it off.</summary>
@@ -75,8 +87,8 @@ internal sealed class SimSites : ITicketTruth
         foreach (var copy in copies) copy.Advance();
         return () =>
         {
-            foreach (var copy in copies) copy.Begin(RivalAct.Crash);
-            _rivals.RemoveAll(copies.Contains);
+            foreach (var copy in copies) copy.Do(RivalAct.Crash);
+            _rivals.RemoveAll(each => each is RivalSite model && copies.Contains(model));
         };
     }
 }

@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -14,6 +15,9 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
         var witnesses = world.Witnesses;
         switch (call)
         {
+            case ArbiterCall { Request: TicketRequest } request when world.Options.Arbiters is { } shared:
+                shared.Ask(request, Begin(new ArbiterReply(call.Id, null, TimedOut)));
+                break;
             case ArbiterCall request:
                 witnesses.Arbiter(request.Arbiter.Host).Ask(request, Begin(new ArbiterReply(call.Id, null, TimedOut)));
                 break;

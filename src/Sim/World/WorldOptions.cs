@@ -49,6 +49,12 @@ internal sealed record WorldOptions
     /// <summary>Planted: this node's daemon dies in the middle of this step, so that no effect of it is seen.</summary>
     public CrashPoint? CrashAt { get; init; }
 
+    /// <summary>Builds the cluster at another site of the tickets, for that world; null if there is none.</summary>
+    public Func<World, RivalCluster>? OtherCluster { get; init; }
+
+    /// <summary>In the world of that cluster: its way to the tickets' arbiters, which the first world has.</summary>
+    public SharedArbiters? Arbiters { get; init; }
+
     /// <summary>Makes the order of what nodes get a choice; null: things happen when they are due.</summary>
     public Reordering? Reordering { get; init; }
 }

@@ -8,7 +8,8 @@ namespace Ocf.Scenarios;
 /// <summary>S16: at most one site holds an arbitrated ticket, or runs what needs it.</summary>
 internal sealed class SiteExclusion(ITruth truth) : IChecker
 {
-    private long? _clockSlowUntil;
+    // By the name of a site.
+    private readonly Dictionary<string, long> _clockSlowUntil = [];
 
     public static Exemption SlowClock { get; } = new(
         "slow-lease-clock",
@@ -33,30 +34,55 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
 
     public string? Look()
     {
-        if (truth is not IServiceTruth { Tickets: { } sites }) return null;
-        if (sites.IsAnyClockSlow) _clockSlowUntil = long.MaxValue;
-        else if (_clockSlowUntil == long.MaxValue) _clockSlowUntil = truth.Now;
-        return truth.Cluster.ArbitratedTickets.Select(each => Judge(each, sites)).OfType<string>().FirstOrDefault();
+        if (truth is not IServiceTruth { Tickets: { } sites } home) return null;
+        foreach (var site in sites.Rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
+            if (site.Tickets?.IsAnyClockSlow == true) _clockSlowUntil[site.Cluster.Name] = long.MaxValue;
+            else if (_clockSlowUntil.GetValueOrDefault(site.Cluster.Name) == long.MaxValue)
+                _clockSlowUntil[site.Cluster.Name] = truth.Now;
+        return truth.Cluster.ArbitratedTickets.Select(each => Judge(each, home, sites)).OfType<string>()
+            .FirstOrDefault();
     }
 
-    private string? Judge(ArbitratedTicket ticket, ITicketTruth sites)
+    /// <summary>Two sites may use a ticket only if an exemption covers each use at one of them.</summary>
+    private string? Judge(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
     {
-        var holders = sites.HoldersOf(ticket.Id);
+        var here = UsesAt(home, ticket);
         var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
-        IsExercised |= rivals.Count > 0 || !holders.IsEmpty;
-        if (rivals is [var one, var other, ..]) return $"{one.Name} and {other.Name} both use the ticket {ticket.Id}";
-        if (rivals is not [{ Name: var rival }]) return null;
-        var wasClockSlow = _clockSlowUntil > truth.Now - ticket.Reservation.Ticks;
-        if (!holders.IsEmpty && !Grant(wasClockSlow, SlowClock))
-            return $"{truth.Cluster.NameOf(holders.Lowest)} holds the ticket {ticket.Id}, which {rival} uses";
-        var stopsBegan = truth.Now - ticket.AcquireAfter.Ticks;
-        foreach (var (resource, node, since) in Users(truth, ticket.Id))
-            if (!Grant(wasClockSlow, SlowClock)
-                && !Grant(!(sites.ResponsiveSince(node) < Math.Max(since, stopsBegan)), SharedExemptions.FrozenNode)
-                && !Grant(truth.MayBeStuck(resource.Index, node), RecoveryExemptions.FailedStop))
-                return $"{truth.Cluster.NameOf(node)} runs {resource.Id}, while {rival} uses the ticket {ticket.Id}";
+        IsExercised |= rivals.Count > 0 || here.Count > 0;
+        foreach (var (place, rival) in rivals.Index())
+        {
+            if (FindUncovered(here) is { } use && !IsCovered(rival))
+                return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{Why(rival)}";
+            if (rivals.Skip(place + 1).FirstOrDefault(each => !IsCovered(each) && !IsCovered(rival)) is { } other)
+                return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
+        }
+
         return null;
+
+        bool IsCovered(IRivalSite rival) => rival.Cluster is { } site && FindUncovered(UsesAt(site, ticket)) is null;
+
+        string Why(IRivalSite rival) => rival.Cluster is { } site ? $": {FindUncovered(UsesAt(site, ticket))}" : "";
     }
 
-    private bool Grant(bool applies, Exemption exemption) => applies && truth.Exemptions.Grant(exemption);
+    /// <summary>A site that is in the right needs no exemption, so none is counted unless all uses have one.</summary>
+    private string? FindUncovered(List<(string What, Exemption? Why)> uses) =>
+        uses.Find(each => each.Why is null).What ?? uses.Find(each => !truth.Exempts(each.Why)).What;
+
+    private List<(string What, Exemption? Why)> UsesAt(IServiceTruth site, ArbitratedTicket ticket)
+    {
+        if (site.Tickets is not { } tickets) return [];
+        var slowClock = _clockSlowUntil.TryGetValue(site.Cluster.Name, out var until)
+            && until > truth.Now - ticket.Reservation.Ticks ? SlowClock : null;
+        var stopsBegan = truth.Now - ticket.AcquireAfter.Ticks;
+        return
+        [
+            .. tickets.HoldersOf(ticket.Id).Select(node => ($"{site.Cluster.NameOf(node)} holds the lease", slowClock)),
+            .. from user in Users(site, ticket.Id)
+               let wasResponsive = tickets.ResponsiveSince(user.Node) < Math.Max(user.Since, stopsBegan)
+               select ($"{site.Cluster.NameOf(user.Node)} runs {user.Resource.Id}", slowClock
+                   ?? (!wasResponsive ? SharedExemptions.FrozenNode
+                       : site.MayBeStuck(user.Resource.Index, user.Node) ? RecoveryExemptions.FailedStop
+                       : null)),
+        ];
+    }
 }

@@ -42,6 +42,7 @@ internal static class TicketsTestbed
         Features =
         [
             new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
+            new("a whole cluster at the other site", 2, OtherClusterFeature.Add) { IsLate = true, Fits = HasTicket },
             new("a change of tickets", 2, AddChange) { IsLate = true, Fits = HasTicket },
 
             // A clone can take the vote from a node that is cut off from the witness.
@@ -94,7 +95,6 @@ internal static class TicketsTestbed
 
     private static void AddTicket(Draft draft)
     {
-        const string timeouts = "monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s";
         var (expire, acquireAfter) = TimesOf(draft);
         var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
         draft.Set("name", "north");
@@ -103,15 +103,9 @@ internal static class TicketsTestbed
             $"id: geo, sites: [{draft.OneOf("north, south", "south, north", "west, north, south")}], "
             + $"arbiters: [{string.Join(", ", arbiters.Select(each => $"{{host: {each}}}"))}], "
             + $"expire: {expire}s, acquire-after: {acquireAfter}s, renewal-freq: 2s");
-        var isPromotable = draft.OneOf("plain", "promotable") != "plain";
-        const string plain = "agent: 'ocf:heartbeat:Dummy'";
-        const string clone = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
-        draft.Add("resources", $"id: leased, {(isPromotable ? clone : plain)}, {timeouts}");
-        draft.Add("resources", $"id: front, {plain}, {timeouts}");
-        draft.Add("constraints", $"order: {(isPromotable ? "promote" : "start")} leased then start front");
-        draft.Add(
-            "constraints",
-            isPromotable ? "ticket: promoted leased needs geo, loss-policy: demote" : "ticket: leased needs geo");
+        var (resources, constraints) = OtherClusterFeature.DrawService(draft);
+        foreach (var resource in resources) draft.Add("resources", resource);
+        foreach (var constraint in constraints) draft.Add("constraints", constraint);
         draft.AddStep($"at: 1s..3s, {draft.OneOf("grant: {ticket: geo}", "grant: {ticket: geo}", "other-site: take")}");
 
         // The faults of the swarm are too short for a lease to pass to another site.

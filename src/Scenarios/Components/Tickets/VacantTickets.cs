@@ -24,11 +24,17 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
             .Select(each => Judge(each, sites, exact)).FirstOrDefault(missing => missing is not null);
     }
 
+    /// <summary>The site has a view with quorum whose members are all healthy, and all reach the arbiters.</summary>
+    public static bool IsCandidate(ArbitratedTicket ticket, IServiceTruth site) =>
+        !site.Cluster.MemberNodes.Those(node => site.ViewOf(node) is { } view && site.HaveOneView(view.Nodes)
+            && view.Nodes.Those(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each)
+                && site.Tickets?.CanAcquire(ticket, each) == true) == view.Nodes).IsEmpty;
+
     private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
     {
         var rivals = sites.Rivals.Where(each => each.Ticket == ticket.Id).ToList();
         var candidate = rivals.Find(each => each.IsCandidate);
-        if ((candidate is null && !IsCandidate(ticket, sites, exact)) || IsLeftAlone(ticket, exact)) return null;
+        if ((candidate is null && !IsCandidate(ticket, exact)) || IsLeftAlone(ticket, exact)) return null;
         IsExercised = true;
         if (rivals.Exists(each => each.IsActive)) return null;
         if (!sites.HoldersOf(ticket.Id).IsEmpty)
@@ -36,17 +42,12 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
                 ? $"{truth.Cluster.Name} keeps the ticket {ticket.Id}, although {failed} has failed on all its nodes, "
                     + $"and {candidate.Name} could take it"
                 : null;
-        var mayHoldRevoked = candidate is null || candidate.Awaited == truth.Cluster.Name;
-        return mayHoldRevoked && truth.Exempts(FindExemption(exact))
+        var mayHoldRevoked = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(exact)
+            .Where(site => candidate is null || candidate.Awaited == site.Cluster.Name);
+        return mayHoldRevoked.Any(site => truth.Exempts(FindExemption(site)))
             ? null
             : $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
     }
-
-    /// <summary>This site has a view with quorum whose members are all healthy, and all reach the arbiters.</summary>
-    private bool IsCandidate(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact) =>
-        !truth.Cluster.MemberNodes.Those(node => truth.ViewOf(node) is { } view && truth.HaveOneView(view.Nodes)
-            && view.Nodes.Those(each => truth.Quorate(each) && exact.OwesAnswers(each) && !exact.IsLetGo(each)
-                && sites.CanAcquire(ticket, each)) == view.Nodes).IsEmpty;
 
     /// <summary>A resource that needs the ticket, runs nowhere, and that failures ban from each running node.</summary>
     private string? FindFailed(ArbitratedTicket ticket, IServiceTruth exact) => (
@@ -58,14 +59,14 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
         where truth.Nodes.Those(node => truth.Quorate(node) && !exact.IsBarred(member.Index, node)).IsEmpty
         select member.Id).FirstOrDefault();
 
-    /// <summary>Why this site may still run the resources of a revoked lease, and so cannot release it.</summary>
-    private Exemption? FindExemption(IExactTruth exact)
+    /// <summary>Why a site may still run the resources of a revoked lease, and so cannot release it.</summary>
+    private static Exemption? FindExemption(IServiceTruth site)
     {
-        var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
-        var isUnfenced = !nodes.Those(node => !truth.Quorate(node) && !truth.Fenced(node) && !exact.IsLetGo(node))
+        var nodes = site.Cluster.AllNodes - site.RemovedNodes;
+        var isUnfenced = !nodes.Those(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node))
             .IsEmpty;
-        var isStuck = !nodes.Those(node => truth.Cluster.Resources.Any(each => truth.MayBeStuck(each.Index, node))
-            && truth.Quorate(node)).IsEmpty;
+        var isStuck = !nodes.Those(node => site.Cluster.Resources.Any(each => site.MayBeStuck(each.Index, node))
+            && site.Quorate(node)).IsEmpty;
         return isStuck ? RecoveryExemptions.FailedStop
             : isUnfenced ? RecoveryExemptions.FencingUnavailable
             : null;

@@ -1,0 +1,188 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// A whole cluster at another site of the arbitrated tickets: a second world, whose nodes have the same numbers as
+/// those of the first. So it has a queue of its own, which runs in events of the first world, at the same time. Its
+/// story is a part of the run's, and so of the hash.
+/// </summary>
+internal sealed class RivalCluster : IWorldPart
+{
+    private const int MaxAttempts = 30;
+
+    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(2);
+
+    private readonly World _home;
+    private readonly WorldFacts _facts;
+    private readonly Script _script;
+    private readonly SimStage _stage;
+    private readonly ComponentStory _story;
+    private readonly SharedArbiters _arbiters;
+    private Action<IStage>? _step;
+    private long _wakesAt = -1;
+    private bool _isEntered;
+    private bool _hasMattered;
+
+    /// <param name="deeds">Those of the run.</param>
+    public RivalCluster(World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, DeedLog deeds)
+    {
+        (_home, _arbiters) = (home, new SharedArbiters(home, this));
+        var (cluster, testbed) = (parts.Configuration, home.Options.Testbed);
+        var options = new WorldOptions
+        {
+            Devices = parts.Devices, Clocks = parts.Clocks, Agents = home.Options.Agents, Testbed = testbed,
+            HasFaultyPeer = home.Options.HasFaultyPeer, Arbiters = _arbiters,
+        };
+        World = new World(
+            cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new OwnChoices(home.Choices), options);
+        (_facts, _script) = (new WorldFacts(World, _ => false), new Script(World.Simulation));
+        _story = new ComponentStory(_facts, testbed.Story, World.Tell);
+        var own = new DeedLog
+        {
+            PassTo = deed => deeds.Add(deed with { Verb = new AtOtherCluster(deed.Verb, cluster) }),
+        };
+
+        // What excuses an invariant there excuses none here, and no verb that can fail or stop a run acts there.
+        _stage = new SimStage(World, _facts, _script, own, _ => { }, _ => { }, () => { });
+        World.Chronicle.Told += Retell;
+    }
+
+    public World World { get; }
+
+    public string Name => World.Configuration.Name;
+
+    /// <summary>What is so there now.</summary>
+    public IServiceTruth Truth
+    {
+        get
+        {
+            World.Simulation.MoveTo(_home.Simulation.Now);
+            return _facts;
+        }
+    }
+
+    public void Begin() => Enter(_ => World.Begin());
+
+    /// <summary>Every way into that world: it catches up with the clock first, and is woken for what follows.</summary>
+    public void Enter(Action<IStage> act)
+    {
+        if (_isEntered)
+        {
+            act(_stage);
+            return;
+        }
+
+        _isEntered = true;
+        World.Simulation.MoveTo(_home.Simulation.Now);
+        act(_stage);
+        if (World.Truth.Changed != Aspect.None) Look();
+        _isEntered = false;
+        if (World.Simulation.NextTime is not { } next || (_wakesAt >= 0 && _wakesAt <= next)) return;
+        _home.Simulation.ScheduleAt(_wakesAt = next, new Occurrence(this, 0, Number: next));
+    }
+
+    /// <summary>One event at a time, so that the checkers see each state.</summary>
+    public void Happen(in Occurrence occurrence)
+    {
+        if (occurrence.Number != _wakesAt) return;
+        _wakesAt = -1;
+        Enter(_step ??= _ => World.Simulation.Step(World.Simulation.Now));
+    }
+
+    /// <summary>This cluster as a rival for one ticket.</summary>
+    public IRival RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
+
+    private void Look()
+    {
+        var isOnlyRaised = World.Truth.Changed == Aspect.Raised;
+        World.Truth.Changed = Aspect.None;
+        _story.Look();
+        World.Truth.Observed();
+        _script.Look();
+
+        // Only a use of a ticket and a slow clock concern the checkers. A renewal must not keep the run going.
+        var matters = World.Sites?.IsAnyClockSlow == true
+            || World.Configuration.ArbitratedTickets.Any(each => Uses(each.Id));
+        if (matters != _hasMattered || (matters && !isOnlyRaised)) _home.Truth.Changed |= Aspect.Resources;
+        _hasMattered = matters;
+    }
+
+    private bool Uses(string ticket) =>
+        Truth.Tickets?.HoldersOf(ticket).IsEmpty == false || SiteExclusion.Users(Truth, ticket).Any();
+
+    private void Retell(KeyEvent told)
+    {
+        var subject = told.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
+        _home.Tell(null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
+    }
+
+    private Action Do(RivalAct act, string ticket)
+    {
+        var nodes = World.Configuration.AllNodes;
+        switch (act)
+        {
+            case RivalAct.Cut:
+                return World.Witnesses.Break(new WitnessFault(WitnessFaultKind.Cut));
+            case RivalAct.Crash:
+                foreach (var node in nodes) _stage.Acts.CutPower(node, "loses its power");
+                return () =>
+                {
+                    foreach (var node in nodes) _stage.Acts.GivePower(node);
+                };
+            default:
+                Insist(new(ticket, IsGrant: false, IsForced: true), MaxAttempts, () =>
+                    Insist(new(ticket, IsGrant: true, IsForced: true), MaxAttempts, () => { }));
+                return () => { };
+        }
+    }
+
+    /// <summary>The operator repeats a command until it is done.</summary>
+    private void Insist(ChangeTicket request, int attempts, Action then)
+    {
+        if (_stage.FindQuorate(World.Configuration.MemberNodes.Contains) is { } node)
+            _stage.Acts.Ask(node, request, End);
+        else End(null);
+
+        void End(ClientAnswer? answer)
+        {
+            if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attempts == 1) then();
+            else _stage.After(RetryPause, () => Insist(request, attempts - 1, then));
+        }
+    }
+
+    private sealed class Rival(RivalCluster site, ArbitratedTicket ticket) : IRival
+    {
+        public string Name => site.Name;
+
+        public string Ticket => ticket.Id;
+
+        public IServiceTruth? Cluster => site.Truth;
+
+        public bool IsActive => site.Uses(ticket.Id);
+
+        public bool IsCandidate => VacantTickets.IsCandidate(ticket, site.Truth);
+
+        public string? Awaited => site._arbiters.AwaitedFor(ticket);
+
+        public Action Do(RivalAct act)
+        {
+            Action end = () => { };
+            site.Enter(_ => end = site.Do(act, ticket.Id));
+            return () => site.Enter(_ => end());
+        }
+    }
+
+    /// <summary>Streams apart from those of the first world, whose nodes and links may have the same names.</summary>
+    private sealed class OwnChoices(IChoices choices) : IChoices
+    {
+        public int Open(string domain, string owner) => choices.Open($"other-{domain}", owner);
+
+        public long Choose(int stream, long count) => choices.Choose(stream, count);
+    }
+}
