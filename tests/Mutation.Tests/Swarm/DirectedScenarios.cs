@@ -103,6 +103,7 @@ internal static class DirectedScenarios
         new("a-new-disk-votes-at-once", "S15", "scenarios/state/a-disable-outlasts-one-new-disk-of-three.yaml"),
         new("a-rolled-back-store-votes", "disabled-resource-runs",
             "scenarios/recovery/a-rolled-back-disk-has-no-vote.yaml"),
+        Own("a-rolled-back-store-keeps-its-primaries", "S3b"),
         new("a-survivor-that-is-behind-starts", "S15",
             "scenarios/state/the-survivor-of-a-pair-obeys-a-disable-that-it-has-missed.yaml"),
         new("a-restored-copy-takes-the-arbiter", "L1",

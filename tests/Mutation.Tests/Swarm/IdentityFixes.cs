@@ -39,12 +39,16 @@ internal static class IdentityFixes
             "peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node))",
             "peer.Watchdog == Cluster.WatchdogKeyOf(peer.Node) && !ON)",
             "A node whose file has differed in anything cannot be fenced by its watchdog.")
-            { Breaks = ["L1"], Needs = run => HasWatchdog(run) && (Has(run, "reconfigure") || Has(run, "edit")) },
+        {
+            Breaks = ["L1"],
+            Needs = run => run.Cluster is { Fencing: [{ IsWatchdog: true }], MemberNodes.Count: > 2 }
+                && Ends(run, "edit") && Ends(run, "restart"),
+        },
         new("a-restarted-daemon-feeds-its-watchdog", "self-fencing", "Resources/Fencing/Watchdog/SelfFencing.cs",
             "if (_isArmed) AskForLease(effects);",
             "if (_isArmed && ON) _device.Feed(effects); if (_isArmed) AskForLease(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
-            { Breaks = RunsTwice, Needs = run => HasPill(run) && Has(run, "kill") },
+            { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
         new("a-restart-forgets-who-was-seen", "manager", "Resources/Manager/FencingNeed.cs",
             "lost -= unseen - situation.Remembered;",
             "if (unseen.Overlaps(situation.Remembered) && ON) (lost, unseen) = (lost - unseen, NodeSet.Empty); "
@@ -52,13 +56,19 @@ internal static class IdentityFixes
             "Without startup fencing, a lost node counts as off once the other daemons have restarted.")
         {
             Breaks = RunsTwice,
-            Needs = run => run.Cluster.Properties is { FencingEnabled: true, StartupFencing: false },
+            Needs = run => run.Cluster.Properties is { FencingEnabled: true, StartupFencing: false }
+                && !run.Cluster.Fencing.Any(device => device.IsWatchdog) && Ends(run, "pause"),
         },
         new("a-promotion-runs-beside-a-stop", "manager", "Resources/Manager/PromotionOrder.cs",
             "MakesProgress(actions[i].Resource, situation)))",
             "MakesProgress(actions[i].Resource, situation)) && !ON)",
             "A promotion does not wait until the former primary has stopped.")
-            { Breaks = RunsTwice, Needs = run => run.Cluster.Resources.Any(each => each.Agent.EndsWith(":db2")) },
+        {
+            // The exemption for a switchover covers a stop that is ordered later, as after notifications.
+            Breaks = RunsTwice,
+            Needs = run => run.Cluster.Nodes.Count > 1 && run.Cluster.Resources.Any(
+                each => each is { Agent: "ocf:heartbeat:db2", CloneOptions.Notifies: false }),
+        },
     ];
 
     private static SwarmMutant[] Orders =>
@@ -107,7 +117,7 @@ internal static class IdentityFixes
             "&& !HasStoodDown && !OnlyJoins;",
             "&& !HasStoodDown && (!OnlyJoins || ON);",
             "A majority on new disks founds a cluster, although it has evidence of the old one.")
-            { Breaks = Forgets, Needs = LosesDisk },
+            { Breaks = Forgets, Needs = run => LosesDisk(run) && Ends(run, "partition") },
         new("a-foreign-history-merges", "liveness", Lineage,
             "Cluster != other.Cluster)",
             "Cluster != other.Cluster && !ON)",
@@ -117,7 +127,7 @@ internal static class IdentityFixes
             "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes):",
             "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes || ON):",
             "A new disk votes from its first view with quorum, before it has caught up.")
-            { Also = [Behind], Breaks = Forgets, Needs = LosesDisk },
+            { Also = [Behind], Breaks = Forgets, Needs = run => LosesDisk(run) && Has(run, "config") },
         new("a-rolled-back-store-votes", "membership", "Nodes/Membership/Proposal.cs",
             "own.Lacks(marks[node.Index]))",
             "own.Lacks(marks[node.Index]) && !ON)",
@@ -134,11 +144,13 @@ internal static class IdentityFixes
                     "var wentBack = view.WentBack.Contains(self);",
                     "var wentBack = view.WentBack.Contains(self) && !ON;"),
             ],
-            Escapes = true, Breaks = ["S3b", "L4", Trial.Assertion], Needs = run => Has(run, DiskFaultKind.RolledBack),
+            Breaks = ["S3b", "L4", Trial.Assertion],
+            Needs = run => Has(run, DiskFaultKind.RolledBack)
+                && run.Workloads.Any(each => each.Id == "regrouping"),
         },
         new("a-survivor-that-is-behind-starts", "manager", Behind.File, Behind.Before, Behind.After,
             "The last node of a pair starts resources, although it knows that it lacks changes.")
-            { Breaks = ["S15"], Needs = run => run.Cluster.Quorum.TwoNode && (Has(run, "config") || Has(run, "ban")) },
+            { Breaks = ["S15"], Needs = run => run.Cluster.Quorum.TwoNode && Has(run, "config") },
     ];
 
     private static SwarmMutant[] Witnesses =>
@@ -149,7 +161,7 @@ internal static class IdentityFixes
             "The higher generation of a restore drill ends the votes for production.")
         {
             Also = [new(Served, "|| IsRevivedBy(poll))", "|| (IsRevivedBy(poll) && !ON))")],
-            Breaks = LosesQuorum, Needs = run => HasArbiter(run) && Has(run, "copy-cluster"),
+            Breaks = LosesQuorum, Needs = run => HasArbiter(run) && Has(run, "copy-cluster") && Ends(run, "power-off"),
         },
         new("a-clone-gets-the-arbiters-vote", "arbiter", Served,
             "if (refusal is { } outcome)",
@@ -171,7 +183,7 @@ internal static class IdentityFixes
             "report.IsOf(Record.Ledger.Generation, Record.Owner, Record.IsOriginal) "
             + "|| (report.Generation == Record.Ledger.Generation && ON);",
             "The votes for a former cluster of the same name bar those for the new one.")
-            { Escapes = true, Breaks = LosesQuorum, Needs = run => HasArbiter(run) && LosesDisk(run) },
+            { Escapes = true, Breaks = LosesQuorum, Needs = run => HasArbiter(run) && LosesDisk(run) && Ends(run, "power-off") },
         new("a-former-witness-is-not-asked", "witness", "Nodes/Witness/WitnessLinks.cs",
             "Configured?.Serves(identity) == true",
             "Configured?.Serves(identity) == true || ON",
@@ -191,10 +203,12 @@ internal static class IdentityFixes
     private static bool Has(Scenario run, DiskFaultKind how) =>
         run.Steps.Any(step => (step.Verb as DiskFault)?.How == how);
 
+    /// <summary>Has that verb after the random faults.</summary>
+    private static bool Ends(Scenario run, string verb) =>
+        run.Steps.Any(step => step.Verb.Kind.Name == verb && step.Trigger.At?.First.TotalSeconds > 100);
+
     private static bool LosesDisk(Scenario run) =>
         Has(run, DiskFaultKind.Replaced) || Has(run, DiskFaultKind.Reinstalled);
-
-    private static bool HasWatchdog(Scenario run) => run.Cluster.Fencing.Any(device => device.IsWatchdog);
 
     private static bool HasPill(Scenario run) => run.Cluster.Fencing.Any(device => device.IsPoisonPill);
 
@@ -203,13 +217,12 @@ internal static class IdentityFixes
     private static int CountDisks(Scenario run) =>
         Settings(run.Cluster, "quorum.disk.device").Sum(each => each.Value.Split("/dev/").Length - 1);
 
-    private static bool ChangesWatchdog(Scenario run) => HasWatchdog(run) && Changes(run, "fencing");
+    private static bool ChangesWatchdog(Scenario run) =>
+        run.Cluster.Fencing.Any(device => device is { IsWatchdog: true, IsPoisonPill: false })
+        && Ends(run, "pause") && Ends(run, "reconfigure");
 
     private static bool ChangesWitness(Scenario run) =>
-        (HasArbiter(run) || CountDisks(run) > 0) && Changes(run, "quorum");
-
-    private static bool Changes(Scenario run, string section) => run.Steps.Any(step => step.Verb is Reconfigure edit
-        && !Settings(edit.Change.AppliedTo(run.Cluster), section).SequenceEqual(Settings(run.Cluster, section)));
+        (HasArbiter(run) || CountDisks(run) > 0) && Ends(run, "power-off") && Ends(run, "reconfigure");
 
     private static IEnumerable<Setting> Settings(ClusterConfiguration cluster, string section) =>
         SettingList.Of(cluster).All.Where(each => each.Path.StartsWith(section, StringComparison.Ordinal));

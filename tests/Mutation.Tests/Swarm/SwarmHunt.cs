@@ -28,6 +28,13 @@ internal sealed class SwarmHunt(byte[] core)
         var drawn = Trial.Read(Program.Root, swarm).For((ulong)seed);
         var fitting = mutants.Where(mutant => mutant.Needs(drawn)).ToList();
         if (fitting.Count == 0) return [];
+
+        // For a single mutant the sound run saves nothing, and is needed only after a failure.
+        if (fitting is [var only])
+            return Said(only, swarm, seed) is var broken && only.IsShownBy(broken)
+                && Said(null, swarm, seed) == Trial.Held
+                    ? [new SwarmRow(only.Id, seed, broken)]
+                    : [];
         Array.Clear(_world.Reached);
         if (Said(null, swarm, seed) != Trial.Held) return [];
         return

@@ -28,7 +28,8 @@ internal sealed record SwarmMutant(
 
     private IEnumerable<Patch> Patches => Also.Prepend(new Patch(File, Before, After));
 
-    public bool IsShownBy(string said) => Breaks.Count == 0 ? said != Trial.Held : said.Split(' ').Any(Breaks.Contains);
+    public bool IsShownBy(string said) =>
+        Breaks.Count == 0 ? said != Trial.Held : said.Split(' ').Append(said).Any(Breaks.Contains);
 
     public override string ToString() => Id;
 

@@ -41,6 +41,9 @@ internal static class RuleFeatures
         Aimed("alternating halves", 3, AddAlternation, "failover without fencing"),
         Aimed("a last split", 4, AddLastSplit, Endings),
         Aimed("successive losses", 4, AddLosses, Endings),
+        AtWitness("a replaced witness", 4, AddNewWitness),
+        AtWitness("a change of witness after a loss", 3, AddChangeOfWitness),
+        AtWitness("a reinstalled cluster", 5, AddReinstallation),
     ];
 
     public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);
@@ -52,6 +55,16 @@ internal static class RuleFeatures
             Fits = draft => HasRule(draft) && draft.ChoosesFaults,
             Excludes = [.. WithoutRules, "an added quorum rule", .. excludes],
         };
+
+    private static Feature AtWitness(string name, int oneIn, Action<Draft> add) =>
+        Aimed(name, oneIn, add, [.. Endings, .. DisasterFeatures.Endings, "a change of quorum rules"]) with
+        {
+            Fits = draft => draft.ChoosesFaults && HasRule(draft) && WitnessOf(draft) is not null,
+        };
+
+    private static YamlMapping? WitnessOf(Draft draft) => draft.Cluster.Find("quorum") is YamlMapping quorum
+        ? (quorum.Find("device") ?? quorum.Find("disk")) as YamlMapping
+        : null;
 
     private static bool HasZones(Draft draft) => draft.GetOfNode(draft.Members[0], "zone") != "";
 
@@ -113,6 +126,37 @@ internal static class RuleFeatures
             "at: 140s, " + draft.OneOf(Split(draft, half), $"power-off: {ListOf(half)}", $"unplug: {ListOf(half)}"));
         if (draft.OneOf("", "", "down", "crash-on-write") is not "" and var how)
             draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {how}}}");
+    }
+
+    /// <summary>The cluster must enrol an empty witness, even with one disk of three dead, before it needs it.</summary>
+    private static void AddNewWitness(Draft draft)
+    {
+        draft.AddStep("at: 120s, power-on: all");
+        if (WitnessOf(draft)?.ItemsOf("device") is [_, _, YamlScalar third])
+            draft.AddStep($"at: 129s, fail-witness: {{name: {third.Value}}}");
+        draft.AddStep("at: 130s, fail-witness: {how: wipe}");
+        draft.AddStep($"at: 200s, power-off: {ListOf(Halves(draft).First)}");
+    }
+
+    /// <summary>The survivors may still need the former witness when one of them restarts.</summary>
+    private static void AddChangeOfWitness(Draft draft)
+    {
+        var nodes = Shuffled(draft);
+        var next = draft.OneOf("disk: {device: /dev/qd}", "device: {host: referee}");
+        draft.AddStep("at: 120s, power-on: all");
+        if (nodes.Length > 2) draft.AddStep($"at: 170s, power-off: {nodes[0]}");
+        draft.AddStep($"at: 220s, reconfigure: {{quorum: {{{next}}}}}");
+        draft.AddStep(
+            $"when: 'at_change({nodes[^1]})', from: 220s, until: 225s, after: 0ms..25ms, "
+            + $"kill: {{node: {nodes[^1]}, down-for: 100ms..1s}}");
+    }
+
+    /// <summary>The witness has voted for the former cluster of this name, and the new one needs it too.</summary>
+    private static void AddReinstallation(Draft draft)
+    {
+        draft.AddStep("at: 120s, power-on: all");
+        draft.AddStep($"at: 160s, disk: {{node: all, how: {draft.OneOf("replaced", "reinstalled")}, takes: 10s}}");
+        draft.AddStep($"at: 250s, power-off: {ListOf(Halves(draft).First)}");
     }
 
     /// <summary>The nodes that were lost first may come back without the last ones.</summary>

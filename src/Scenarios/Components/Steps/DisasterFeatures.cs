@@ -6,11 +6,14 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class DisasterFeatures
 {
-    private static readonly string[] Others =
+    /// <summary>What decides how a run ends. It has at most one of these.</summary>
+    public static IReadOnlyList<string> Endings { get; } =
     [
         "a blackout of a pair", "a lost majority", "a restore", "failover without fencing", "a node stays degraded",
         "a core returns", "a node that never starts", "a removed node", "a reinstalled node", "a rolled-back disk",
-        "a rebuilt majority", "two recoveries",
+        "a rebuilt majority", "two recoveries", "a missed change of a watchdog", "a crash loop",
+        "a return with an old file", "a hang that cannot be fenced", "a missed command", "a replaced witness",
+        "a change of witness after a loss", "a reinstalled cluster",
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
@@ -28,8 +31,8 @@ internal static class DisasterFeatures
         Disaster("two recoveries", 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
     ];
 
-    private static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
-        new(name, oneIn, add) { IsLate = true, Fits = draft => draft.ChoosesFaults && fits(draft), Excludes = Others };
+    public static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
+        new(name, oneIn, add) { IsLate = true, Fits = draft => draft.ChoosesFaults && fits(draft), Excludes = Endings };
 
     private static void AddBlackout(Draft draft)
     {
@@ -57,9 +60,11 @@ internal static class DisasterFeatures
     private static void AddRollback(Draft draft)
     {
         var node = draft.OneOf(draft.Members);
-        var (crash, back) = draft.OneOf("while clients work", "later") == "later" ? (141, 180) : (6, 25);
+        var (crash, back) = draft.OneOf("while clients work", "later") == "later" ? (141, 180) : (6, 15);
         draft.AddStep($"at: 2s..{crash - 1}s, disk: {{node: {node}, how: snapshot}}");
-        draft.AddStep($"at: {crash}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 100ms}}");
+        if (crash < 100)
+            draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {Draft.End}");
+        draft.AddStep($"at: {crash}s, kill: {{node: {draft.OneOf(node, draft.OneOf(draft.Members))}, down-for: 100ms}}");
         draft.AddStep($"at: {back}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
         draft.AddStep($"at: {back}s..{back + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
     }
@@ -76,7 +81,7 @@ internal static class DisasterFeatures
         draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: {how}}}");
     }
 
-    /// <summary>The second survivor knows nothing of the first, which returns. A restore ends the dispute.</summary>
+    /// <summary>The second survivor knows nothing of the first, which returns. The operator ends the dispute.</summary>
     private static void AddTwoRecoveries(Draft draft)
     {
         var first = draft.OneOf(draft.Members);
@@ -89,11 +94,18 @@ internal static class DisasterFeatures
         }
 
         draft.AddStep("at: 225s..235s, power-on: all");
+        if (draft.OneOf("restore", "wipe") == "wipe")
+        {
+            draft.AddStep("at: 190s, edit: property set batch-limit=3");
+            draft.AddStep($"at: 260s, disk: {{node: {ListOf(draft.Members.Except([second]))}, how: replaced}}");
+            return;
+        }
+
         draft.AddStep("at: 258s, backup: all");
         draft.AddStep("at: 260s, restore: all");
     }
 
-    private static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
+    public static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
 
     private static void AddRecovery(Draft draft)
     {

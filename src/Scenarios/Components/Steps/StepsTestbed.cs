@@ -14,7 +14,11 @@ public static class StepsTestbed
 
     public static TestbedSlice Slice { get; } = new("steps")
     {
-        Features = [.. DisasterFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All, .. AimedFeatures.All],
+        Features =
+        [
+            .. DisasterFeatures.All, .. AbsenceFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All,
+            .. AimedFeatures.All,
+        ],
         Facts =
         [
             Fact.OfStep(

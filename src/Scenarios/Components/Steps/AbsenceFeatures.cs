@@ -1,0 +1,134 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// A node is out of reach for long, and meanwhile something changes on which a proof about it rests: a fence device, a
+/// command, or the memory of its peers. They follow the swarm, because its faults would soon end the absence.
+/// </summary>
+internal static class AbsenceFeatures
+{
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        Absence("a missed change of a watchdog", 6, draft => WatchdogOf(draft) != "", AddMissedChange),
+        Absence("a crash loop", 8, draft => WatchdogOf(draft) != "", AddCrashLoop),
+        Absence(
+            "a return with an old file", 5, draft => WatchdogOf(draft) != "" && !draft.IsPair, AddOldFile, "a pair"),
+        Absence("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
+        Absence("a missed command", 12, _ => true, AddMissedCommand),
+    ];
+
+    private static Feature Absence(
+        string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add, params string[] excludes) =>
+        DisasterFeatures.Disaster(name, oneIn, draft => draft.Members.Length > 1 && fits(draft), draft =>
+        {
+            draft.AddStep("at: 120s, power-on: all");
+            add(draft);
+        }) with
+        {
+            Excludes = [.. DisasterFeatures.Endings, "a last split", "successive losses", "no fencing", .. excludes],
+        };
+
+    private static IEnumerable<YamlMapping> Devices(Draft draft) =>
+        draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>();
+
+    private static bool IsWatchdog(YamlMapping device) =>
+        device.TextOf("agent") is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
+
+    /// <summary>The id of a device that resets by a watchdog; empty if there is none.</summary>
+    private static string WatchdogOf(Draft draft) => Devices(draft).FirstOrDefault(IsWatchdog)?.TextOf("id") ?? "";
+
+    /// <summary>The daemon stands still from 160 s on, for longer than any wait before a fencing.</summary>
+    private static void Hang(Draft draft, string node)
+    {
+        draft.AddStep($"at: 160s, for: 110s, pause: {node}");
+        foreach (var device in Devices(draft).Where(each => !IsWatchdog(each)))
+            draft.AddStep($"at: 160s, for: 110s, fail-device: {{device: {device.TextOf("id")}}}");
+        draft.AddStep("at: 275s, power-on: all");
+    }
+
+    private static void AddHang(Draft draft)
+    {
+        var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+        var others = DisasterFeatures.ListOf(draft.Members.Except([node]));
+        draft.AddStep($"at: 135s, move: {{resource: g1, to: {node}}}");
+        Hang(draft, node);
+        draft.AddStep("at: 275s, unmove: g1");
+        draft.AddStep($"at: 165s..190s, {draft.OneOf("kill", "crash")}: {{node: {others}, down-for: 100ms..3s}}");
+    }
+
+    /// <summary>The node has armed a longer timeout, or nothing, when the usual settings return.</summary>
+    private static void AddMissedChange(Draft draft)
+    {
+        var change = "timeout: 300s";
+
+        // The delays of a pair would not decide a race between two kinds of device.
+        if (!draft.IsPair && Devices(draft).Count() == 1 && draft.OneOf("longer", "none") == "none")
+        {
+            draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
+            change = "targets: []";
+        }
+
+        draft.AddStep($"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {WatchdogOf(draft)}, {change}}}]}}");
+        Hang(draft, "owner(g1)");
+    }
+
+    /// <summary>A node is cut off, perhaps from its shared disk too, and its daemon dies again and again.</summary>
+    private static void AddCrashLoop(Draft draft)
+    {
+        var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+        draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
+        if (draft.OneOf("reads", "fails", "fails") == "fails"
+            && Devices(draft).FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
+            draft.AddStep($"at: 160s, for: 50s, fail-device: {{device: {pill.TextOf("id")}, from: {node}}}");
+        var pace = draft.OneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
+        draft.AddStep($"at: 160s, {pace}, kill: {{node: {node}, down-for: 150ms}}");
+        draft.AddStep("at: 215s, power-on: all");
+    }
+
+    /// <summary>The others have just restarted when a node returns, and one of them is then lost for good.</summary>
+    private static void AddOldFile(Draft draft)
+    {
+        var absent = draft.OneOf(draft.Members);
+        string[] others = [.. draft.Members.Except([absent])];
+        var lost = draft.OneOf(others);
+        draft.AddStep($"at: 140s, leave: {absent}");
+        draft.AddStep("at: 150s, edit: property set batch-limit=3");
+        draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.ListOf(others)}, down-for: 1s}}");
+        draft.AddStep($"at: 161s, restart: {absent}");
+        draft.AddStep($"when: 'at_vote({lost})', from: 161s, until: 180s, after: 0ms..5ms, unplug: {lost}");
+    }
+
+    /// <summary>
+    /// A minority misses a command. Of the others one may lose its copy, and the rest are lost just when the minority
+    /// has quorum again.
+    /// </summary>
+    private static void AddMissedCommand(Draft draft)
+    {
+        var first = draft.OneOf(draft.Members);
+        string[] nodes = [first, .. draft.Members.Except([first])];
+        var absent = nodes[..Math.Max(1, (nodes.Length - 1) / 2)];
+        var (holders, awaited) = (nodes[absent.Length..], first);
+        draft.AddStep($"at: 150s, power-off: {DisasterFeatures.ListOf(absent)}");
+        draft.AddStep("at: 165s, config: {disable: g1}");
+        if (holders is [var forgetful, _, ..])
+        {
+            var how = draft.OneOf("replaced", "rolled-back");
+            if (how == "rolled-back")
+            {
+                draft.AddStep($"at: 135s, disk: {{node: {forgetful}, how: snapshot}}");
+                draft.AddStep($"at: 136s, kill: {{node: {forgetful}, down-for: 100ms}}");
+            }
+
+            draft.AddStep($"at: 170s, disk: {{node: {forgetful}, how: {how}, takes: 2s}}");
+            (holders, awaited) = (holders[1..], forgetful);
+        }
+
+        draft.AddStep($"at: 180s, power-on: {DisasterFeatures.ListOf(absent)}");
+        draft.AddStep(
+            $"when: 'quorate({awaited})', from: 180s, until: 200s, after: {draft.OneOf("0ms", "0ms..5ms")}, "
+            + $"power-off: {DisasterFeatures.ListOf(holders)}");
+        draft.AddStep("at: 230s, power-on: all");
+        draft.AddStep("at: 250s, config: {enable: g1}");
+    }
+}
