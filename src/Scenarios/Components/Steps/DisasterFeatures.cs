@@ -94,15 +94,18 @@ internal static class DisasterFeatures
         }
 
         draft.AddStep("at: 225s..235s, power-on: all");
-        if (draft.OneOf("restore", "wipe") == "wipe")
+        draft.AddStep("at: 258s, backup: all");
+        if (draft.OneOf("restore", "wipe") == "restore")
         {
-            draft.AddStep("at: 190s, edit: property set batch-limit=3");
-            draft.AddStep($"at: 260s, disk: {{node: {ListOf(draft.Members.Except([second]))}, how: replaced}}");
+            draft.AddStep("at: 260s, restore: all");
             return;
         }
 
-        draft.AddStep("at: 258s, backup: all");
-        draft.AddStep("at: 260s, restore: all");
+        // A recovery may have been refused, and no operator wipes the side that serves.
+        var others = ListOf(draft.Members.Except([second]));
+        draft.AddStep("at: 190s, edit: property set batch-limit=3");
+        draft.AddStep($"when: 'not quorate({second})', from: 260s, until: 261s, restore: all");
+        draft.AddStep($"when: 'quorate({second})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
     }
 
     public static string ListOf(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
