@@ -108,7 +108,11 @@ internal static class IdentityFixes
             "when HasForeignRevision(peer.Cluster):",
             "when HasForeignRevision(peer.Cluster) && !ON:",
             "The file of a wiped node, from a history that was given up, replaces the cluster's configuration.")
-            { Escapes = true, Breaks = [.. Forgets, .. LosesQuorum], Needs = run => Has(run, "recover") && LosesDisk(run) },
+        {
+            // No invariant judges which file is in force, so its directed scenario needs a claim that the swarm lacks.
+            Breaks = [.. Forgets, .. LosesQuorum, "the-live-side-stays"],
+            Needs = run => Has(run, "recover") && LosesDisk(run),
+        },
     ];
 
     private static SwarmMutant[] Stores =>
@@ -167,12 +171,18 @@ internal static class IdentityFixes
             "if (refusal is { } outcome)",
             "if (refusal is { } outcome && !ON)",
             "The arbiter takes the clone of a node for that node.")
-            { Escapes = true, Breaks = ["S3", .. LosesQuorum], Needs = run => HasArbiter(run) && Has(run, "copy-cluster") },
+        {
+            Escapes = true, Breaks = ["S3", .. LosesQuorum],
+            Needs = run => HasArbiter(run) && Has(run, "copy-cluster"),
+        },
         new("a-copy-writes-to-the-quorum-disk", "quorum disk", Tenancy,
             "Tenant = foreign.Length > 0 ? Tenant.Foreign",
             "Tenant = foreign.Length > 0 ? ON ? Tenant.Own : Tenant.Foreign",
             "A restore drill overwrites the sectors of production.")
-            { Escapes = true, Breaks = ["S3", .. LosesQuorum], Needs = run => CountDisks(run) > 0 && Has(run, "copy-cluster") },
+        {
+            Escapes = true, Breaks = ["S3", .. LosesQuorum],
+            Needs = run => CountDisks(run) > 0 && Has(run, "copy-cluster"),
+        },
         new("a-copy-shares-the-ticket", "tickets", "Resources/Tickets/ServedTicket.cs",
             "Record.Holder == site && Record.Lessee == request.Lessee;",
             "Record.Holder == site && (Record.Lessee == request.Lessee || ON);",
@@ -183,7 +193,10 @@ internal static class IdentityFixes
             "report.IsOf(Record.Ledger.Generation, Record.Owner, Record.IsOriginal) "
             + "|| (report.Generation == Record.Ledger.Generation && ON);",
             "The votes for a former cluster of the same name bar those for the new one.")
-            { Escapes = true, Breaks = LosesQuorum, Needs = run => HasArbiter(run) && LosesDisk(run) && Ends(run, "power-off") },
+        {
+            Escapes = true, Breaks = LosesQuorum,
+            Needs = run => HasArbiter(run) && LosesDisk(run) && Ends(run, "power-off"),
+        },
         new("a-former-witness-is-not-asked", "witness", "Nodes/Witness/WitnessLinks.cs",
             "Configured?.Serves(identity) == true",
             "Configured?.Serves(identity) == true || ON",
