@@ -100,6 +100,17 @@ internal static class StandardExcuses
             When = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
         },
         new(
+            "With `startup-fencing: false`, a node runs that no member of a quorum has seen since its own boot, or had "
+            + "lost before. It counts as off. This ends when all nodes have been at rest.",
+            _ => true,
+            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
+                || promise == ServicesTestbed.NoLostWrite || promise == TicketsTestbed.OneSite
+                || promise == FencingTestbed.Thrifty || promise == ServicesTestbed.NoNeedlessDemotion)
+        {
+            Name = "unseen-node",
+            When = truth => truth.Exemptions.Settling.WholeHorizon <= truth.Exemptions.Unseen.OverlookedAt,
+        },
+        new(
             DefinitionLost,
             verb => verb is DiskFault { ChangesDisk: true },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst

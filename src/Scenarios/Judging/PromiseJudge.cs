@@ -58,7 +58,10 @@ public sealed class PromiseJudge
         foreach (var excuse in _testbed.Excuses)
             if (excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false
                 && excuse.Name != _exemptions.Denied)
+            {
+                _excuses.RemoveAll(each => ReferenceEquals(each.Excuse, excuse));
                 _excuses.Add((excuse, _truth.Now));
+            }
     }
 
     public void Look(Aspect changed)

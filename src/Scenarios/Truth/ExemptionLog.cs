@@ -16,6 +16,8 @@ public sealed class ExemptionLog
 
     internal QuorumHistory Quorums => field ??= new QuorumHistory(Copies);
 
+    internal UnseenNodes Unseen { get; } = new();
+
     /// <summary>The id of the invariant whose checker runs; null while the world itself judges.</summary>
     internal string? Judging { get; set; }
 
@@ -43,6 +45,7 @@ public sealed class ExemptionLog
         Commands.Look(truth);
         if (Copies.Look(truth)) Quorums.Winners?.OnLogIntact();
         Quorums.Look(truth, changed);
+        Unseen.Look(truth, changed);
     }
 
     /// <summary>Whether it would be granted.</summary>

@@ -39,6 +39,8 @@ internal static class ExemptionRuns
         ["replicated-state-lost/majority"] = Text(Trio,
             "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
             + "{at: 16s, disk: {node: [n2, n3], how: replaced}}, {at: 20s, power-on: n1}, {at: 40s, standby: n2}"),
+        ["unseen-node"] = Text($"{Trio}, properties: {{startup-fencing: false}}",
+            "{at: 5s, kill: n1}, {at: 5s, crash: {node: [n2, n3], down-for: 1s}}, {at: 60s, heal: all}"),
         ["lost-nodes-serve"] = Text(Trio,
             "{at: 5s, power-off: [n2, n3]}, {at: 15s, recover: n1}, {at: 30s, partition: [n1, [n2, n3]]}, "
             + "{at: 31s, power-on: all}, " + Later),

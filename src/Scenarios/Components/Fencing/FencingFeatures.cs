@@ -82,7 +82,6 @@ internal static class FencingFeatures
     [
         .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
         Feature.Property("priority-fencing-delay", 12, "10s"),
-        // A quorum shares a node with each earlier one, so it knows who may run resources. Half of a pair may not.
         Feature.Property("startup-fencing", 8, "false") with
         {
             Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",

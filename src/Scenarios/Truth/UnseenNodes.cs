@@ -1,0 +1,71 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// When a quorum has last taken a running node for off because of <c>startup-fencing: false</c>. That option lets a
+/// cluster start after a power failure without waiting for an absent node. A member that has rebooted cannot tell that
+/// from a reboot of its own while the absent node was cut off, so both then run the resources.
+/// </summary>
+internal sealed class UnseenNodes
+{
+    /// <summary>After so long a healthy member has stored the nodes of its view.</summary>
+    private const long Stored = TimeSpan.TicksPerSecond;
+
+    private readonly Memory?[] _members = new Memory?[NodeSet.Capacity];
+
+    /// <summary>-1 for never.</summary>
+    public long OverlookedAt { get; private set; } = -1;
+
+    public void Look(ITruth truth, Aspect changed)
+    {
+        if ((changed & (Aspect.Views | Aspect.Machines)) == 0 || truth is not IExactTruth exact
+            || truth.Cluster.Properties is not { StartupFencing: false, FencingEnabled: true }) return;
+        var members = truth.Nodes - truth.RemoteNodes;
+        foreach (var node in members)
+        {
+            var disk = truth.DiskOf(node, ulong.MaxValue);
+            if (_members[node.Index] is not { } memory || memory.Disk != disk)
+                memory = _members[node.Index] = new Memory(disk);
+            memory.Look(exact, node);
+        }
+
+        foreach (var node in members)
+        {
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            var unseen = truth.Nodes - view.Nodes - view.Remotes;
+            foreach (var member in view.Nodes) unseen -= _members[member.Index]?.Seen ?? NodeSet.Empty;
+            if (!unseen.Those(truth.HasPower).IsEmpty) OverlookedAt = truth.Now;
+        }
+    }
+
+    /// <summary>What a member must know: the nodes seen since its boot, and those that it had lost before.</summary>
+    private sealed class Memory(int disk)
+    {
+        private NodeSet _view;
+        private NodeSet _afterRestart;
+        private NodeSet _afterReboot;
+        private long _viewAt;
+        private long? _healthySince;
+
+        public int Disk => disk;
+
+        public NodeSet Seen { get; private set; }
+
+        public void Look(IExactTruth truth, NodeId node)
+        {
+            if (truth.Now - _healthySince > Stored) (_afterRestart, _afterReboot) = (Seen, Seen - _view);
+            if (!truth.HasPower(node) || truth.IsLetGo(node)) _afterRestart = _afterReboot;
+            if (truth.ViewOf(node) is not { } view)
+            {
+                (Seen, _view, _healthySince) = (_afterRestart, NodeSet.Empty, null);
+                return;
+            }
+
+            var nodes = view.Nodes | view.Remotes;
+            if (nodes != _view) (_view, _viewAt) = (nodes, truth.Now);
+            (Seen, _afterReboot) = (Seen | nodes, _afterReboot - nodes);
+            _healthySince = truth.SoundSince(node) is { } since ? Math.Max(since, _viewAt) : null;
+        }
+    }
+}
