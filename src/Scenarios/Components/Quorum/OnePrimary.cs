@@ -38,6 +38,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     public string? Look()
     {
+        FollowWhoHasSeenAll();
         if (truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
@@ -79,7 +80,8 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         && truth.Cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore
         && truth.Exempts(SharedExemptions.StaleDecision);
 
-    private string? FindOneThatDidNotWait()
+    /// <summary>Also while nothing waits: a single node has seen all of the cluster that then becomes a pair.</summary>
+    private void FollowWhoHasSeenAll()
     {
         foreach (var node in truth.Cluster.AllNodes)
         {
@@ -87,7 +89,10 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             if (truth.ViewOf(node) is not { } view) _lives[node.Index] = 0;
             else if (HasSeenAll(view) || NeedNotWait(node)) Remember(node, view);
         }
+    }
 
+    private string? FindOneThatDidNotWait()
+    {
         foreach (var node in truth.Cluster.AllNodes)
         {
             if (!truth.Quorate(node) || _lives[node.Index] == truth.LifeOf(node)) continue;
