@@ -128,7 +128,7 @@ internal static class RuleFeatures
             draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {how}}}");
     }
 
-    /// <summary>The cluster must enrol an empty witness, even with one disk of three dead, before it needs it.</summary>
+    /// <summary>The cluster must enrol an empty witness in time, even with one disk of three dead.</summary>
     private static void AddNewWitness(Draft draft)
     {
         draft.AddStep("at: 120s, power-on: all");

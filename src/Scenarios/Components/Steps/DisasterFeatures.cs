@@ -64,7 +64,8 @@ internal static class DisasterFeatures
         draft.AddStep($"at: 2s..{crash - 1}s, disk: {{node: {node}, how: snapshot}}");
         if (crash < 100)
             draft.AddWorkload($"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {Draft.End}");
-        draft.AddStep($"at: {crash}s, kill: {{node: {draft.OneOf(node, draft.OneOf(draft.Members))}, down-for: 100ms}}");
+        var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
+        draft.AddStep($"at: {crash}s, kill: {{node: {restarted}, down-for: 100ms}}");
         draft.AddStep($"at: {back}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
         draft.AddStep($"at: {back}s..{back + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, down-for: 1s..10s}}");
     }
