@@ -21,6 +21,7 @@ internal sealed class StopCauses(IExactTruth truth)
     private readonly Dictionary<string, long> _changedAt = [];
     private readonly Dictionary<string, long> _revokedAt = [];
     private readonly HashSet<string> _leased = [];
+    private readonly HashSet<string> _revoked = [];
     private readonly RecentNodes _stuck = new(truth.Exemptions.Settling);
 
     public NodeCauses Nodes { get; } = new(truth);
@@ -52,10 +53,14 @@ internal sealed class StopCauses(IExactTruth truth)
                 Take(leases);
     }
 
-    /// <summary>A failure or a lost ticket for which the configuration has the node fenced.</summary>
+    /// <summary>
+    /// A failure or a lost ticket for which the configuration has the node fenced. The latter is in force while the
+    /// resource runs on, as during a delay (a-lost-ticket-has-its-node-fenced-after-a-delay).
+    /// </summary>
     public bool CallsForFencing(NodeId node) => _stuck.Nodes.Contains(node)
         || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
-        || truth.Cluster.Tickets.Any(each => each.LossPolicy == TicketConstraint.Fences && IsRevoked(each)
+        || truth.Cluster.Tickets.Any(each => each.LossPolicy == TicketConstraint.Fences
+            && (IsRevoked(each) || _revoked.Contains(each.Ticket))
             && _groups[truth.Cluster.FindGroupWith(each.Resource)].Places.Contains(node));
 
     /// <summary>Whether all resources may leave the node, because of its failures.</summary>
@@ -114,6 +119,8 @@ internal sealed class StopCauses(IExactTruth truth)
         foreach (var (ticket, state, until) in changed.Leases)
             if (state == LeaseState.Held)
             {
+                _revoked.Remove(ticket);
+
                 // A renewal is no news.
                 if (_leased.Add(ticket) || IsRecent(_revokedAt, ticket)) Note(ticket, isRevoked: false);
             }
@@ -127,6 +134,8 @@ internal sealed class StopCauses(IExactTruth truth)
     {
         _changedAt[ticket] = truth.Now;
         if (isRevoked) _revokedAt[ticket] = truth.Now;
+        if (isRevoked) _revoked.Add(ticket);
+        else _revoked.Remove(ticket);
     }
 
     private bool IsRecent(IDictionary<string, long> times, string? name) =>
