@@ -11,6 +11,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterConfiguration configuration)
 {
+    /// <summary>How the reason begins if an operator or an agent has asked for the fencing.</summary>
+    public const string OrderedBy = "ordered by ";
+
     private const int IdBits = 24;
     private const ulong MaxIds = (1UL << IdBits) - 1;
 
@@ -184,7 +187,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         && !off.IsOver(target);
 
     private string ReasonFor(NodeId target) =>
-        OrderFor(target) is { } order ? $"ordered by {order.Operator}" : Reason;
+        OrderFor(target) is { } order ? OrderedBy + order.Operator : Reason;
 
     /// <summary>What has started since an operator wanted the node gone was not meant.</summary>
     private FenceOrdered? OrderFor(NodeId target) =>

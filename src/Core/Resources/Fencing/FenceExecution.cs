@@ -14,7 +14,8 @@ internal sealed record FenceResult(
 /// when all say that they have, all are asked for its state, as far as they can show it. If an answer is missing, the
 /// result is unknown.
 /// </summary>
-internal sealed class FenceExecution(Absences absences, Detachments detachments, ClusterConfiguration configuration)
+internal sealed class FenceExecution(
+    Absences absences, Detachments detachments, RebootLimit reboots, ClusterConfiguration configuration)
 {
     // A node has at most a few dozen peers; more than that at work at once would be a coordinator gone wild.
     private const int MaxCalls = NodeSet.Capacity * FencingLevel.MaxDevices;
@@ -152,6 +153,8 @@ internal sealed class FenceExecution(Absences absences, Detachments detachments,
         if (--running.Open > 0) return null;
         if (running.Action == PowerAction.Status || running.ToAsk.Count == 0)
         {
+            if (running.ToSwitchOn.Count > 0 && reboots.TryLeaveOff(now, running.Order))
+                return running.End(now, FenceOutcome.Confirmed, RebootLimit.Explanation);
             Reboot(running, effects);
             return running.End(now, FenceOutcome.Confirmed, "off");
         }

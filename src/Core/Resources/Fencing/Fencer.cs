@@ -53,6 +53,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly FenceOrders _orders;
     private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
+    private readonly RebootLimit _reboots = new();
     private ClusterConfiguration _configuration;
     private ulong _life;
 
@@ -63,7 +64,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _rate = new FenceRate(configuration.Nodes.Count);
         _attempts = new FenceAttempts(_off, _rate, configuration);
         _absences = new Absences(self, configuration);
-        _execution = new FenceExecution(_absences, _off.Detachments, configuration);
+        _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
         _orders = new FenceOrders(_off, configuration);
         _access = new OwnAccess(self);
     }
@@ -78,7 +79,8 @@ public sealed class Fencer : IFencing, IDescribed, IReported
 
     public string Reason => _attempts.Reason;
 
-    IEnumerable<string> IReported.Warnings => _off.Watchdogs.Warnings.Concat(_orders.Warnings);
+    IEnumerable<string> IReported.Warnings =>
+        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.WarningsIn(_configuration));
 
     public void Step(in Input input, Effects effects)
     {
@@ -91,11 +93,11 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _attempts.OnWanted(input.Now, wanted, effects);
                 break;
             case NodeDeparted departed:
-                _rate.Forgive(departed.Node);
+                Forgive(departed.Node);
                 _off.OnNodeDeparted(departed, effects);
                 break;
             case PeerLeft left:
-                _rate.Forgive(left.Node);
+                Forgive(left.Node);
                 _off.OnPeerLeft(left, effects);
                 break;
             case PowerReply reply:
@@ -203,6 +205,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
         }
 
+        if (_off is { IsQuorate: true, View: { } view }) _reboots.Look(input.Now, view, _off.Fenced);
         _orders.Settle(effects);
         _attempts.TellBarred(effects);
         _backlog.Offer(_configuration, effects);
@@ -264,6 +267,12 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _execution.Take(next);
         _orders.Take(next);
         _attempts.Tell(effects);
+    }
+
+    private void Forgive(NodeId node)
+    {
+        _rate.Forgive(node);
+        _reboots.Forgive(node);
     }
 
     private void NoteRate(Instant now, NodeId node, Effects effects)

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-node-with-lossy-links-is-rebooted-without-end
-summary: A node keeps its lossy links across reboots. It joins, drops out and is fenced again and again, because no limit leaves it off, and each round holds up the others.
-tags: [no-fence-loop, fencing, gray-failure]
+name: a-node-with-lossy-links-is-rebooted-only-once
+summary: A node keeps its lossy links across a reboot. When it is fenced again it stays off, and it joins once an operator has fixed the links and switched it on.
+tags: [fencing, gray-failure]
 seeds: 1..50
 limit: 10m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
@@ -16,11 +15,12 @@ cluster:
 
 steps:
   - {at: 5s, id: loss, link: {from: n3, loss: 35%}, for: 4m}
+  - {at: 260s, id: repair, power-on: n3}
 
 expect:
   always:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
-    - {id: starts, that: "running(app)", within: 10s}
+    - {id: back, that: "members == all and running(app)", after: repair, within: 60s}
   sometimes:
-    - {id: fenced, that: "down(n3)", from: loss}
+    - {id: left-off, that: "not powered(n3)", from: 255s}
