@@ -29,6 +29,9 @@ internal sealed class Prohibitions(World world)
     private IReadOnlyList<ClusterEntry> _changed = [];
     private ulong _committed;
 
+    // The term of the last commit, if its node was alone.
+    private ulong? _loneTerm;
+
     // The last gap in the log: who left it, and the positions that this node applied before and after it.
     private (NodeId By, ulong Before, ulong After) _gap;
 
@@ -55,12 +58,16 @@ internal sealed class Prohibitions(World world)
         // A second recovery may go on below the positions of a first one that its survivor does not know of
         // (a-second-recovery-commits-attributes-at-lower-positions).
         var opensView = _terms.Add(at.Term) && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
-        if (at.Position > _committed || (opensView && world.Exemptions.Quorums.Revivals > 1))
+        // A node that is alone applies an entry before its disk has it, and tells nobody until then. After a crash a
+        // later term goes on without that entry (a-takeover-that-a-crash-undoes-commits-nothing).
+        var undoes = at.Term > _loneTerm && at.Position <= _committed;
+        if (undoes && at.Position < _gap.After && at.Position > _gap.Before) _gap = default;
+        if (at.Position > _committed || undoes || (opensView && world.Exemptions.Quorums.Revivals > 1))
         {
             var members = world.Truth.Beliefs.ViewOf(node)?.Nodes ?? NodeSet.Empty;
             for (var i = 0; i < _changed.Count; i++) Take(_changed[i], new Commit(at, world.Simulation.Now, members));
             if (at.Position > _committed + 1) _gap = (node, _applied[node.Index], at.Position);
-            _committed = at.Position;
+            (_committed, _loneTerm) = (at.Position, members.Count == 1 ? at.Term : null);
         }
 
         (_applied[node.Index], _changed) = (at.Position, []);
