@@ -292,6 +292,14 @@ internal sealed class PhysicalTruth
     /// <summary>A fence device has taken the shared storage from a node, or has given it back.</summary>
     public void StorageChanged(NodeId node, int device, bool has)
     {
+        PathsChanged(node);
+        var by = _world.Configuration.Fencing[device].Id;
+        _world.Tell(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
+    }
+
+    /// <summary>What runs on that node counts from now on by the paths that the devices leave it.</summary>
+    public void PathsChanged(NodeId node)
+    {
         foreach (var resource in _world.Configuration.Resources)
         {
             var isCut = PowerSupplies.IsPathCut(
@@ -302,9 +310,6 @@ internal sealed class PhysicalTruth
                 else truth.LostStorage(node, _world.Simulation.Now);
             _databases[index]?.Refresh();
         }
-
-        var by = _world.Configuration.Fencing[device].Id;
-        _world.Tell(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
     }
 
     public void LostWithPower(NodeId node)

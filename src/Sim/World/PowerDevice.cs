@@ -27,6 +27,9 @@ internal sealed class PowerDevice : IWorldPart
     private NodeSet _cutByIt;
     private NodeSet _saidToBeCut;
 
+    // Until the first node registers, the disk has no reservation, and these can write to it all the same.
+    private NodeSet _unreserved;
+
     public PowerDevice(World world, int index)
     {
         _world = world;
@@ -34,7 +37,7 @@ internal sealed class PowerDevice : IWorldPart
         _dice = new Dice(world.Choices, "power", world.Configuration.Fencing[index].Id);
         _sentences = new SentenceDisk(world, index, _dice);
         if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
-            _cutByIt = device.Targets;
+            _cutByIt = _unreserved = device.Targets;
     }
 
     /// <summary>
@@ -272,6 +275,8 @@ internal sealed class PowerDevice : IWorldPart
         if (session.Call.Action == PowerAction.On) _cutByIt -= target;
         if (HasCut(target) != had) return;
         _world.Truth.StorageChanged(target, _index, !had);
+        foreach (var other in _unreserved - target) _world.Truth.PathsChanged(other);
+        _unreserved = NodeSet.Empty;
         var kind = !had ? FencingKind.Restored
             : target == session.Call.Target ? FencingKind.Cut
             : FencingKind.CutInstead;
