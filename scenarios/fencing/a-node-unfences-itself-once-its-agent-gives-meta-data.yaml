@@ -18,6 +18,6 @@ expect:
   never:
     - {id: unfenced-early, that: "has_storage(n1)", during: silent}
   eventually:
-    - {id: runs, that: "running(data) and has_storage(n1) and has_storage(n2) and has_storage(n3)", after: silent, within: 2m}
+    - {id: runs, that: "running(data) and has_storage(n1) and has_storage(n2) and has_storage(n3)", after: silent, within: 30s}
   sometimes:
-    - {id: without-storage, that: "member(n1) and not has_storage(n1)", from: 30s}
+    - {id: without-storage, that: "member(n1) and not has_storage(n1)", from: 15s}

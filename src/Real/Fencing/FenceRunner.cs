@@ -95,8 +95,9 @@ internal sealed class FenceRunner(
     {
         var agents = AgentScopes.ToDescribe(next, running).Select(device => device.Agent).Distinct().ToList();
         var read = await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
-        return AgentScopes.Apply(next, running, device =>
-            AgentScopes.OrRemembered(read[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent)));
+        return AgentScopes.Apply(next, running, device => AgentScopes.OrRemembered(
+            read[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
+            UnfencingAgents.IsTold(device.Agent)));
     }
 
     /// <summary>

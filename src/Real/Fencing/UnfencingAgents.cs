@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using Ocf.Configuration;
 using Ocf.Resources;
@@ -7,7 +8,15 @@ namespace Ocf.Real;
 /// <summary>The file in the data directory that lists the agents which have asked for unfencing, one a line.</summary>
 internal sealed class UnfencingAgents(string directory)
 {
+    // Of the process, because a node whose disk is full would else restart for the same word again and again.
+    private static readonly ConcurrentDictionary<string, bool> Told = new();
+
     private readonly string _path = Path.Combine(directory, "unfencing-agents");
+
+    /// <inheritdoc cref="UnfencingLearned"/>
+    public static void Learn(string agent) => Told[agent] = true;
+
+    public static bool IsTold(string agent) => Told.ContainsKey(agent);
 
     /// <exception cref="StoreFault">The file is there, and cannot be read.</exception>
     public string[] Read()

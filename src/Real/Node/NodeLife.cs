@@ -148,6 +148,7 @@ internal sealed class NodeLife(
         events.Overruled += over =>
         {
             if (over is IncarnationRefused refused) _refusedUpTo = Math.Max(_refusedUpTo, refused.Last);
+            if (over is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
         var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
@@ -170,8 +171,10 @@ internal sealed class NodeLife(
         port.Installed += _ => Remember(port.Cluster);
         _ = Task.Run(async () =>
         {
-            while (await Task.WhenAny(_ended.Task, Task.Delay(AgentScopes.RetryInterval)) != _ended.Task)
+            for (var retries = 0L; ; retries++)
             {
+                var pause = Task.Delay(AgentScopes.RetryAfter(port.Cluster, retries));
+                if (await Task.WhenAny(_ended.Task, pause).ConfigureAwait(false) != pause) return;
                 if (await node.FindMisjudgedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
                 log.Notice("agents", $"the agent of {device.Id} now asks for unfencing, so this node starts again");
                 _ended.TrySetResult(null);

@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// What one node has read of the meta-data of fence agents, by the rules of a real one. It is the node's only way to
-/// learn that a device cuts storage. MODEL: an agent that answers does so at once, and no agent is ever updated.
+/// What one node has read of the meta-data of fence agents, by the rules of a real one. Only by that, or from a peer,
+/// it learns that a device cuts storage. MODEL: an agent that answers does so at once, and no agent is ever updated.
 /// </summary>
 internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 {
@@ -16,9 +16,11 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     // By agent; null where it has failed.
     private readonly Dictionary<string, FenceAbilities?> _read = [];
     private readonly HashSet<string> _failed = [];
+    private readonly HashSet<string> _told = [];
     private (int Disk, string[] Agents) _remembered = (0, []);
     private Dice? _dice;
     private long _delay;
+    private long _retries;
 
     public NodeId? Owner => node.Id;
 
@@ -28,7 +30,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         var scoped = AgentScopes.Apply(AsWritten(file), running, device => AgentScopes.OrRemembered(
             Describe(device, isUrgent: true),
-            _remembered.Disk == node.Disk.Number && _remembered.Agents.Contains(device.Agent)));
+            _remembered.Disk == node.Disk.Number && _remembered.Agents.Contains(device.Agent),
+            _told.Contains(device.Agent)));
         return scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf)) ? file : scoped;
 
         static ScopeOrigin OriginOf(FencingDevice device) => device.Origin;
@@ -37,8 +40,12 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// <summary>The node runs its cluster file from now on.</summary>
     public void Remember()
     {
+        _told.Clear();
         if (node.Disk.Error == "") _remembered = (node.Disk.Number, [.. AgentScopes.ToRemember(node.Program.File)]);
     }
+
+    /// <summary>The node restarts within its process, for the word of a peer.</summary>
+    public void Learn(string agent) => _told.Add(agent);
 
     /// <summary>It is time to ask the agents again that have failed.</summary>
     public void Happen(in Occurrence occurrence)
@@ -54,7 +61,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         }
 
         _delay = 0;
-        world.Simulation.Schedule(AgentScopes.RetryInterval.Ticks, occurrence);
+        world.Simulation.Schedule(NextRetry(), occurrence);
     }
 
     /// <param name="isUrgent">It takes the last result, also a failed one.</param>
@@ -77,7 +84,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         _read.Clear();
         _failed.Clear();
+        _retries = 0;
     }
+
+    private long NextRetry() => AgentScopes.RetryAfter(node.Program.File, _retries++).Ticks;
 
     /// <summary>The world's copy of a file has what the devices really cut, which no node may see.</summary>
     private static ClusterConfiguration AsWritten(ClusterConfiguration file)
@@ -98,7 +108,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (world.Power.Find(device.Id)?.Take(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
             return SimulatedCluster.Describe(device);
         if (_failed.Add(device.Agent) && _failed.Count == 1)
-            world.Simulation.Schedule(AgentScopes.RetryInterval.Ticks, new Occurrence(this, 0, node.Life));
+            world.Simulation.Schedule(NextRetry(), new Occurrence(this, 0, node.Life));
         _dice ??= new Dice(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
         _delay = Math.Max(_delay, Math.Min(MaxTime, _dice.Value.Draw(fault.Takes)));
         return null;

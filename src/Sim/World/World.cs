@@ -206,6 +206,7 @@ internal sealed class World : IHostObserver
             throw new InvariantViolation(
                 $"{_roles[component]} drops a {wrong.Message.GetType().Name} of a correct peer\n"
                 + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
+        if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.Learn(learned.Agent);
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);

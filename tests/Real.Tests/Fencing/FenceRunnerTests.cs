@@ -136,6 +136,16 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Equal(assumed.Fencing[0], await runner.FindMisjudgedAsync());
     }
 
+    [Fact]
+    public async Task The_word_of_a_peer_counts_for_an_agent_that_is_not_installed()
+    {
+        var assumed = ClusterOf(Device(_folder.At("fence_absent"), []));
+        using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
+        Assert.False((await runner.ScopeAsync(assumed, null)).Fencing[0].LeavesPower);
+        UnfencingAgents.Learn(assumed.Fencing[0].Agent);
+        Assert.True((await runner.ScopeAsync(assumed, null)).Fencing[0].LeavesPower);
+    }
+
     [Theory]
     [InlineData("sesame\n", "exit code 1: password=(a secret)")]
     [InlineData("sesame\naction=on\n", "the file of 'password': the agent would read it as several options")]

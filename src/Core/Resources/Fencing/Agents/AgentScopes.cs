@@ -8,11 +8,20 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class AgentScopes
 {
+    private const int QuickRetries = 60;
+
+    private static readonly TimeSpan ShortestRetry = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongestRetry = TimeSpan.FromMinutes(1);
+
     /// <summary>
-    /// How often a node asks an agent again whose meta-data have failed. It restarts if they ask for unfencing, because
-    /// it has no storage until then (a-node-unfences-itself-once-its-agent-gives-meta-data).
+    /// When a node asks an agent again whose meta-data have failed. It restarts if they ask for unfencing, because it
+    /// has no storage until then (a-node-unfences-itself-once-its-agent-gives-meta-data). Its clients have no lease
+    /// either, so it must learn within the one that a peer waits for. Later it slows down: some agents never answer.
     /// </summary>
-    public static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
+    /// <param name="retries">How often it has asked again since its start.</param>
+    public static TimeSpan RetryAfter(ClusterConfiguration cluster, long retries) => retries < QuickRetries
+        ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, ShortestRetry.Ticks, LongestRetry.Ticks))
+        : LongestRetry;
 
     /// <summary>The agents that a node remembers for its next start.</summary>
     public static IEnumerable<string> ToRemember(ClusterConfiguration running) =>
@@ -22,8 +31,9 @@ internal static class AgentScopes
     /// An agent without meta-data counts as it did before. Otherwise a node would take a peer that only lost its
     /// storage for off, and not wait for its leases (a-node-remembers-that-a-silent-agent-unfences).
     /// </summary>
-    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced) =>
-        hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown) ? read with { Unfences = true } : read;
+    /// <param name="isTold">See <see cref="UnfencingLearned"/>. It overrules the agent, or the node would loop.</param>
+    public static FenceAbilities OrRemembered(FenceAbilities read, bool hasUnfenced, bool isTold) =>
+        isTold || (hasUnfenced && ReferenceEquals(read, FenceAbilities.Unknown)) ? read with { Unfences = true } : read;
 
     /// <summary>Whether the device counts as a power switch only for want of its meta-data.</summary>
     public static bool IsAssumed(FencingDevice device) =>

@@ -29,9 +29,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private readonly NodeId _self;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
+    private readonly SortedSet<string> _agentsOfPeers = new(StringComparer.Ordinal);
     private View? _view;
     private ClusterConfiguration _configuration;
-    private StorageLifeOver? _end;
+    private LifeOver? _end;
     private StorageAccess _told = StorageAccess.Open;
     private int _toldCuts;
     private bool _isUnused;
@@ -54,10 +55,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
-        Messages = [StorageRestart.Wire],
+        Messages = [StorageRestart.Wire, AgentUnfences.Wire],
         Hears = [typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured)],
         Raises = [typeof(StorageChanged), typeof(RestartsAwaited)],
-        Tells = [typeof(StorageLifeOver)],
+        Tells = [typeof(StorageLifeOver), typeof(UnfencingLearned)],
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
 
@@ -103,6 +104,12 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                     if (device.LeavesPower && _view is not null)
                         _restarts.Presume(device.Targets - _self, _view, installed.View, effects);
                 _restarts.OnView(_view = installed.View, effects);
+                TellAgents(installed.View, effects);
+                Learn(effects);
+                break;
+            case AgentUnfences told:
+                _agentsOfPeers.Add(told.Agent);
+                Learn(effects);
                 break;
             case QuorumDecided decided:
                 _isQuorate = decided.Quorate;
@@ -117,6 +124,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             case Reconfigured changed:
                 _configuration = changed.Next;
                 if (!_hasJoined) CheckAgain(effects);
+                Learn(effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
                 OnReply(gate, reply, effects);
@@ -140,6 +148,22 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         }
 
         Tell(effects);
+    }
+
+    private void TellAgents(View view, Effects effects)
+    {
+        if (view.Level < AgentUnfences.Level) return;
+        foreach (var agent in AgentScopes.ToRemember(_configuration))
+            effects.Send((view.Nodes | view.Remotes) - _self, new AgentUnfences(agent));
+    }
+
+    /// <summary>The word of a peer may overtake the view in which to announce the restart, or the new device.</summary>
+    private void Learn(Effects effects)
+    {
+        if (_end is not null || _view is null || _agentsOfPeers.Count == 0) return;
+        var misjudged = _configuration.Fencing
+            .FirstOrDefault(device => AgentScopes.IsAssumed(device) && _agentsOfPeers.Contains(device.Agent));
+        if (misjudged is not null) End(_end = new UnfencingLearned(misjudged.Agent), effects);
     }
 
     private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
@@ -212,7 +236,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     }
 
     /// <summary>The notice costs no safety, because the device might as well have answered that much later.</summary>
-    private void End(StorageLifeOver end, Effects effects)
+    private void End(LifeOver end, Effects effects)
     {
         if (TryAnnounceEnd(effects)) effects.After(Notice, new RestartDue());
         else effects.Raise(end);

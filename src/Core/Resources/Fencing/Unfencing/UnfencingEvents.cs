@@ -17,6 +17,22 @@ public sealed partial record StorageRestart(ulong Life) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>
+/// The sender knows that this fence agent asks for unfencing. It says so in each view, because a node that takes the
+/// device for a power switch neither holds nor awaits leases (a-node-learns-of-unfencing-from-its-peers).
+/// </summary>
+[Wire(18, 1), Since(Level)]
+internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string Agent) : Message
+{
+    public const int Level = 4;
+    public const int MaxPath = 4096;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The next life must take the devices of this agent for ones that cut storage, as a peer does.</summary>
+internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a peer that {Agent} asks for unfencing");
+
 /// <summary>These nodes are on their way to a new life, so their absence is no reason to fence them yet.</summary>
 public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 
