@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>Which nodes were cut off, and whether that was needed.</summary>
@@ -46,6 +48,7 @@ public static class FencingTestbed
         Promises = [FenceFirst, Thrifty],
         Metrics = [FenceSeconds, FencingCount],
         Probes = FencingProbes.All,
+        Observes = [typeof(StorageChanged)],
         Facts =
         [
             .. LiveFacts.Fencing,

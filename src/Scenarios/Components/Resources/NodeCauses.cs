@@ -22,6 +22,7 @@ internal sealed class NodeCauses(IExactTruth truth)
     // By node: how often it may have been fenced, and when last.
     private readonly (int Count, long At)[] _fenced = new (int, long)[truth.Cluster.Nodes.Count];
     private NodeSet _unsteady;
+    private NodeSet _unanswered;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
     public NodeSet Lost => _lost.Nodes;
@@ -61,6 +62,7 @@ internal sealed class NodeCauses(IExactTruth truth)
 
         _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unwell)));
         _unsteady = unsteady;
+        NoteLateAnswers();
         _present.Set(present);
         _lost.Set((truth.Cluster.AllNodes - present) | unwell);
         var handover = truth.Cluster.Properties.SickNodeHandover;
@@ -68,6 +70,23 @@ internal sealed class NodeCauses(IExactTruth truth)
     }
 
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
+
+    /// <summary>
+    /// A node whose fence device has not told it whether it has its storage runs nothing. It becomes available with the
+    /// answer, which may come a timeout after the repair (a-node-gets-its-resource-back-when-its-fence-device-answers).
+    /// </summary>
+    private void NoteLateAnswers()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            var node = truth.NewlyRaised[i].Node;
+            if (truth.NewlyRaised[i].Raised is not StorageChanged { Access: var access }) continue;
+            if (access == StorageAccess.Unclear) _unanswered += node;
+            if (access != StorageAccess.Open || !_unanswered.Contains(node)) continue;
+            _unanswered -= node;
+            _arrived.Mark(NodeSet.Of(node));
+        }
+    }
 
     private bool IsUnsteady(NodeId node)
     {
