@@ -26,6 +26,9 @@ internal sealed class DueWinners(ITruth truth)
     private (View View, long Since)? _settled;
     private ulong _revision;
 
+    // How many votes the witness had given when the cluster was last reinstalled; null if it never was.
+    private int? _formerGrants;
+
     /// <summary>The members of the quorate view, if no fault affects them.</summary>
     public NodeSet Calm => _calm?.View.Nodes ?? NodeSet.Empty;
 
@@ -52,11 +55,12 @@ internal sealed class DueWinners(ITruth truth)
     {
         if (_calm is { } calm && truth.Now - calm.Since >= SettlingTime(_files[^1]).Ticks) Settle(calm);
         if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
+        if (_settled is not null && IsReinstalled()) BeginAnew();
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && !(view.Id.Packed < _settled?.View.Id.Packed)
                 && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes))
                 _views.Add(view);
-        HasLostWriteQuorum |= _views.Exists(IsLost);
+        HasLostWriteQuorum |= _formerGrants is not null || _views.Exists(IsLost);
 
         var next = _views.FindLast(view =>
             view.Nodes.Those(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes
@@ -71,7 +75,7 @@ internal sealed class DueWinners(ITruth truth)
     /// <summary>An operator has recovered the cluster without these nodes, and so given up their disks.</summary>
     public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
 
-    public void OnLogIntact() => HasLostWriteQuorum = false;
+    public void OnLogIntact() => HasLostWriteQuorum = _formerGrants is not null;
 
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
     public bool Include(NodeSet nodes) => nodes.Contains(Members) || _files.TrueForAll(file => Win(nodes, file));
@@ -84,6 +88,23 @@ internal sealed class DueWinners(ITruth truth)
         + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
 
     private bool IsChanged() => _revision != truth.Cluster.Agreed.Number || Witness?.FaultyAt == truth.Now;
+
+    /// <summary>No disk of any known view is left, and new ones have quorum with ids that begin anew.</summary>
+    private bool IsReinstalled()
+    {
+        foreach (var node in Members)
+            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && view.Newcomers == view.Nodes
+                && view.Id.Packed < _settled?.View.Id.Packed)
+                return _views.TrueForAll(each => ReplacedSince(each) == each.Nodes);
+        return false;
+    }
+
+    /// <summary>The views and votes of the former cluster bar nothing. Its commits stay lost.</summary>
+    private void BeginAnew()
+    {
+        _views.Clear();
+        (_settled, _calm, Survivors, _formerGrants) = (null, null, NodeSet.Empty, Witness?.Grants.Count ?? 0);
+    }
 
     private void Settle((View View, long Since) calm)
     {
@@ -162,7 +183,7 @@ internal sealed class DueWinners(ITruth truth)
         var keepers = Keepers(nodes).Those(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
             && nodes.Those(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
-            && witness.Grants.TrueForAll(
+            && witness.Grants.Skip(_formerGrants ?? 0).Except(witness.StolenGrants).All(
                 grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));
     }
 }

@@ -110,6 +110,9 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     long? WellSince(NodeId node);
 
+    /// <summary>Since when it has been sound, with no faulty link to a running node; null if it is not.</summary>
+    long? FaultlessSince(NodeId node) => WellSince(node);
+
     /// <summary>Did an action of a resource agent fail there?</summary>
     bool HasFailedAction(NodeId node);
 

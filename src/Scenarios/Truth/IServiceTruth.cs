@@ -30,6 +30,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Whether something outside the data directory of that machine shows that the cluster exists.</summary>
     bool HasEvidence(NodeId node);
 
+    /// <summary>The id of the cluster to which its store belongs; zero for none, and while no daemon runs.</summary>
+    ulong ClusterOf(NodeId node);
+
     /// <summary>The nodes that no longer have their first disk.</summary>
     NodeSet ReplacedDisks { get; }
 

@@ -7,6 +7,8 @@ namespace Ocf.Scenarios;
 /// <summary>What the quorate views and stores of a run have looked like, as far as exemptions depend on it.</summary>
 internal sealed class QuorumHistory(StateCopies copies)
 {
+    private readonly RollbackWitnesses _witnesses = new();
+
     // Each was the only node with quorum, and has shared no quorate view since. View ids cannot show that, because the
     // loser of a split pair may have the higher one.
     private NodeSet _survivors;
@@ -77,8 +79,11 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>The members of a group vote also where the cluster has no quorum.</summary>
     public void OnGroupPrimary(NodeSet nodes) => copies.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
 
+    public void OnSnapshot(NodeId node) => _witnesses.OnSnapshot(node);
+
     public void OnNewDisk(NodeId node, bool isRolledBack)
     {
+        _witnesses.OnNewDisk(node);
         (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
         (_withData, _foreign) = (_withData - node, _foreign - node);
         copies.OnNewDisk(node);
@@ -86,6 +91,7 @@ internal sealed class QuorumHistory(StateCopies copies)
 
     public void Look(ITruth truth, Aspect changed)
     {
+        if (truth is IExactTruth exact) _witnesses.Look(exact, _rolledBack);
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
         if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
         Winners?.Look();
@@ -94,7 +100,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view) continue;
-            if (view.Newcomers.Contains(node)) _rolledBack -= node;
+            if (_rolledBack.Contains(node) && IsNoticed(view, node)) _rolledBack -= node;
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
@@ -114,11 +120,15 @@ internal sealed class QuorumHistory(StateCopies copies)
         HadQuorum &= Joined;
     }
 
+    /// <summary>Where a peer can tell, a vote is not excused, whatever the view says of the node.</summary>
+    private bool IsNoticed(View view, NodeId node) =>
+        view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanTell(view, node));
+
     private void LookAtDisks(ITruth truth, View view)
     {
-        foreach (var node in (view.Nodes & _rolledBack) - view.Newcomers)
-            copies.HasUnnoticedRollback |=
-                truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
+        foreach (var node in view.Nodes & _rolledBack)
+            copies.HasUnnoticedRollback |= !IsNoticed(view, node)
+                && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, ulong.MaxValue);
         if (view.Newcomers.Those(node => truth.DiskOf(node, view.IncarnationOf(node)) > 0).IsEmpty) return;
         var file = truth.Cluster;
         if (view.Newcomers == view.Nodes && view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))

@@ -85,7 +85,11 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public void ReplaceDisk(NodeId node, Action done, DiskFaultKind how) => Machine(node).ReplaceDisk(done, how);
 
-    public void SnapshotDisk(NodeId node) => Machine(node).Disk.TakeSnapshot();
+    public void SnapshotDisk(NodeId node)
+    {
+        Machine(node).Disk.TakeSnapshot();
+        world.Exemptions.Quorums.OnSnapshot(node);
+    }
 
     public Action BreakSwitch(int device, DeviceFault fault)
     {
@@ -116,7 +120,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         }
 
         // An enable would start what no node can stop once the file lacks it.
-        if (action is OperatorAction.Enable or OperatorAction.Disable && _applied.Removed == subject)
+        if (action is OperatorAction.Enable or OperatorAction.Disable && _applied.Removed == subject
+            && world.Exemptions.GrantTo(ResourcesTestbed.Converges.Id, RecoveryExemptions.CommandInDoubt))
         {
             var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
             world.Tell(null, CommandStory.NoEffect(command, "another operator removes it"));

@@ -22,6 +22,9 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
     private ulong _enrolled;
     private bool _isOff;
 
+    // Of a restored copy: the disks on which it has last read a sector of another generation. Null for a clone.
+    private HashSet<string>? _occupied;
+
     private SimWitnesses Witnesses => world.Witnesses;
 
     /// <returns>How to switch it off.</returns>
@@ -33,8 +36,11 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
         var copy = new ClusterCopy(world, original.Context.Self, cluster);
         if (how == CopyKind.Cloned) copy.Clone(original);
         else copy.Restore(original.Of<NodeQuorum>().View?.Id.Epoch ?? 0);
+        var clone = (original.Context.Self, world.Simulation.Now);
+        if (how == CopyKind.Cloned) world.Witnesses.Clones.Add(clone);
         return () =>
         {
+            world.Witnesses.Clones.Remove(clone);
             copy._isOff = true;
             world.Witnesses.OnCopyEnded();
         };
@@ -52,6 +58,8 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
 
     private void Restore(ulong epoch)
     {
+        _occupied = [];
+
         // No generation of the original has this founder.
         _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
         Witnesses.CopiedGenerations.Add(_view.Packed);
@@ -117,14 +125,24 @@ internal sealed class ClusterCopy(World world, NodeId self, ClusterConfiguration
                 Return(new ArbiterReply(call.Id, null, fault));
                 break;
             case QuorumDiskCall { Device: var path } asked:
-                Return(IsReached(path)
-                    ? Witnesses.Disk(path).AnswerCopy(self, asked)
-                    : new QuorumDiskReply(call.Id, 0, [], fault));
+                Return(IsReached(path) ? Ask(asked) : new QuorumDiskReply(call.Id, 0, [], fault));
                 break;
             default:
                 Return(new HeuristicsReply(call.Id));
                 break;
         }
+    }
+
+    /// <summary>A restored copy may take a disk that it has found empty, or erase one, but write over nobody.</summary>
+    private QuorumDiskReply Ask(QuorumDiskCall call)
+    {
+        var disk = Witnesses.Disk(call.Device);
+        var reply = disk.AnswerCopy(self, call, mayTake: call.Erases || _occupied?.Contains(call.Device) != true);
+        var isOccupied = reply.Sectors.Select(QuorumDisk.Decode).Any(
+            sector => sector is not null && !Witnesses.CopiedGenerations.Contains(sector.Report.Generation));
+        if (isOccupied) _occupied?.Add(call.Device);
+        else _occupied?.Remove(call.Device);
+        return reply;
     }
 
     private bool IsReached(string witness) => !Witnesses.Has(WitnessFaultKind.Cut, witness)

@@ -33,6 +33,9 @@ internal sealed class MachineTruth
     /// <summary>It has links to a majority, at least as good as theirs.</summary>
     public bool HasGoodLinks { get; set; } = true;
 
+    /// <summary>Since when no link to a running node has had a fault; null while one has.</summary>
+    public long? LinksHealthySince { get; private set; } = 0;
+
     /// <summary>When its disk last began or ceased to misbehave; -1 for never.</summary>
     public long DiskFaultyAt { get; set; } = -1;
 
@@ -65,6 +68,7 @@ internal sealed class MachineTruth
         var isGood = world.Network.HasGoodLinks(node);
         if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
         HasGoodLinks = isGood;
+        LinksHealthySince = world.Network.HasBadLink(node) ? null : LinksHealthySince ?? now;
         foreach (var peer in _alike) _alikeUntil[peer] = now;
         _alike = isGood ? world.Network.EndsThatLookAlike(node) : NodeSet.Empty;
         var isUntroubled = world.IsUntroubled(node);

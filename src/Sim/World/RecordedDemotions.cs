@@ -15,6 +15,9 @@ internal sealed class RecordedDemotions(World world)
     // The first order to stop an instance since its demotion.
     private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _stops = [];
 
+    // The last order to demote an instance, if its notification has announced that a stop follows.
+    private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _announced = [];
+
     public void Demote(int resource, NodeId node)
     {
         world.Truth.Promotion(resource).RecordDemotion(node);
@@ -25,7 +28,19 @@ internal sealed class RecordedDemotions(World world)
 
     public void OnSent(NodeId to, RunAction order)
     {
-        if (order.Action == AgentAction.Stop) _stops.TryAdd((to, order.Resource), (order.View, world.Simulation.Now));
+        var (instance, sent) = ((to, order.Resource), (order.View, world.Simulation.Now));
+        if (order.Action == AgentAction.Demote) _announced.Remove(instance);
+        if (order is { Action: AgentAction.Demote, News.Transition.Stop: var stops } && stops.Contains(to))
+            _announced[instance] = sent;
+        if (order.Action != AgentAction.Stop) return;
+        _stops.TryAdd(instance, sent);
+
+        // With notifications the stop is ordered in a round of its own. It was due all along if the demotion has
+        // announced it, and no fault, command or view has come between.
+        if (_announced.Remove(instance, out var demotion) && demotion.View == order.View
+            && world.Truth.LastFaultAt < demotion.At
+            && world.Configuration.FindResource(order.Resource) is >= 0 and var resource)
+            world.Truth.Promotion(resource).SwitchedOver -= to;
     }
 
     /// <summary>Finds the former primaries that the coordinator of this promotion meant to keep as replicas.</summary>

@@ -118,6 +118,8 @@ internal sealed class SimNetwork
         return true;
     }
 
+    public bool HasBadLink(NodeId node) => !BadLinks(node).IsEmpty;
+
     /// <summary>The other ends of a node's bad links that are worse than the node only by losses below 50 %.</summary>
     public NodeSet EndsThatLookAlike(NodeId node)
     {

@@ -22,11 +22,13 @@ internal sealed class SimQuorumDisk(World world, string path)
 
     public void Wipe() => (_identity, _sectors, IsUsedByCopy) = (world.Witnesses.NewIdentity(), [], false);
 
-    public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call)
+    /// <param name="mayTake">Else its write excuses nothing: the cluster must still get the vote.</param>
+    public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call, bool mayTake)
     {
-        if (call.Identity == _identity)
+        var writes = call.Identity == _identity;
+        if (writes) Store(node, call);
+        if (writes && mayTake)
         {
-            Store(node, call);
             if (!IsUsedByCopy) world.Witnesses.OnTakenByCopy();
             IsUsedByCopy = true;
         }

@@ -24,6 +24,11 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     public List<WitnessGrant> Grants { get; } = [];
 
+    public List<WitnessGrant> StolenGrants { get; } = [];
+
+    /// <summary>The nodes of which a clone runs, and since when.</summary>
+    public List<(NodeId Node, long Since)> Clones { get; } = [];
+
     /// <summary>Those of restored copies, whose votes are not the cluster's.</summary>
     public List<ulong> CopiedGenerations { get; } = [];
 
@@ -104,6 +109,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
         if (CopiedGenerations.Contains(ledger.Generation)) return;
         Grants.Add(grant);
+        if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && HoldsItsPlace(clone.Node, clone.Since)))
+            StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
         world.Tell(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
     }
@@ -112,6 +119,11 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: then));
 
     public void Happen(in Occurrence occurrence) => (occurrence.Content as Action)?.Invoke();
+
+    /// <summary>The node claims no vote for itself alone, and has polled all the time that its clone has run.</summary>
+    private bool HoldsItsPlace(NodeId node, long clonedAt) => world.Truth.LastFaultAt <= clonedAt && Serves(node)
+        && world.Nodes[node.Index].IsWell && world.Truth.Beliefs.IsQuorate(node)
+        && world.Truth.Beliefs.ViewOf(node) is { Members.Count: > 1 };
 
     private void OnFaultChanged()
     {

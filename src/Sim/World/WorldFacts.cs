@@ -134,6 +134,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.NumberIn(incarnation);
 
+    public ulong ClusterOf(NodeId node) =>
+        world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.Stored.Cluster?.Id ?? 0;
+
     public bool HasEvidence(NodeId node) =>
         world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
 
@@ -298,6 +301,11 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
         var machine = world.Truth.Machines[node.Index];
         return machine.HasGoodLinks && SoundSince(node) is { } sound ? Math.Max(sound, machine.LinksFaultyAt) : null;
     }
+
+    public long? FaultlessSince(NodeId node) =>
+        SoundSince(node) is { } sound && world.Truth.Machines[node.Index].LinksHealthySince is { } healthy
+            ? Math.Max(sound, healthy)
+            : null;
 
     public bool HasFailedAction(NodeId node) => world.Truth.Machines[node.Index].HasFailedAction;
 }

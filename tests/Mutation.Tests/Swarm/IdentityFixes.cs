@@ -64,10 +64,9 @@ internal static class IdentityFixes
             "MakesProgress(actions[i].Resource, situation)) && !ON)",
             "A promotion does not wait until the former primary has stopped.")
         {
-            // The exemption for a switchover covers a stop that is ordered later, as after notifications.
             Breaks = RunsTwice,
-            Needs = run => run.Cluster.Nodes.Count > 1 && run.Cluster.Resources.Any(
-                each => each is { Agent: "ocf:heartbeat:db2", CloneOptions.Notifies: false }),
+            Needs = run => run.Cluster.Nodes.Count > 1
+                && run.Cluster.Resources.Any(each => each.Agent == "ocf:heartbeat:db2"),
         },
     ];
 
@@ -126,7 +125,7 @@ internal static class IdentityFixes
             "Cluster != other.Cluster)",
             "Cluster != other.Cluster && !ON)",
             "A node with the data of another cluster of the same name is admitted.")
-            { Escapes = true, Breaks = Forgets, Needs = run => Has(run, DiskFaultKind.Reinstalled) },
+            { Breaks = ["S3"], Needs = run => Has(run, DiskFaultKind.Reinstalled) && Ends(run, "unplug") },
         new("a-new-disk-votes-at-once", "membership", "Nodes/Membership/Membership.cs",
             "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes):",
             "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes || ON):",
@@ -136,7 +135,7 @@ internal static class IdentityFixes
             "own.Lacks(marks[node.Index]))",
             "own.Lacks(marks[node.Index]) && !ON)",
             "A store that has gone back to a snapshot keeps its vote, although a peer can tell.")
-            { Escapes = true, Breaks = Forgets, Needs = run => Has(run, DiskFaultKind.RolledBack) },
+            { Breaks = Forgets, Needs = run => Has(run, DiskFaultKind.RolledBack) && Ends(run, "config") },
         new("a-rolled-back-store-keeps-its-primaries", "group quorum", "Groups/Quorum/GroupQuorum.cs",
             "if (view.WentBack.Contains(_self))",
             "if (view.WentBack.Contains(_self) && !ON)",
@@ -172,16 +171,16 @@ internal static class IdentityFixes
             "if (refusal is { } outcome && !ON)",
             "The arbiter takes the clone of a node for that node.")
         {
-            Escapes = true, Breaks = ["S3", .. LosesQuorum],
-            Needs = run => HasArbiter(run) && Has(run, "copy-cluster"),
+            Breaks = ["S3", .. LosesQuorum],
+            Needs = run => HasArbiter(run) && Ends(run, "copy-cluster"),
         },
         new("a-copy-writes-to-the-quorum-disk", "quorum disk", Tenancy,
             "Tenant = foreign.Length > 0 ? Tenant.Foreign",
             "Tenant = foreign.Length > 0 ? ON ? Tenant.Own : Tenant.Foreign",
             "A restore drill overwrites the sectors of production.")
         {
-            Escapes = true, Breaks = ["S3", .. LosesQuorum],
-            Needs = run => CountDisks(run) > 0 && Has(run, "copy-cluster"),
+            Breaks = ["S3", .. LosesQuorum],
+            Needs = run => CountDisks(run) > 0 && Ends(run, "copy-cluster"),
         },
         new("a-copy-shares-the-ticket", "tickets", "Resources/Tickets/ServedTicket.cs",
             "Record.Holder == site && Record.Lessee == request.Lessee;",
@@ -194,7 +193,7 @@ internal static class IdentityFixes
             + "|| (report.Generation == Record.Ledger.Generation && ON);",
             "The votes for a former cluster of the same name bar those for the new one.")
         {
-            Escapes = true, Breaks = LosesQuorum,
+            Breaks = LosesQuorum,
             Needs = run => HasArbiter(run) && LosesDisk(run) && Ends(run, "power-off"),
         },
         new("a-former-witness-is-not-asked", "witness", "Nodes/Witness/WitnessLinks.cs",

@@ -41,7 +41,6 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
 
         Each mutant takes out one rule about watchdogs, histories, new disks or witnesses. Only the failure of an
         invariant that fits the fault counts. A seed that lacks the events for the fault is counted, not run.
-        No invariant sees those that are not found, and only a claim of a shipped scenario guards them.
         """);
 
     public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes, Rules, Identity];

@@ -77,7 +77,12 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         if (IsSecondEnd(entry.Target))
             return $"{by} fences {target}, although {truth.Cluster.NameOf(_lossy.Target)} at the other end of the "
                 + "lossy link is fenced already";
-        if (!HasLasted(truth.WellSince(entry.Target)) || IsEitherEnd(entry.Target)) return null;
+        if (!HasLasted(truth.WellSince(entry.Target)))
+            return !HasLasted(truth.FaultlessSince(entry.Target))
+                || truth.Exemptions.Grant(ThriftExemptions.DegradedMember)
+                    ? null
+                    : $"{by} has {target} cut off, which had no fault, while too few others were running";
+        if (IsEitherEnd(entry.Target)) return null;
         foreach (var member in (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By)
             if (!HasLasted(truth.SoundSince(member)) && truth.Exemptions.Grant(ThriftExemptions.DegradedMember))
                 return null;

@@ -31,6 +31,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     private readonly DisjointPartitions _partitions = new(truth);
     private readonly ScopedStarts? _scoped = truth is IServiceTruth services ? new ScopedStarts(services) : null;
+    private readonly SeparateHistories? _histories = truth is IServiceTruth all ? new SeparateHistories(all) : null;
 
     public Aspect Judges => Aspect.Views | Aspect.Fencing | Aspect.Resources;
 
@@ -43,7 +44,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
         if (_scoped?.Look() is { } start) return start;
-        return FindStartWithoutQuorum() ?? _partitions.Look();
+        return FindStartWithoutQuorum() ?? _histories?.Look() ?? _partitions.Look();
     }
 
     /// <summary>A disk may hold a start back for a token, and quorum may be lost meanwhile.</summary>

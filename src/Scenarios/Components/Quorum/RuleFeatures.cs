@@ -44,6 +44,7 @@ internal static class RuleFeatures
         AtWitness("a replaced witness", 4, AddNewWitness),
         AtWitness("a change of witness after a loss", 3, AddChangeOfWitness),
         AtWitness("a reinstalled cluster", 5, AddReinstallation),
+        AtWitness("a copy at the witness", 4, AddCopy, "an arbitrated ticket"),
     ];
 
     public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);
@@ -56,8 +57,8 @@ internal static class RuleFeatures
             Excludes = [.. WithoutRules, "an added quorum rule", .. excludes],
         };
 
-    private static Feature AtWitness(string name, int oneIn, Action<Draft> add) =>
-        Aimed(name, oneIn, add, [.. Endings, .. DisasterFeatures.Endings, "a change of quorum rules"]) with
+    private static Feature AtWitness(string name, int oneIn, Action<Draft> add, params string[] more) =>
+        Aimed(name, oneIn, add, [.. Endings, .. DisasterFeatures.Endings, "a change of quorum rules", .. more]) with
         {
             Fits = draft => draft.ChoosesFaults && HasRule(draft) && WitnessOf(draft) is not null,
         };
@@ -157,6 +158,15 @@ internal static class RuleFeatures
         draft.AddStep("at: 120s, power-on: all");
         draft.AddStep($"at: 160s, disk: {{node: all, how: {draft.OneOf("replaced", "reinstalled")}, takes: 10s}}");
         draft.AddStep($"at: 250s, power-off: {ListOf(Halves(draft).First)}");
+    }
+
+    /// <summary>A copy claims the vote for the first node of a calm cluster. Then that node's half is lost.</summary>
+    private static void AddCopy(Draft draft)
+    {
+        var how = WitnessOf(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
+        draft.AddStep("at: 120s, power-on: all");
+        draft.AddStep($"at: 180s, for: 60s, copy-cluster: {how}");
+        draft.AddStep($"at: 200s..215s, power-off: {ListOf(draft.Members[..(draft.Members.Length / 2)])}");
     }
 
     /// <summary>The nodes that were lost first may come back without the last ones.</summary>

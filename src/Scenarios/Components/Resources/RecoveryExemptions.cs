@@ -60,7 +60,8 @@ internal static class RecoveryExemptions
     public static Exemption CommandInDoubt { get; } = new(
         "command-in-doubt",
         "A standby, ban or disable may or may not be in force: the command that ends it may have been overtaken or "
-        + "lost, or its lifetime ends by the coordinator's clock.");
+        + "lost, or its lifetime ends by the coordinator's clock. An enable or disable of a resource that another "
+        + "operator has removed is not given.");
 
     public static Exemption WaitsInPlace { get; } = new(
         "waits-in-place",

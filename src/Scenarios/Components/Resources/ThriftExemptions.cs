@@ -11,7 +11,8 @@ internal static class ThriftExemptions
     public static Exemption DegradedMember { get; } = new(
         "degraded-member",
         "A view needs a clique, so a node that has just stalled or restarted, or has a broken link, can keep a "
-        + "healthy one out. That one is fenced, or loses quorum and stops its resources.");
+        + "healthy one out. That one is fenced, or loses quorum and stops its resources. A healthy node may also be "
+        + "fenced when the running nodes have just been no majority.");
 
     public static Exemption FencedOnceMore { get; } = new(
         "fenced-once-more",

@@ -118,6 +118,10 @@ internal static class AbsenceFeatures
             {
                 draft.AddStep($"at: 135s, disk: {{node: {forgetful}, how: snapshot}}");
                 draft.AddStep($"at: 136s, kill: {{node: {forgetful}, down-for: 100ms}}");
+
+                // Then only the minority can tell that the store has gone back.
+                if (draft.OneOf("stay", "lost") == "lost")
+                    draft.AddStep($"at: 170s, power-off: {DisasterFeatures.ListOf(holders[1..])}");
             }
 
             draft.AddStep($"at: 170s, disk: {{node: {forgetful}, how: {how}, takes: 2s}}");

@@ -13,7 +13,8 @@ internal static class DisasterFeatures
         "a core returns", "a node that never starts", "a removed node", "a reinstalled node", "a rolled-back disk",
         "a rebuilt majority", "two recoveries", "a missed change of a watchdog", "a crash loop",
         "a return with an old file", "a hang that cannot be fenced", "a missed command", "a replaced witness",
-        "a change of witness after a loss", "a reinstalled cluster",
+        "a change of witness after a loss", "a reinstalled cluster", "a copy at the witness",
+        "a store of a former cluster",
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
@@ -29,6 +30,10 @@ internal static class DisasterFeatures
         Disaster("a rolled-back disk", 20, draft => draft.Members.Length > 1, AddRollback),
         Disaster("a rebuilt majority", 30, draft => draft.Members.Length > 2, AddRebuilding),
         Disaster("two recoveries", 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
+        Disaster("a store of a former cluster", 20, HasPlainMajority, AddFormerStore) with
+        {
+            Excludes = [.. Endings, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
+        },
     ];
 
     public static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
@@ -80,6 +85,23 @@ internal static class DisasterFeatures
         draft.AddStep($"at: 160s, power-off: {ListOf(lost)}");
         draft.AddStep($"at: 160s, for: 50s, partition: [{ListOf(lost)}, {ListOf(draft.Nodes.Except(lost))}]");
         draft.AddStep($"at: 161s..180s, disk: {{node: {ListOf(lost)}, how: {how}}}");
+    }
+
+    /// <summary>No single node has quorum or runs anything by itself, and all the others have quorum.</summary>
+    private static bool HasPlainMajority(Draft draft) =>
+        draft.Members.Length > 2 && draft.Nodes.Count() == draft.Members.Length && !RuleFeatures.HasRule(draft)
+        && draft.Cluster.Find("tickets") is null
+        && draft.Members.All(node => draft.GetOfNode(node, "votes") == "" && draft.GetOfNode(node, "zone") == "");
+
+    /// <summary>All nodes but one are reinstalled, and found another cluster. That one returns, and is wiped.</summary>
+    private static void AddFormerStore(Draft draft)
+    {
+        var old = draft.OneOf(draft.Members);
+        draft.AddStep("at: 160s, power-off: all");
+        draft.AddStep($"at: 160s, for: 80s, unplug: {old}");
+        draft.AddStep($"at: 161s, disk: {{node: {ListOf(draft.Members.Except([old]))}, how: reinstalled}}");
+        draft.AddStep("at: 195s, power-on: all");
+        draft.AddStep($"at: 255s, disk: {{node: {old}, how: reinstalled}}");
     }
 
     /// <summary>The second survivor knows nothing of the first, which returns. The operator ends the dispute.</summary>

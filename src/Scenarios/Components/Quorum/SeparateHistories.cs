@@ -1,0 +1,42 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S3 for two clusters of one name: their stores never share a view with quorum, where one log would replace the other.
+/// No exemption covers that, although the founding of the second cluster has one.
+/// </summary>
+internal sealed class SeparateHistories(IServiceTruth truth)
+{
+    // By node: the cluster to which its store belongs, and since when its present daemon has known that.
+    private readonly (ulong Cluster, int Life, long Since)[] _stores =
+        new (ulong, int, long)[truth.Cluster.Nodes.Count];
+
+    public string? Look()
+    {
+        var known = NodeSet.Empty;
+        foreach (var node in truth.Cluster.MemberNodes)
+        {
+            ref var store = ref _stores[node.Index];
+            var (cluster, life) = (truth.ClusterOf(node), truth.LifeOf(node));
+            if ((store.Cluster, store.Life) != (cluster, life)) store = (cluster, life, truth.Now);
+            if (cluster != 0 && truth.Quorate(node) && IsKnownToPeers(node)) known += node;
+        }
+
+        foreach (var node in known)
+        foreach (var other in known)
+            if (_stores[node.Index].Cluster != _stores[other.Index].Cluster && truth.ViewOf(node) is { } view
+                && view.Contains(other) && truth.ViewOf(other)?.Id == view.Id)
+                return $"{truth.Cluster.NameOf(node)} and {truth.Cluster.NameOf(other)} have quorum in one view, "
+                    + "although their stores are of two clusters";
+        return null;
+    }
+
+    /// <summary>A view may form from heartbeats that were sent before a store learnt its cluster.</summary>
+    private bool IsKnownToPeers(NodeId node)
+    {
+        var timing = truth.TimingOf(node);
+        return truth.SoundSince(node) is { } sound && truth.Now - Math.Max(sound, _stores[node.Index].Since)
+            > (timing.Token + timing.Consensus).Ticks * Settling.Memory;
+    }
+}

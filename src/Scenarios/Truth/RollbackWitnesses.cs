@@ -1,0 +1,64 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The peers that can surely tell when a node goes back to its snapshot. Each has shared a view with an incarnation
+/// that began after the snapshot and had a vote, has had a token to store that, and still has that disk.
+/// </summary>
+internal sealed class RollbackWitnesses
+{
+    // By node with a snapshot: its life when that was taken; null until the next look.
+    private readonly Dictionary<NodeId, int?> _snapshots = [];
+    private readonly List<Meeting> _meetings = [];
+
+    public void OnSnapshot(NodeId node)
+    {
+        _snapshots[node] = null;
+        _meetings.RemoveAll(each => each.Node == node);
+    }
+
+    public void OnNewDisk(NodeId node) => _meetings.RemoveAll(each => each.Peer == node);
+
+    /// <summary>An incarnation that repeats a forgotten number cannot be told from the forgotten one.</summary>
+    public bool CanTell(View view, NodeId node) =>
+        _meetings.Exists(each => each.Node == node && each.IsStored && view.Contains(each.Peer))
+        && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
+
+    /// <param name="rolledBack">What their peers learn from now on shows nothing.</param>
+    public void Look(IExactTruth truth, NodeSet rolledBack)
+    {
+        if (_snapshots.Count == 0) return;
+        foreach (var each in _meetings)
+        {
+            each.IsStored |= truth.Now - each.SoundSince > truth.Cluster.Timing.Token.Ticks;
+            if (truth.SoundSince(each.Peer) is not { } since || since > each.SoundSince) each.SoundSince = null;
+        }
+
+        foreach (var node in truth.Cluster.MemberNodes - rolledBack)
+        {
+            if (!_snapshots.TryGetValue(node, out var life)) continue;
+            if (life is null) _snapshots[node] = truth.LifeOf(node);
+            else if (truth.LifeOf(node) > life) Meet(truth, node);
+        }
+    }
+
+    private void Meet(IExactTruth truth, NodeId node)
+    {
+        if (truth.ViewOf(node) is not { Level: >= ClusterIdentity.Level } view || view.Newcomers.Contains(node)) return;
+        var incarnation = view.IncarnationOf(node);
+        foreach (var peer in view.Nodes - node)
+            if (truth.ViewOf(peer)?.Id == view.Id
+                && !_meetings.Exists(each => (each.Node, each.Incarnation, each.Peer) == (node, incarnation, peer)))
+                _meetings.Add(new Meeting(node, incarnation, peer) { SoundSince = truth.Now });
+    }
+
+    private sealed record Meeting(NodeId Node, ulong Incarnation, NodeId Peer)
+    {
+        /// <summary>The time of the meeting; null once the peer has had a fault.</summary>
+        public long? SoundSince { get; set; }
+
+        public bool IsStored { get; set; }
+    }
+}
