@@ -44,6 +44,9 @@ internal sealed class StateCopies(Settling settling)
 
     public void OnAlone(NodeId node) => WereAlone += node;
 
+    /// <summary>It has yet to apply an entry of its own view, or its disk has not had the time to store that.</summary>
+    public bool MayBeBehind(NodeId node) => _behind.Contains(node);
+
     /// <returns>True if all nodes have been at rest with an intact log: no earlier disk has cost anything.</returns>
     public bool Look(ITruth truth)
     {

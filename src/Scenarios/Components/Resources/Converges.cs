@@ -233,8 +233,12 @@ internal sealed class Converges(ITruth truth) : IChecker
             truth.ViewOf(node) is { Level: >= ClusterIdentity.Level } view && truth is IServiceTruth exact
                 ? exact.HasEvidence(node) || !view.Newcomers.Contains(node)
                 : truth.Exemptions.Quorums.HadQuorum.Contains(node));
-        return !joined.IsEmpty && joined != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
-            && MayWaitForMemory(core, joined);
+        // Evidence comes with the first entries of the log, and the vote only with the last one.
+        var voting = joined - core.Those(node =>
+            truth.ViewOf(node) is { Level: >= ClusterIdentity.Level } view && view.Newcomers.Contains(node)
+            && truth.Exemptions.Copies.MayBeBehind(node));
+        return !joined.IsEmpty && voting != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
+            && MayWaitForMemory(core, voting);
     }
 
     private bool LacksVotes(NodeSet core) => truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
