@@ -21,7 +21,7 @@ internal static class RecoveryExemptions
     public static Exemption EmptyDisks { get; } = new(
         "empty-disks",
         "The core is a majority only with stores that have never caught up, whose votes do not count yet: new "
-        + "disks, or nodes that have never joined and have no evidence of the cluster.");
+        + "disks, or nodes that have not finished their first join.");
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
