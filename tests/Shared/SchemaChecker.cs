@@ -48,9 +48,9 @@ internal sealed class SchemaChecker(JsonObject root)
                 return CheckCount(keyword, value, node is null ? 0 : $"{node}".Length, at);
             case "minItems" or "maxItems" when node is JsonArray items:
                 return CheckCount(keyword, value, items.Count, at);
-            case "minProperties" when node is JsonObject properties:
+            case "minProperties" or "maxProperties" when node is JsonObject properties:
                 return CheckCount(keyword, value, properties.Count, at);
-            case "minItems" or "maxItems" or "minProperties":
+            case "minItems" or "maxItems" or "minProperties" or "maxProperties":
                 return null;
             case "uniqueItems":
                 var twice = node is JsonArray list && list.Select(each => $"{each}").Distinct().Count() < list.Count;

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Ocf.Hosting;
@@ -12,8 +13,8 @@ namespace Ocf.Tests;
 /// </summary>
 public sealed class ComponentEventTests
 {
-    /// <summary>This class hears for each component that makes one, and not for that of its folder.</summary>
-    private const string SharedListener = "Tenure";
+    /// <summary>These classes hear for each component that makes one, and not for that of their folder.</summary>
+    private static readonly string[] SharedListeners = ["Tenure", "Mandate"];
 
     /// <summary>These come to the component that they are for, whatever it declares.</summary>
     private static readonly Type[] Addressed =
@@ -74,8 +75,9 @@ public sealed class ComponentEventTests
 
     private static IEnumerable<string> Heard(string folder) =>
         from tree in ProductCode.Trees
-        where Path.GetFileName(tree.FilePath) == $"{SharedListener}.cs"
-            ? In(folder).Any(user => user.ToString().Contains($"new {SharedListener}(", StringComparison.Ordinal))
+        let name = Path.GetFileNameWithoutExtension(tree.FilePath)
+        where SharedListeners.Contains(name)
+            ? In(folder).Any(user => Regex.IsMatch(user.ToString(), $@"new {name}\(|\b{name} \w+ = new\("))
             : ComponentFolderOf(tree.FilePath) == folder
         from type in Patterns(tree)
         where IsRouted(type)

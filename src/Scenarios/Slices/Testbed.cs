@@ -98,7 +98,8 @@ public sealed class Testbed
         for (var i = 0; i < Excuses.Count; i++)
         {
             // What depends on the run alone is no property of a fault.
-            if (!Excuses[i].Fault(fault) || Excuses[i] is { Where: null, When: not null }) continue;
+            if (!Excuses[i].Fault(fault)) continue;
+            if (Excuses[i] is { Where: null, When: not null, IsRepaired: null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
             foreach (var promise in Promises)
                 if (Excuses[i].Excuses(promise) && excused?.Contains(promise) != true)

@@ -51,7 +51,9 @@ internal sealed record FaultBudget(
               The transitions at which a fault may come. The default is vote, view and fencing. With an empty list, and
               on real nodes, faults come only when the cluster is calm.
             type: array
-            items: {enum: [{{{string.Join(", ", Transition.All.Select(NameOf))}}}]}
+            items:
+              enum: [{{{string.Join(", ", Transition.All.Select(NameOf))}}}]
+              enumDescriptions: [{{{string.Join(", ", Transition.All.Select(each => $"\"A node {each.Meaning}.\""))}}}]
           calm:
             $ref: "#/definitions/duration"
             description: The cluster is calm after this time without such a transition, a fault or a boot.

@@ -7,16 +7,16 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The way from a <see cref="RivalCluster"/> to the arbiters of the tickets, which belong to the first world. It has
+/// The way from the cluster of another site to the arbiters of the tickets, which belong to the first world. It has
 /// the witness faults of that cluster, and those of the first world that name no nodes.
 /// </summary>
-internal sealed class SharedArbiters(World home, RivalCluster rival)
+internal sealed class SharedArbiters(World home, ISecondWorld rival)
 {
     private readonly Dictionary<(string Ticket, string Host), TicketAnswer> _answers = [];
 
     public void Ask(ArbiterCall call, WitnessExchange exchange)
     {
-        var (host, node) = (call.Arbiter.Host, exchange.Node);
+        var (host, node, site) = (call.Arbiter.Host, exchange.Node, rival.World.Configuration.Name);
         exchange.StartTimer();
         exchange.Travel(host, () => home.Witnesses.After(SlownessOf(host), Arrive));
 
@@ -25,7 +25,7 @@ internal sealed class SharedArbiters(World home, RivalCluster rival)
             if (IsCut(host, node)) return;
             if (home.Witnesses.Has(WitnessFaultKind.Hang, host)) home.Witnesses.Hang(Arrive);
             else if (rival.World.Witnesses.Has(WitnessFaultKind.Down, host)) Return(null, "connection refused");
-            else home.Witnesses.Arbiter(host).Receive(new ArbiterCaller(rival.Name, node), call.Request, Return);
+            else home.Witnesses.Arbiter(host).Receive(new ArbiterCaller(site, node), call.Request, Return);
         }
 
         void Return(Message? answer, string fault)
@@ -57,4 +57,13 @@ internal sealed class SharedArbiters(World home, RivalCluster rival)
 
     private long SlownessOf(string host) =>
         home.Witnesses.Has(WitnessFaultKind.Slow, host) ? home.Witnesses.DelayOf(host) : 0;
+}
+
+/// <summary>A world whose events happen within those of the first one.</summary>
+internal interface ISecondWorld
+{
+    World World { get; }
+
+    /// <summary>Brings its clock up to date, and does something in it.</summary>
+    void Enter(Action<IStage> act);
 }

@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf sim run</c>: runs scenarios with all their seeds and says which claims held.</summary>
 internal static class RunCommand
 {
-    public const string KeepGoing = "--keep-going";
+    private const string KeepGoing = ReproText.KeepGoing;
 
     public static Command Create(Terminal terminal)
     {

@@ -14,7 +14,7 @@ internal sealed record SimulatedSeeds(int Jobs, bool Measures, bool KeepsGoing =
     public ScenarioReport Run(Scenario scenario, SeedSet seeds, ProgressLine progress, CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
-        var command = new CommandText(KeepsGoing ? $"sim run {RunCommand.KeepGoing}" : "sim run", scenario.FileName);
+        var command = new CommandText(KeepsGoing ? $"sim run {ReproText.KeepGoing}" : "sim run", scenario.FileName);
         var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
         var (metrics, groups, failed) = (new MetricTable(scenario.Testbed), new FailureGroups(), 0L);
         ulong? firstFailed = null;
