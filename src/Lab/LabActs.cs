@@ -111,8 +111,6 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public Action AtOtherSites(RivalAct act) => throw Impossible(Act.OtherSites);
 
-    public void EnterOtherCluster(Action<IStage> act) => throw Impossible(Act.OtherSites);
-
     public Action CopyCluster(CopyKind how) => throw Impossible(Act.CopyCluster);
 
     public void Suspend(NodeId node) => throw Impossible(Act.SuspendMachine);

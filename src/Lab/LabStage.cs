@@ -24,6 +24,9 @@ internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<strin
 
     public void When(Func<bool> condition, Action then) => lab.Loop.When(condition, then);
 
+    /// <summary><see cref="LabLimits"/> has refused a scenario with another site.</summary>
+    public void EnterOtherCluster(Action<IStage> act) => throw new InvariantViolation("a lab has one cluster");
+
     public void Tell(NodeId? node, Happening what) => lab.Tell(node, what);
 
     /// <summary>The loop judges after whatever it did.</summary>

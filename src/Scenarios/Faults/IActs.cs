@@ -76,9 +76,6 @@ internal interface IActs
     /// <summary>Returns how to end it.</summary>
     Action AtOtherSites(RivalAct act);
 
-    /// <summary>Does something to the scenario's <c>other-cluster</c>.</summary>
-    void EnterOtherCluster(Action<IStage> act);
-
     /// <summary>Returns how to switch the copy off.</summary>
     Action CopyCluster(CopyKind how);
 

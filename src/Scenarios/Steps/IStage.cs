@@ -44,6 +44,9 @@ internal interface IStage
     /// <summary>What a verb comes to in this run, before it is carried out.</summary>
     void Decided(Decision decision);
 
+    /// <summary>Does something to the scenario's <c>other-cluster</c>.</summary>
+    void EnterOtherCluster(Action<IStage> act);
+
     void Fail(string why);
 
     /// <summary>Ends the run.</summary>

@@ -47,9 +47,6 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Its processor, clock or disk has a fault that outlasts a boot.</summary>
     bool IsDegraded(NodeId node);
 
-    /// <summary>Nothing passes between the two in either direction, until the link is repaired.</summary>
-    bool AreSevered(NodeId left, NodeId right);
-
     /// <summary>The nodes whose agents will ask for the promoted role; all, for a group without data.</summary>
     NodeSet Candidates(ResourceGroup group);
 

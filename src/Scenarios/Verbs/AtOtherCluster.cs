@@ -18,7 +18,7 @@ internal sealed record AtOtherCluster(Verb Does, ClusterConfiguration There) : V
         new MappingBuilder().Add(Does.Kind.Name, Does.Write(new StepWriter(There, []))).Mapping;
 
     internal override void Run(StepRun run, Action done) =>
-        run.Stage.Acts.EnterOtherCluster(stage => run.DoOn(stage, Does, done));
+        run.Stage.EnterOtherCluster(stage => run.DoOn(stage, Does, done));
 
     internal static Verb? Read(VerbReading reading, YamlMapping value)
     {

@@ -12,7 +12,7 @@ namespace Ocf.Sim;
 /// those of the first. So it has a queue of its own, which runs in events of the first world, at the same time. Its
 /// story is a part of the run's, and so of the hash.
 /// </summary>
-internal sealed class RivalCluster : IWorldPart, ISecondWorld
+internal sealed class RivalCluster : IWorldPart, IOtherCluster
 {
     private const int MaxAttempts = 30;
 

@@ -149,9 +149,6 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public Action AtOtherSites(RivalAct act) => world.Sites?.Do(act) ?? (() => { });
 
-    public void EnterOtherCluster(Action<IStage> act) =>
-        (world.Sites?.Cluster ?? throw new InvariantViolation("the scenario has no other cluster")).Enter(act);
-
     public Action CopyCluster(CopyKind how) => ClusterCopy.Start(world, how) + world.Sites?.Copy();
 
     public int LifeOf(NodeId node) => Machine(node).Life;

@@ -43,6 +43,9 @@ internal sealed class SimStage(
         excuse(decision.Verb);
     }
 
+    public void EnterOtherCluster(Action<IStage> act) =>
+        (world.Sites?.Cluster ?? throw new InvariantViolation("the scenario has no other cluster")).Enter(act);
+
     public void Fail(string why) => fail(why);
 
     public void Stop() => stop();

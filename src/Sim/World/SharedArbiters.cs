@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// The way from the cluster of another site to the arbiters of the tickets, which belong to the first world. It has
 /// the witness faults of that cluster, and those of the first world that name no nodes.
 /// </summary>
-internal sealed class SharedArbiters(World home, ISecondWorld rival)
+internal sealed class SharedArbiters(World home, IOtherCluster rival)
 {
     private readonly Dictionary<(string Ticket, string Host), TicketAnswer> _answers = [];
 
@@ -57,13 +57,4 @@ internal sealed class SharedArbiters(World home, ISecondWorld rival)
 
     private long SlownessOf(string host) =>
         home.Witnesses.Has(WitnessFaultKind.Slow, host) ? home.Witnesses.DelayOf(host) : 0;
-}
-
-/// <summary>A world whose events happen within those of the first one.</summary>
-internal interface ISecondWorld
-{
-    World World { get; }
-
-    /// <summary>Brings its clock up to date, and does something in it.</summary>
-    void Enter(Action<IStage> act);
 }

@@ -37,7 +37,7 @@ internal sealed class SimSites : ITicketTruth
     }
 
     /// <summary>The site that is a whole cluster; null if all are models.</summary>
-    public RivalCluster? Cluster { get; }
+    public IOtherCluster? Cluster { get; }
 
     public IReadOnlyList<IRivalSite> Rivals => _rivals;
 

@@ -176,7 +176,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
 
-    public bool IsWantedInDoubt(int group) => Wishes.IsWantedInDoubt(group) || Wishes.IsWanted(group) != IsWanted(group);
+    public bool IsWantedInDoubt(int group) =>
+        Wishes.IsWantedInDoubt(group) || Wishes.IsWanted(group) != IsWanted(group);
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
@@ -268,9 +269,6 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool IsDegraded(NodeId node) =>
         world.Nodes[node.Index].IsHampered || !world.Truth.Machines[node.Index].IsDiskHealthy;
-
-    public bool AreSevered(NodeId left, NodeId right) =>
-        world.Network.Cables[left, right].IsCutForGood && world.Network.Cables[right, left].IsCutForGood;
 
     /// <summary>Only a monitor notices that the primary is gone.</summary>
     public NodeSet Candidates(ResourceGroup group)

@@ -50,7 +50,7 @@ internal sealed record WorldOptions
     public CrashPoint? CrashAt { get; init; }
 
     /// <summary>Builds the cluster at another site of the tickets, for that world; null if there is none.</summary>
-    public Func<World, RivalCluster>? OtherCluster { get; init; }
+    public Func<World, IOtherCluster>? OtherCluster { get; init; }
 
     /// <summary>In the world of that cluster: its way to the tickets' arbiters, which the first world has.</summary>
     public SharedArbiters? Arbiters { get; init; }

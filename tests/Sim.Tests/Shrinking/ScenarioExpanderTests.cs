@@ -7,6 +7,8 @@ namespace Ocf.Sim.Tests;
 [Slow]
 public sealed class ScenarioExpanderTests
 {
+    private const string TwoClusters = "scenarios/tickets/two-clusters-hand-a-ticket-to-and-fro.yaml";
+
     private const string EveryVerb = """
         ocf: 1
         name: every-verb
@@ -183,11 +185,15 @@ public sealed class ScenarioExpanderTests
         Type[] done =
         [
             .. run.Deeds.Select(deed => deed.Verb.GetType()), typeof(Rolling), typeof(Chaos), typeof(FaultBudget),
-            typeof(GiveCommand),
+            typeof(GiveCommand), .. RivalDeeds(),
         ];
         Assert.Empty(verbs.Except(done).Select(type => type.Name));
         Assert.Equal(run.Deeds.OrderBy(deed => deed.At), run.Deeds);
         Assert.False(run.DeedsAreCut);
+
+        static IEnumerable<Type> RivalDeeds() => ScenarioRunner
+            .Run(ScenarioTexts.File(Path.Combine(Repository.Root, TwoClusters)), 1)
+            .Deeds.Select(deed => deed.Verb.GetType());
     }
 
     private static string StepsOf(string text) => text.Split("steps:")[1].Split("expect:")[0];

@@ -58,7 +58,7 @@ internal static class RuleFeatures
         };
 
     private static Feature AtWitness(string name, int oneIn, Action<Draft> add, params string[] more) =>
-        Aimed(name, oneIn, add, [.. Endings, .. DisasterFeatures.Endings, "a change of quorum rules", .. more]) with
+        Aimed(name, oneIn, add, [.. Endings, .. SwarmEndings.All, "a change of quorum rules", .. more]) with
         {
             Fits = draft => draft.ChoosesFaults && HasRule(draft) && WitnessOf(draft) is not null,
         };

@@ -26,7 +26,7 @@ internal static class AbsenceFeatures
             add(draft);
         }) with
         {
-            Excludes = [.. DisasterFeatures.Endings, "a last split", "successive losses", "no fencing", .. excludes],
+            Excludes = [.. SwarmEndings.All, "a last split", "successive losses", "no fencing", .. excludes],
         };
 
     private static IEnumerable<YamlMapping> Devices(Draft draft) =>

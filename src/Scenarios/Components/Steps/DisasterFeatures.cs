@@ -6,17 +6,6 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class DisasterFeatures
 {
-    /// <summary>What decides how a run ends. It has at most one of these.</summary>
-    public static IReadOnlyList<string> Endings { get; } =
-    [
-        "a blackout of a pair", "a lost majority", "a restore", "failover without fencing", "a node stays degraded",
-        "a core returns", "a node that never starts", "a removed node", "a reinstalled node", "a rolled-back disk",
-        "a rebuilt majority", "two recoveries", "a missed change of a watchdog", "a crash loop",
-        "a return with an old file", "a hang that cannot be fenced", "a missed command", "a replaced witness",
-        "a change of witness after a loss", "a reinstalled cluster", "a copy at the witness",
-        "a store of a former cluster",
-    ];
-
     public static IReadOnlyList<Feature> All { get; } =
     [
         Disaster("a blackout of a pair", 20, draft => draft.IsPair, AddBlackout),
@@ -37,7 +26,10 @@ internal static class DisasterFeatures
     ];
 
     public static Feature Disaster(string name, int oneIn, Func<Draft, bool> fits, Action<Draft> add) =>
-        new(name, oneIn, add) { IsLate = true, Fits = draft => draft.ChoosesFaults && fits(draft), Excludes = Endings };
+        new(name, oneIn, add)
+        {
+            IsLate = true, Fits = draft => draft.ChoosesFaults && fits(draft), Excludes = SwarmEndings.All,
+        };
 
     private static void AddBlackout(Draft draft)
     {

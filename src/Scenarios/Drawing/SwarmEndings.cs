@@ -1,0 +1,15 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The features that decide how a run of the swarm ends. No run has two of them.</summary>
+internal static class SwarmEndings
+{
+    public static IReadOnlyList<string> All { get; } =
+    [
+        "a blackout of a pair", "a lost majority", "a restore", "failover without fencing", "a node stays degraded",
+        "a core returns", "a node that never starts", "a removed node", "a reinstalled node", "a rolled-back disk",
+        "a rebuilt majority", "two recoveries", "a missed change of a watchdog", "a crash loop",
+        "a return with an old file", "a hang that cannot be fenced", "a missed command", "a replaced witness",
+        "a change of witness after a loss", "a reinstalled cluster", "a copy at the witness",
+        "a store of a former cluster",
+    ];
+}
