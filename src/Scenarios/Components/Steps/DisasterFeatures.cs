@@ -21,7 +21,7 @@ internal static class DisasterFeatures
         Disaster("two recoveries", 30, draft => draft.Members.Length > 1, AddTwoRecoveries),
         Disaster("a store of a former cluster", 20, HasPlainMajority, AddFormerStore) with
         {
-            Excludes = [.. Endings, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
+            Excludes = [.. SwarmEndings.All, "an added quorum rule", "an upgrade", "an upgrade by clean restarts"],
         },
     ];
 
