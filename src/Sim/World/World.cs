@@ -202,7 +202,9 @@ internal sealed class World : IHostObserver
     void IHostObserver.OnRaised(NodeId node, int component, Event raised)
     {
         // These checks stand in the place of assertions: among correct nodes a failed one is a bug of ours.
-        if (raised is PeerMisbehaved wrong && !Options.HasFaultyPeer)
+        // But once a commit is lost, two correct logs can contradict each other, and the gate is right to say so.
+        if (raised is PeerMisbehaved wrong && !Options.HasFaultyPeer
+            && !(wrong is { IsSenderAtFault: false, Message: Groups.SnapshotOffered } && Exemptions.Copies.IsDamaged))
             throw new InvariantViolation(
                 $"{_roles[component]} drops a {wrong.Message.GetType().Name} of a correct peer\n"
                 + $"  with receiver = {node}, sender = {wrong.Node}, message = {wrong.Message}");
