@@ -163,7 +163,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         if (_end is not null || _view is null || _agentsOfPeers.Count == 0) return;
         var misjudged = _configuration.Fencing
             .FirstOrDefault(device => AgentScopes.IsAssumed(device) && _agentsOfPeers.Contains(device.Agent));
-        if (misjudged is not null) End(_end = new UnfencingLearned(misjudged.Agent), effects);
+        if (misjudged is null) return;
+        // No notice: the peer next reports that it is fenced, though without a reservation it can still write. This
+        // node must neither order nor begin a start on that word (an-unregistered-node-takes-nothing-over).
+        TryAnnounceEnd(effects);
+        effects.Raise(_end = new UnfencingLearned(misjudged.Agent));
     }
 
     private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
