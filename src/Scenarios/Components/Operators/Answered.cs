@@ -13,8 +13,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Answered(ITruth truth) : IChecker
 {
-    /// <summary>By key: in which view it was carried out last.</summary>
+    /// <summary>By key: in which view it was carried out last, or confirmed.</summary>
     private readonly Dictionary<string, ulong> _orders = [];
+
+    private readonly List<string> _unconfirmed = [];
 
     private readonly VacantEntries? _entries = truth is IExactTruth exact ? new VacantEntries(exact) : null;
 
@@ -33,6 +35,7 @@ internal sealed class Answered(ITruth truth) : IChecker
     /// <summary>What a coordinator decides that was left behind is void, and no harm.</summary>
     private string? FindRepeated(IExactTruth exact)
     {
+        NoteConfirmed(exact);
         for (var i = 0; i < exact.NewlyRaised.Count; i++)
         {
             if (exact.NewlyRaised[i].Raised is not OrderTaken taken) continue;
@@ -41,10 +44,28 @@ internal sealed class Answered(ITruth truth) : IChecker
                 && !truth.Exempts(
                     isLeftBehind ? SharedExemptions.StaleDecision : FindExemption(exact.NewlyRaised[i].Node)))
                 return "an order is carried out again, although its program was told that it is done";
+            if (!_orders.ContainsKey(taken.Once)) _unconfirmed.Add(taken.Once);
             if (!isLeftBehind) _orders[taken.Once] = taken.Epoch;
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// A view may adopt an order from a member's log and confirm it without taking it. A view in between never had its
+    /// key, and its coordinator is left behind.
+    /// </summary>
+    private void NoteConfirmed(IExactTruth exact)
+    {
+        for (var i = _unconfirmed.Count - 1; i >= 0; i--)
+        {
+            var key = _unconfirmed[i];
+            if (!exact.OrdersDone.Contains(key)) continue;
+            _unconfirmed.RemoveAt(i);
+            foreach (var node in truth.Nodes)
+                if (truth.Quorate(node) && truth.ViewOf(node) is { } view)
+                    _orders[key] = Math.Max(_orders[key], view.Id.Packed);
+        }
     }
 
     /// <summary>Why that coordinator may lack the key of a confirmed order.</summary>
