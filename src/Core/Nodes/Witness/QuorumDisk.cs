@@ -13,6 +13,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     private bool _isWriting;
     private Instant _askedAt;
     private Instant _readAt;
+    private ulong _readAs;
 
     public string Path => path;
 
@@ -64,9 +65,10 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         Codec.Encode(new QuorumSector(beat, poll.Report, Wanted), _writer);
         Invariant.That(_writer.Length <= QuorumDiskCall.MaxSectorBytes, _writer.Length);
 
-        // While this node was silent, another tenant may have come.
+        // While this node was silent, another tenant may have come. And a node without an identity takes any cluster's
+        // disk for its own, so it reads again once it has one (a-cluster-that-is-founded-late-inherits-no-vote).
         var mayWrite = now - _readAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs)
-            && !poll.Report.IsAnonymous && !IsTwin;
+            && _readAs == poll.Report.Cluster && !poll.Report.IsAnonymous && !IsTwin;
         var erases = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
         var (identity, sector) = (_isWriting || erases ? _identity : 0, new Payload(_writer.Written.ToArray()));
@@ -87,6 +89,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
 
         if (reply.Identity != _identity) (_identity, _tenancy, _isWriting) = (reply.Identity, new(self), false);
         _tenancy.OnRead(now, sectors, poll);
+        _readAs = poll.Report.Cluster;
         (Sectors, RoundTrip, _readAt) = (Tag == 0 ? [] : sectors, now - _askedAt, now);
         Fault = _tenancy.Tenant switch
         {
