@@ -192,7 +192,7 @@ public sealed class ScenarioExpanderTests
         Assert.False(run.DeedsAreCut);
 
         static IEnumerable<Type> RivalDeeds() => ScenarioRunner
-            .Run(ScenarioTexts.File(Path.Combine(Repository.Root, TwoClusters)), 1)
+            .Run(ScenarioTexts.File(Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), TwoClusters)), 1)
             .Deeds.Select(deed => deed.Verb.GetType());
     }
 
