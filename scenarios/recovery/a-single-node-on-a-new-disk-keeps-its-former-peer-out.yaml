@@ -19,8 +19,8 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy"}
 
 steps:
-  - {at: 1s, reconfigure: {without: [n2]}, for: 2s}
-  - {at: 3s, disk: {node: n1, how: replaced}}
+  - {at: 1s, reconfigure: {without: [n2]}, for: 5s}
+  - {at: 6s, disk: {node: n1, how: replaced}}
   - {at: 10s, power-off: n2, for: 1ms}
   - {at: 60s, power-on: all}
 
@@ -29,6 +29,6 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
     - {id: stays-out, that: "members(n1) == [n1]", from: 10s}
   eventually:
-    - {id: starts, that: "running(app)", within: 10s}
+    - {id: starts, that: "running(app)", within: 15s}
   sometimes:
     - {id: alone, that: "running(app) and down(n2)"}

@@ -31,6 +31,10 @@ internal static class PortFeatures
             $"no-meta-data{draft.OneOf("", ", takes: 10s")}"))
         {
             IsLate = true,
+
+            // Below protocol level 4 no peer can tell a node that its agent unfences, so the file must say 'cuts'.
+            Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
+                .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
         },
         new("a faulty driver of a watchdog", 3, draft => BreakDevices(
             draft, isWatchdog: true, $"at: {draft.OneOf("0s", "3s..25s", "3s..25s")}, for: 1s..15s",
