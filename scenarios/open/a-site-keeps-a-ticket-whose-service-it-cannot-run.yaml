@@ -1,4 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: a site renews its lease for as long as it has quorum. Nothing ties the lease to the resources that need it.
+# A fix must give the ticket up when no node can start them, and keep two such sites from passing it to and fro.
+# Remedy: revoke the ticket, and grant it at the other site.
 ocf: 1
 name: a-site-keeps-a-ticket-whose-service-it-cannot-run
 summary: A service fails and cannot be started on any node of its site. The site keeps renewing the ticket, so the service is down at both sites until an operator moves it.
