@@ -21,6 +21,9 @@ internal sealed class ReadContext(
     /// <summary>For the verbs that act on <c>other-cluster</c>; null if the file has none.</summary>
     public ReadContext? OtherCluster { get; init; }
 
+    /// <summary>The time at which a run ends at the latest.</summary>
+    public TimeSpan Limit { get; init; } = TimeSpan.MaxValue;
+
     public void Error(Place place, string code, string message) => values.Diagnostics.Error(place, code, message);
 
     /// <summary>Index of a step that is named by its id, or -1 with a complaint.</summary>
@@ -37,8 +40,9 @@ internal sealed class ReadContext(
     public NodeId? Node(YamlScalar name)
     {
         if (cluster.FindNode(name.Value) is { } node) return node;
-        Error(name.Place, Codes.UnknownNode,
-            $"unknown node '{name.Value}'.{Suggestion.Hint(name.Value, names.Nodes, "nodes")}");
+        Error(name.Place, Codes.UnknownNode, name.Value == "$node"
+            ? "only the names of nodes can stand here; to cut '$node' off, use 'unplug' or 'drop'"
+            : $"unknown node '{name.Value}'.{Suggestion.Hint(name.Value, names.Nodes, "nodes")}");
         return null;
     }
 }

@@ -60,7 +60,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                         word.Place,
                         Codes.UnknownNode,
                         "'$node' means something only inside the 'each' of a 'rolling' step, or in a step whose "
-                        + "'when' waits for a transition, such as at_view(any)");
+                        + "'when' waits for a transition, such as at_view(any), and not inside 'other-site'");
                 return new NodeChoice(ChoiceKind.LoopNode);
             default:
                 return ReadPlace(word, "owner(", ChoiceKind.Owner) ?? ReadPlace(word, "primary(", ChoiceKind.Primary)

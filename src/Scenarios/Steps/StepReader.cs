@@ -104,10 +104,14 @@ internal sealed class StepReader(ReadContext context)
                 step.Mapping.Place,
                 Codes.NoTrigger,
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
-        return new Trigger(at, after ?? SpanDistribution.Zero, when)
-        {
-            From = ReadEdge(step, "from"), Until = ReadEdge(step, "until"),
-        };
+        var (from, until) = (ReadEdge(step, "from"), ReadEdge(step, "until"));
+        var (end, key) = until is { } given && given.High < context.Limit
+            ? (given.High, "until")
+            : (context.Limit, "limit");
+        if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= end)
+            context.Error(
+                step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before '{key}'");
+        return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
     }
 
     private SpanDistribution? ReadEdge(MappingReader step, string key)

@@ -23,9 +23,14 @@ internal sealed record AtOtherCluster(Verb Does, ClusterConfiguration There) : V
     internal static Verb? Read(VerbReading reading, YamlMapping value)
     {
         if (reading.Context.OtherCluster is not { } there)
-            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add that key");
-        if (value.Entries is not [var (key, given)] || there.Verbs.Find(key.Value) is not { } kind)
+            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add that key, or correct it");
+        if (value.Entries is not [var (key, given)])
             return Refuse(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
+        if (there.Verbs.Find(key.Value) is not { } kind)
+            return Refuse(
+                Codes.NotOneVerb,
+                $"'other-site' takes one verb, and '{key.Value}' is none."
+                + Suggestion.Hint(key.Value, there.Verbs.Kinds.Select(each => each.Name), "verbs"));
         var inner = new VerbReading(there, kind.Name, inRolling: false, reading.For);
         if (kind.Read(inner, given) is not { } verb) return null;
         reading.For = inner.For;
@@ -44,5 +49,6 @@ internal sealed record AtOtherCluster(Verb Does, ClusterConfiguration There) : V
         }
     }
 
-    private static bool IsOfWholeRun(Verb verb) => verb is OtherSite or CopyCluster or Upgrade or Wait or Stop;
+    private static bool IsOfWholeRun(Verb verb) =>
+        verb is OtherSite or CopyCluster or Upgrade or Wait or Stop or FaultBudget;
 }

@@ -109,7 +109,8 @@ public static class Shrinker
         var needsSearch = trials.Search != ShrinkSearch.None;
         var order = needsSearch ? $", searched with {trials.Search.Words}" : "";
         var head = $"# Breaks {now.Id} with seed {trials.Seed}{order}: {OneLine(now.Explanation)}\n"
-            + $"# Shrunk from {scenario.FileName} with seed {seed}: {before.Faults} faults became {after.Faults}.\n";
+            + $"# Shrunk from {scenario.FileName} with seed {seed}: "
+            + $"{before.Faults} fault{(before.Faults == 1 ? "" : "s")} became {after.Faults}.\n";
         return new ShrinkResult(
             head + text, trials.Seed, needsSearch, now, before, after, trials.Runs, !trials.IsOver);
     }

@@ -10,8 +10,20 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     private static readonly MachineFacts Machine = new("simulated", [], []);
 
     /// <summary>Reads the status of each node between two events, as <c>ocf status</c> would there.</summary>
-    public static Standstill Of(World world) =>
-        new(new TimeSpan(world.Simulation.Now), [.. world.Nodes.Select(node => Read(world, node))]);
+    public static Standstill Of(World world)
+    {
+        List<NodeWaits> nodes = [.. world.Nodes.Select(node => Read(world, node))];
+        if (world.Sites?.Cluster is { } other)
+        {
+            other.World.Simulation.MoveTo(world.Simulation.Now);
+            nodes.AddRange(
+                from node in other.World.Nodes
+                let waits = Read(other.World, node)
+                select waits with { Node = $"{waits.Node} at {other.Name}" });
+        }
+
+        return new(new TimeSpan(world.Simulation.Now), nodes);
+    }
 
     public IEnumerable<string> Lines()
     {

@@ -71,7 +71,8 @@ internal static class CampaignText
             writer.WriteLine($"          {kind}seed {run.Seed} at {run.AtSeconds:F3} s: {run.Explanation}");
             foreach (var line in run.Status?.Lines() ?? []) writer.WriteLine($"            {line}");
             writer.WriteLine($"          {run.Repeat}");
-            if (run.TraceFile != "") writer.WriteLine($"          its choices: {run.TraceFile}");
+            if (run.TraceFile != "")
+                writer.WriteLine($"          in the folder of --results are its choices: {run.TraceFile}");
         }
 
         var more = claim.Failed - claim.Failures.Count;

@@ -65,7 +65,9 @@ internal static class TraceFiles
 
     /// <summary>The seed of the run of a scenario, which must be said.</summary>
     public static ulong SeedOf(string path, ulong? seed) => seed ?? throw new CommandFailure(
-        ExitCode.Usage, $"'{path}' is a scenario, and no trace of a run: say which run of it with --seed N");
+        ExitCode.Usage, File.Exists(path)
+            ? $"'{path}' is a scenario, and no trace of a run: say which run of it with --seed N"
+            : $"there is no file '{path}'");
 
     private static T Reading<T>(string path, Func<T> read)
     {

@@ -53,6 +53,8 @@ public sealed class RivalClusterTests
     [InlineData("name: south", "{at: 1s, other-site: {chaos: {}}}", "lacks 'for'")]
     [InlineData("name: south", "{at: 1s, for: 1s, other-site: {crash: s1}}", "takes no 'for'")]
     [InlineData("name: south", "{at: 1s, other-site: {other-site: cut}}", "cannot stand inside")]
+    [InlineData("name: south", "{at: 1s, other-site: {fault-budget: {faults: 1, mix: [crash]}}}", "cannot stand")]
+    [InlineData("name: south", "{at: 1s, other-site: {unplg: dc}}", "'unplug'")]
     public void What_cannot_be_done_there_is_refused(string name, string steps, string why) => Assert.Contains(
         ScenarioReader.Read(TextOf(steps, name), "sites.yaml").Diagnostics, each => each.Message.Contains(why));
 
