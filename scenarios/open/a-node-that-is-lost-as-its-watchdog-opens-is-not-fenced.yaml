@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: a feed fails while the driver has yet to end the first call, and the node then reports that it cannot arm its
+# watchdog (OwnWatchdog.OnReply). It is lost before it can correct that, so the wait proves nothing to the others
+# (ArmedWatchdogs.WhyNoProof). A fix must tell a call that is still under way from one that has failed.
+# Remedy: start Ocf on n3, or make sure that it is off and run `ocf fence confirm n3`.
+ocf: 1
+name: a-node-that-is-lost-as-its-watchdog-opens-is-not-fenced
+summary: The driver of a watchdog is slow to open, and its node is lost meanwhile. The others take the watchdog for unarmed, and recovery waits for an operator.
+tags: [converges, fencing, watchdog]
+seeds: 1..50
+limit: 6m
+outcome: fail
+
+cluster:
+  nodes: [n1, n2, n3]
+  timing: {token: 500ms}
+  fencing:
+    - {id: dog, agent: fence_watchdog, timeout: 24s}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
+
+steps:
+  - {at: 5s, crash: {node: n3, down-for: 1s, boots-in: 2s}}
+  - {at: 5s, fail-device: {device: dog, from: n3, how: driver-slow, takes: 2s}, for: 10s}
+  - {when: "quorate(n3)", from: 6s, after: 1s, power-off: n3}
+  - {at: 20s, id: outage, crash: {node: [n1, n2], down-for: 1s, boots-in: 2s}}
+
+expect:
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
+  eventually:
+    - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: lost, that: "down(n3) and quorate(n1)", from: outage}
