@@ -100,7 +100,11 @@ internal sealed class QuorumHistory(StateCopies copies)
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view) continue;
-            if (_rolledBack.Contains(node) && IsNoticed(view, node)) _rolledBack -= node;
+
+            // A snapshot from before the first quorum is a newcomer's by itself, but keeps the primaries of groups.
+            if (_rolledBack.Contains(node) && IsNoticed(view, node)
+                && (truth.Quorate(node) || view.WentBack.Contains(node) || !view.Newcomers.Contains(node)))
+                _rolledBack -= node;
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;

@@ -28,7 +28,7 @@ internal static class SharedExemptions
     public static Exemption SurvivorGivenUp { get; } = new(
         "survivor-given-up",
         "A recovery, a restore, or one node of a pair that takes over without its peer, gives up nodes that have "
-        + "gone on. Their last views, commits and writes are lost.");
+        + "gone on. Their last views, commits and writes are lost, and so is the outcome of a prepared transaction.");
 
     public static Exemption StaleDecision { get; } = new(
         "stale-decision",

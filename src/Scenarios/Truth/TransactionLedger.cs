@@ -13,6 +13,9 @@ public sealed class TransactionLedger
     private readonly HashSet<string> _committed = [];
     private readonly List<long> _doubts = [];
 
+    // The branches that were prepared when an operator gave up the history that may have had their outcome.
+    private readonly HashSet<string> _orphans = [];
+
     /// <summary>The first thing that was wrong, as a sentence.</summary>
     public string? Offence { get; private set; }
 
@@ -23,6 +26,11 @@ public sealed class TransactionLedger
     public IReadOnlyList<long> Doubts => _doubts;
 
     internal bool IsUsed => _fates.Count + _prepared.Count > 0;
+
+    /// <summary>The first committed transaction that a store rolled back, because its outcome was given up.</summary>
+    internal string? LostOutcome { get; private set; }
+
+    internal void OnHistoryGivenUp() => _orphans.UnionWith(_prepared.Keys);
 
     /// <summary>From now on the branch waits for a decision.</summary>
     public void Prepared(string store, string branch, long now) => _prepared.Add(NameOf(store, branch), now);
@@ -59,7 +67,11 @@ public sealed class TransactionLedger
     private void End(string store, string branch, bool isCommitted, long now)
     {
         if (_prepared.Remove(NameOf(store, branch), out var since)) _doubts.Add(now - since);
-        Note(branch[..branch.IndexOf(TransactionEntries.Separator)], isCommitted, $"{store} has done so");
+        var transaction = branch[..branch.IndexOf(TransactionEntries.Separator)];
+        if (!isCommitted && _orphans.Contains(NameOf(store, branch))
+            && _fates.GetValueOrDefault(transaction) is { IsCommitted: true })
+            LostOutcome ??= $"{transaction} is committed, and {store} has rolled it back after a recovery";
+        else Note(transaction, isCommitted, $"{store} has done so");
     }
 
     private void Note(string transaction, bool isCommitted, string because)

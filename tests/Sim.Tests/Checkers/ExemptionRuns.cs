@@ -44,6 +44,10 @@ internal static class ExemptionRuns
         ["lost-nodes-serve"] = Text(Trio,
             "{at: 5s, power-off: [n2, n3]}, {at: 15s, recover: n1}, {at: 30s, partition: [n1, [n2, n3]]}, "
             + "{at: 31s, power-on: all}, " + Later),
+        ["lying-disk/rollback-before-quorum"] = Text($"{Trio}, quorum: {{wait-for-all: true}}",
+            "{at: 0s, power-off: n1}, {at: 3s, disk: {node: n2, how: snapshot}}, {at: 5s, kill: n3}, "
+            + "{at: 10s, disk: {node: n2, how: rolled-back}}, {at: 60s, heal: all}",
+            workload: "{id: w, kind: quorum-members, clients: 6, keys: 4, think: 300ms, until: 20s}"),
         ["lying-disk/rollback"] = Text(Trio,
             "{at: 3s, power-off: n3}, {at: 10s, disk: {node: n2, how: snapshot}}, {at: 12s, config: {disable: app}}, "
             + "{at: 15s, power-off: n1}, {at: 15s, disk: {node: n2, how: rolled-back}}, {at: 16s, power-on: n3}, "

@@ -14,11 +14,20 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
         "A branch may stay prepared, or an election vacant, while no healthy node has quorum, one of a pair may not "
         + "commit alone, or only absent nodes may have the replicated state.");
 
-    public Aspect Judges => Aspect.Operators;
+    private (bool Survivor, int Revivals) _givenUp;
+
+    public Aspect Judges => Aspect.Operators | Aspect.Fencing | Aspect.Views;
 
     public bool IsExercised => truth.Transactions.IsUsed;
 
-    public string? Look() => truth.Transactions.Offence;
+    public string? Look()
+    {
+        var (ledger, quorums) = (truth.Transactions, truth.Exemptions.Quorums);
+        if (_givenUp != (quorums.IsSurvivorGivenUp, quorums.Revivals)) ledger.OnHistoryGivenUp();
+        _givenUp = (quorums.IsSurvivorGivenUp, quorums.Revivals);
+        return ledger.Offence
+            ?? (ledger.LostOutcome is { } lost && !truth.Exempts(SharedExemptions.SurvivorGivenUp) ? lost : null);
+    }
 
     public string? Missing()
     {
