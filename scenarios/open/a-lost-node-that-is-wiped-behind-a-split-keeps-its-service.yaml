@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: n2 forms its old quorum behind the split, which lost-nodes-serve excuses for all invariants but L1. Its new disk
+# Cause: n2 forms its old quorum behind the split, which lost-nodes-serve excuses for all but L1. Its new disk
 # comes without a reboot, and no-quorum-policy freeze keeps what runs. n1 counts it as off, and cannot hear it.
 # No cluster could notice that. A fix must have the swarm heal its last split before two recoveries, or reboot the node.
 # Remedy: reboot n2.
