@@ -23,7 +23,7 @@ internal sealed record AtOtherCluster(Verb Does, ClusterConfiguration There) : V
     internal static Verb? Read(VerbReading reading, YamlMapping value)
     {
         if (reading.Context.OtherCluster is not { } there)
-            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add that key, or correct it");
+            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
         if (value.Entries is not [var (key, given)])
             return Refuse(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
         if (there.Verbs.Find(key.Value) is not { } kind)
