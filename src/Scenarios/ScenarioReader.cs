@@ -63,7 +63,6 @@ public static class ScenarioReader
         {
             CheckEdit = new ClusterEdits(parts.Configuration, cluster.Mapping).Check,
             OtherCluster = other?.Context,
-            Limit = limit,
         };
         var network = NetworkReader.Read(context, networkNode);
         var workloads = new WorkloadReader(context, testbed).Read(workloadNode);

@@ -37,8 +37,14 @@ public sealed class ComponentEventTests
     [Theory, MemberData(nameof(Folders))]
     public void A_component_raises_what_its_kind_declares(string folder)
     {
-        var declared = Kinds[folder].SelectMany(kind => kind.Raises.Concat(kind.Tells)).Select(type => type.Name);
-        Assert.Equal(declared.Distinct().Order(), Raised(folder).Distinct().Order());
+        var declared = Kinds[folder].SelectMany(kind => kind.Raises.Concat(kind.Tells)).ToList();
+        Assert.Equal(
+            declared.Select(type => type.Name).Distinct().Order(), Raised(folder).SelectMany(Named).Distinct().Order());
+
+        // A component that ends its incarnation for several reasons keeps the reason as their base type.
+        IEnumerable<string> Named(string raised) => raised == "LifeOver" && declared.All(type => type.Name != raised)
+            ? declared.Where(type => type.BaseType?.Name == raised).Select(type => type.Name).DefaultIfEmpty(raised)
+            : [raised];
     }
 
     [Fact]

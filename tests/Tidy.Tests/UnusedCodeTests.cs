@@ -33,7 +33,6 @@ public sealed class UnusedCodeTests
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
         ["Ocf.Scenarios.PromiseJudge.Results()"] = "released, so programs of users may call it",
         ["Ocf.Scenarios.Testbed.ExcusedBy("] = "released, so programs of users may call it",
-        ["Ocf.Sim.Coyote.CoyoteOrder"] = "it is released",
         ["Ocf.Sim.CrashStates"] = "a tool for tests: tries every state in which a crash may leave a disk",
         ["Ocf.Sim.TimeMachine.TraceHash"] = "shows that a replay is the same run",
         ["Ocf.Testing.ClusterTest"] = "tests of users call it",

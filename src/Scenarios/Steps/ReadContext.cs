@@ -21,9 +21,6 @@ internal sealed class ReadContext(
     /// <summary>For the verbs that act on <c>other-cluster</c>; null if the file has none.</summary>
     public ReadContext? OtherCluster { get; init; }
 
-    /// <summary>The time at which a run ends at the latest.</summary>
-    public TimeSpan Limit { get; init; } = TimeSpan.MaxValue;
-
     public void Error(Place place, string code, string message) => values.Diagnostics.Error(place, code, message);
 
     /// <summary>Index of a step that is named by its id, or -1 with a complaint.</summary>

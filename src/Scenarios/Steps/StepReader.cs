@@ -105,12 +105,9 @@ internal sealed class StepReader(ReadContext context)
                 Codes.NoTrigger,
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
         var (from, until) = (ReadEdge(step, "from"), ReadEdge(step, "until"));
-        var (end, key) = until is { } given && given.High < context.Limit
-            ? (given.High, "until")
-            : (context.Limit, "limit");
-        if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= end)
+        if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High)
             context.Error(
-                step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before '{key}'");
+                step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before 'until'");
         return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
     }
 

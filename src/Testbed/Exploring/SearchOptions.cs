@@ -131,12 +131,8 @@ internal sealed record SearchOptions(
         {
             Option[] ofCoyote = [scheduler, iterations];
             var given = Array.Find(ofCoyote, each => result.GetResult(each) is { Implicit: false });
-            var isCoyote = result.GetResult(strategy)?.Tokens is [{ Value: Coyote }];
-            if (given is not null && !isCoyote) result.AddError($"{given.Name} needs --strategy coyote");
-            Option[] ofStretch = [from, span];
-            if (isCoyote && result.GetResult(scheduler)?.Tokens is not [{ Value: DepthFirst }]
-                && Array.Find(ofStretch, each => result.GetResult(each) is { Implicit: false }) is { } ignored)
-                result.AddError($"with --strategy coyote, {ignored.Name} needs --scheduler dfs");
+            if (given is not null && result.GetResult(strategy)?.Tokens is not [{ Value: Coyote }])
+                result.AddError($"{given.Name} needs --strategy coyote");
         });
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,

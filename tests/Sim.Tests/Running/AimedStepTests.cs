@@ -64,12 +64,12 @@ public sealed class AimedStepTests
         $"'{key}' belongs to 'when'",
         Assert.Single(ScenarioReader.Read(Text($"{{at: 1s, {key}: 2s, crash: n1}}"), "aimed").Diagnostics).Message);
 
-    [Theory]
-    [InlineData("from: 40s, until: 10s", "'from' must be before 'until'")]
-    [InlineData("from: 10m", "'from' must be before 'limit'")]
-    public void A_step_that_can_never_run_is_refused(string window, string error) => Assert.Contains(
-        error,
-        Assert.Single(ScenarioReader.Read(Text($"{{when: up(n1), {window}, crash: n1}}"), "a").Diagnostics).Message);
+    [Fact]
+    public void A_step_that_can_never_run_is_refused()
+    {
+        var read = ScenarioReader.Read(Text("{when: up(n1), from: 40s, until: 10s, crash: n1}"), "aimed");
+        Assert.Contains("'from' must be before 'until'", Assert.Single(read.Diagnostics).Message);
+    }
 
     [Fact]
     public void A_window_is_written_as_it_is_read()

@@ -224,6 +224,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _mayHoldForLost = true;
                 break;
             case LeaveBegun:
+                _mandate.OnLeaveBegun();
                 _member.IsLeaving = true;
                 _holds.Leave(effects);
                 _sessions.Lose("this node leaves the cluster", effects);

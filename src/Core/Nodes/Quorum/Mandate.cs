@@ -19,7 +19,7 @@ internal sealed class Mandate(ClusterConfiguration votes)
     private NodeSet _knownOff;
     private bool _isLeaving;
 
-    /// <summary>What that component has to hear. One that commits also passes <see cref="LeaveBegun"/>.</summary>
+    /// <summary>What that component has to hear.</summary>
     public static IReadOnlyList<Type> Events { get; } =
         [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged)];
 
@@ -49,11 +49,11 @@ internal sealed class Mandate(ClusterConfiguration votes)
             case VotesChanged changed:
                 (votes, _majority) = (changed.Configuration, new MajorityRule(changed.Configuration.Nodes));
                 break;
-            case LeaveBegun:
-                _isLeaving = true;
-                break;
         }
     }
+
+    /// <summary>A component that commits reports this too.</summary>
+    public void OnLeaveBegun() => _isLeaving = true;
 
     /// <summary>Fencing reports on a view just after it. Until then only what it cannot have voided counts.</summary>
     private void OnView(View view)

@@ -15,9 +15,6 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
     private readonly Dictionary<ulong, StateApplied> _known = [];
     private ulong _last;
 
-    // How many recoveries and restores had been made when each of the known entries was first applied.
-    private readonly Dictionary<ulong, int> _revivals = [];
-
     public Aspect Judges => Aspect.Raised;
 
     public bool IsExercised => _known.Count > 0;
@@ -44,13 +41,6 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
             && truth.Exempts(SharedExemptions.SurvivorGivenUp);
     }
 
-    /// <summary>Two recoveries that know nothing of each other may go on at the same epoch and position.</summary>
-    private bool IsOfEarlierRecovery(StateApplied known, StateApplied applied) => known.At != applied.At
-        && _revivals[known.At.Position] is > 0 and var then && then < truth.Exemptions.Quorums.Revivals;
-
-    private void Remember(StateApplied applied) =>
-        (_known[applied.At.Position], _revivals[applied.At.Position]) = (applied, truth.Exemptions.Quorums.Revivals);
-
     private string? FindOffence()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -64,11 +54,7 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry {last}";
             if (!_known.TryGetValue(applied.At.Position, out var known))
             {
-                if (_known.Count < MaxPositions) Remember(applied);
-            }
-            else if (IsOfEarlierRecovery(known, applied) && MayGiveUpCommits())
-            {
-                Remember(applied);
+                if (_known.Count < MaxPositions) _known.Add(applied.At.Position, applied);
             }
             else if (known.At != applied.At)
             {
