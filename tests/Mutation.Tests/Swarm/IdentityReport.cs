@@ -5,7 +5,7 @@ public sealed class IdentityReport
 {
     private const int MostRuns = 5000;
 
-    [Fact(Explicit = true)]
+    [Fact(Explicit = true), Trait("run", "on-request")]
     public void Each_rule_of_identity_is_found_within_5000_runs()
     {
         var table = SwarmTable.Identity;
