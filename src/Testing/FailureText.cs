@@ -23,7 +23,7 @@ internal static class FailureText
         return new ClusterTestException($"{scenario.Name}: {string.Join('\n', lines)}", seed);
     }
 
-    private static IEnumerable<string> Open(RunResult run) =>
+    public static IEnumerable<string> Open(RunResult run) =>
         run.Undecided.Select(open => $"'{open.Id}' is not decided with seed {run.Seed}: {open.Why}")
             .Concat(run.DescribeWaits(run.VirtualTime).Select(line => $"  {line}"));
 
@@ -50,9 +50,14 @@ internal static class FailureText
 
     private static IEnumerable<string> CausesIn(ShrinkResult smallest, Testbed? testbed)
     {
-        if (ScenarioReader.Read(smallest.Text, "smallest", testbed).Value is not { } scenario) yield break;
+        if (ScenarioReader.Read(smallest.Text, "smallest", testbed).Value is not { } scenario) return [];
         var run = ScenarioRunner.Run(scenario, smallest.Seed, RunOptions.Default with { Record = true });
-        var failure = smallest.Failure;
+        return CausesOf(smallest.Failure, scenario, run);
+    }
+
+    /// <summary>What led to the failure in a recorded run, and for one of liveness what each node waited for.</summary>
+    public static IEnumerable<string> CausesOf(Failure failure, Scenario scenario, RunResult run)
+    {
         var why = Explanation.Of(scenario, run, failure.Id, failure.Kind, failure.At, failure.Explanation);
         foreach (var line in why.Chain.Skip(1))
         {
