@@ -97,10 +97,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
         var epoch = View?.Id.Epoch ?? 0;
         if (Cluster is null || epoch >= EpochGaps.MaxEpoch) return epoch;
         var first = EpochGaps.FirstEpochOf(Generation);
-        var (from, since) = first > Cluster.Epoch && Generation is { Date: not 0 }
-            ? (first, Generation.Date)
-            : (Cluster.Epoch, Cluster.Date);
-        return Math.Clamp(from + EpochGaps.Within(date - since), epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
+        var byAge = first > Cluster.Epoch && Generation is { Date: not 0 }
+            ? first + EpochGaps.Within(date - Generation.Date)
+            : Cluster.Epoch + EpochGaps.SinceFounding(date - Cluster.Date);
+        return Math.Clamp(byAge, epoch, epoch + (EpochGaps.MaxEpoch - epoch) / 4);
     }
 
     /// <summary>A number for a call or a timer.</summary>

@@ -32,6 +32,13 @@ internal static class EpochGaps
     public static ulong Within(long seconds) =>
         seconds <= 0 ? 0 : (ulong)(Math.Min(seconds, Day) + Math.Max(0, seconds - Day) / 60);
 
+    /// <summary>
+    /// The node that dated the cluster may have had a clock that was ahead, as with a hardware clock in local time.
+    /// Until that date no time would count, and two recoveries would repeat each other's fencing tokens. So the count
+    /// begins a day earlier (two-recoveries-differ-although-the-founders-clock-was-ahead).
+    /// </summary>
+    public static ulong SinceFounding(long seconds) => Within(Math.Min(seconds, 0) + Day) + Within(seconds);
+
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
 
     /// <summary>The generation, if this node is a survivor that has yet to promise a view in it.</summary>
