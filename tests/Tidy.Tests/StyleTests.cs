@@ -104,11 +104,11 @@ public sealed partial class StyleTests
 
     /// <summary>
     /// src/Core has a namespace for each folder below it, every other project one in all. The scheduler has its own,
-    /// because the manager, which it will replace, has types of the same names.
+    /// in which its types were released.
     /// </summary>
     private static string ChapterOf(string path)
     {
-        if (path.StartsWith("src/Core/Resources/Scheduling/")) return "Ocf.Resources.Scheduling";
+        if (Scheduler().IsMatch(path)) return "Ocf.Resources.Scheduling";
         var folders = path.Split('/');
         return "Ocf." + folders[1] switch
         {
@@ -121,6 +121,9 @@ public sealed partial class StyleTests
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]
     private static partial Regex Later();
+
+    [GeneratedRegex("^src/Core/Resources/(Planning/(Model|Rules|Cluster|Placing|Actions)/|Cib/(?!Export/))")]
+    private static partial Regex Scheduler();
 
     [GeneratedRegex("^src/Core/(Groups/(State|Quorum)|Nodes/(Membership|Quorum|Electorates|Witness))/")]
     private static partial Regex Consensus();

@@ -19,7 +19,7 @@ internal static class IdentityFixes
 
     /// <summary>A coordinator that knows itself behind starts what it would with any outdated state.</summary>
     private static readonly SwarmMutant.Patch Behind = new(
-        "Resources/Manager/StateWait.cs", "_isBehind = behind.IsBehind", "_isBehind = behind.IsBehind && !ON");
+        "Resources/Manager/Observing/StateWait.cs", "_isBehind = behind.IsBehind", "_isBehind = behind.IsBehind && !ON");
 
     public static IReadOnlyList<SwarmMutant> All { get; } = [.. Proofs, .. Orders, .. Stores, .. Witnesses];
 
@@ -49,7 +49,7 @@ internal static class IdentityFixes
             "if (_isArmed && ON) _device.Feed(effects); if (_isArmed) AskForLease(effects);",
             "Each start opens the watchdog, so a daemon that keeps restarting outlives its poison pill.")
             { Breaks = RunsTwice, Needs = run => HasPill(run) && run.Steps.Any(step => step.Repeat is not null) },
-        new("a-restart-forgets-who-was-seen", "manager", "Resources/Manager/FencingNeed.cs",
+        new("a-restart-forgets-who-was-seen", "manager", "Resources/Planning/FencingNeed.cs",
             "lost -= unseen - situation.Remembered;",
             "if (unseen.Overlaps(situation.Remembered) && ON) (lost, unseen) = (lost - unseen, NodeSet.Empty); "
             + "lost -= unseen - situation.Remembered;",
@@ -59,7 +59,7 @@ internal static class IdentityFixes
             Needs = run => run.Cluster.Properties is { FencingEnabled: true, StartupFencing: false }
                 && !run.Cluster.Fencing.Any(device => device.IsWatchdog) && Ends(run, "pause"),
         },
-        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Manager/PromotionOrder.cs",
+        new("a-promotion-runs-beside-a-stop", "manager", "Resources/Planning/PromotionOrder.cs",
             "MakesProgress(actions[i].Resource, situation)))",
             "MakesProgress(actions[i].Resource, situation)) && !ON)",
             "A promotion does not wait until the former primary has stopped.")

@@ -8,8 +8,8 @@ namespace Ocf.Tests;
 internal static class RevertedFixes
 {
     private const string Sessions = "Groups/State/ClientSessions.cs";
-    private const string Wait = "Resources/Manager/StateWait.cs";
-    private const string Status = "Resources/Manager/SchedulerStatus.cs";
+    private const string Wait = "Resources/Manager/Observing/StateWait.cs";
+    private const string Status = "Resources/Planning/Input/SchedulerStatus.cs";
     private const string Lease = "Nodes/Leases/ClientLease.cs";
 
     public static IReadOnlyList<SwarmMutant> All { get; } =
@@ -69,7 +69,7 @@ internal static class RevertedFixes
 
     private static SwarmMutant[] Promotions =>
     [
-        new("an-old-score-overrules-the-data-status", "manager", "Resources/Manager/PromotionScores.cs",
+        new("an-old-score-overrules-the-data-status", "manager", "Resources/Manager/Observing/PromotionScores.cs",
             "reported.IsOutdated ?",
             "reported.IsOutdated && !ON ?",
             "A standby that was away keeps its promotion score.") { Breaks = ["S14"], Needs = HasDatabase },
@@ -99,7 +99,7 @@ internal static class RevertedFixes
                 Breaks = ["S3b"],
                 Needs = run => run.Cluster.Quorum.TwoNode && Plays(run, "group-member", "quorum-members"),
             },
-        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Manager/MissingNodes.cs",
+        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Manager/Observing/MissingNodes.cs",
             "_restarting = awaited.Nodes;",
             "_restarting = ON ? NodeSet.Empty : awaited.Nodes;",
             "A node is fenced again for the restart that unfencing needs.") { Breaks = ["L6"], Needs = LeavesPower },

@@ -16,7 +16,7 @@ internal static class ScopeMutants
             "StopsAlone && !IsKeptByZone(group)",
             "StopsAlone && (!IsKeptByZone(group) || (StopsUnscoped && ON))",
             "A zone that is cut off stops its own resources.") { Breaks = ["L2"], Needs = HasScopes },
-        new("a-new-scope-is-trusted-at-once", "quorum scopes", "Resources/Manager/StepRules.cs",
+        new("a-new-scope-is-trusted-at-once", "quorum scopes", "Resources/Planning/StepRules.cs",
             "(situation.Confined &",
             "((group.IsScoped && !situation.Confined.Contains(plan.NotKnownOff) && ON "
             + "? plan.NotKnownOff : situation.Confined) &",
