@@ -19,7 +19,8 @@ internal static class IdentityFixes
 
     /// <summary>A coordinator that knows itself behind starts what it would with any outdated state.</summary>
     private static readonly SwarmMutant.Patch Behind = new(
-        "Resources/Manager/Observing/StateWait.cs", "_isBehind = behind.IsBehind", "_isBehind = behind.IsBehind && !ON");
+        "Resources/Manager/Observing/StateWait.cs",
+        "_isBehind = behind.IsBehind", "_isBehind = behind.IsBehind && !ON");
 
     public static IReadOnlyList<SwarmMutant> All { get; } = [.. Proofs, .. Orders, .. Stores, .. Witnesses];
 

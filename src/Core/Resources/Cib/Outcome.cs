@@ -22,10 +22,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         return placed;
     }
 
-    /// <summary>
-    /// Pacemaker does not list an unmanaged group or clone that was last active on nodes that are offline now.
-    /// </summary>
-    private bool IsUnlisted(Instance resource) => state.Input.IsOfPacemaker && !resource.IsPrimitive
+    private bool IsUnlisted(Instance resource) => state.Has(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
         && Array.Exists(resource.Primitives, IsLeftBehind)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
 

@@ -8,9 +8,11 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 public static class Scheduler
 {
-    public static Schedule Plan(SchedulerInput input)
+    public static Schedule Plan(SchedulerInput input) => Plan(input, _ => input.IsOfPacemaker);
+
+    internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> quirks)
     {
-        var state = new ClusterState(input);
+        var state = new ClusterState(input) { Has = quirks };
         var (nodes, resources) = Expansion.Of(input);
         new NodeReader(state).Read(nodes);
         var tree = new ResourceTree(state);

@@ -61,7 +61,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private bool IsReplaced(Node node, ResourceRecord record)
     {
         Invariant.That(record.Id.Length > 0);
-        if (!state.Input.IsOfPacemaker && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
+        if (!state.Has(Quirk.FailedInstanceKeepsNumber) && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
             && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
             || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id)))
@@ -190,8 +190,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             case FailureResponse.ResetRemote:
                 RemoteNodes.Reset(state, instance);
                 break;
-            // Pacemaker fences a node under maintenance for a failure, and a cluster of Ocf does not.
-            case FailureResponse.Fence when state.Input.IsOfPacemaker || !node.IsUnderMaintenance:
+            case FailureResponse.Fence when state.Has(Quirk.FencesInMaintenance) || !node.IsUnderMaintenance:
                 node.Fence(instance.Id + " failed there");
                 break;
         }

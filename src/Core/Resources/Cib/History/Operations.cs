@@ -26,7 +26,7 @@ internal static class Operations
         Invariant.That(instance.IsPrimitive);
         var operation = Find(instance, task, interval);
         return operation?.OnFail ?? Settings(state, instance, operation, task, interval)["on-fail"]
-            ?? (task == "demote" && state.Input.IsOfPacemaker ? OfPromotedRole(instance) : null);
+            ?? (task == "demote" && state.Has(Quirk.DemotionInheritsOnFail) ? OfPromotedRole(instance) : null);
     }
 
     /// <summary>A demotion without a policy of its own has that of the role which it ends.</summary>

@@ -41,8 +41,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         return isNew;
     }
 
-    /// <summary>In most circles Pacemaker starts a resource against the colocation that comes last.</summary>
-    private bool IsKept(Colocation colocation, Instance dependent) => !state.Input.IsOfPacemaker
+    private bool IsKept(Colocation colocation, Instance dependent) => !state.Has(Quirk.CyclesBreakColocation)
         || (colocation.Score > 0 && (IsBehindUnmanaged(dependent)
             || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));
 
@@ -59,7 +58,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         if (primary.Target is not { } node) return false;
         var steps = table.Of(primary);
         var starts = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null }
-            || (state.Input.IsOfPacemaker && primary is { IsFrozen: true, Parent: null });
+            || (state.Has(Quirk.FrozenIsNoCompany) && primary is { IsFrozen: true, Parent: null });
         var promotes = primary.NextRole != Role.Promoted || steps.Promote is not { IsPossible: false };
         return !(starts && promotes) && Limit(primary, node, starts, promotes);
     }

@@ -16,8 +16,7 @@ internal sealed class FencingSteps
         {
             if (!node.IsUnclean || state.Options.Maintenance) continue;
             if (!state.Options.FencingEnabled && node.Kind != NodeKind.Guest) continue;
-            // Pacemaker waits with fencing until it has something to manage.
-            if (state.Input.IsOfPacemaker && !state.Resources.Exists(Placement.IsManaged)) continue;
+            if (state.Has(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(state.Options.FencingAction, null, node, true, node.FenceReason ?? "unclean");
             fence.IsPseudo = node.Kind == NodeKind.Guest;
             if (!state.CanFence(node)) graph.Forbid(fence, "no quorum");

@@ -96,9 +96,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     private Link LinkOf(OrderConstraint constraint, Instance first, Instance then) => constraint switch
     {
         { Kind: OrderKind.Mandatory, Symmetrical: true } => Mandatory,
-        _ when state.Input.IsOfPacemaker && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } =>
-            Link.NeedsFirst,
-        { Kind: OrderKind.Mandatory } when state.Input.IsOfPacemaker => Link.NeedsFirstToAct,
+        _ when state.Has(Quirk.CloneMinIsStrict)
+            && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
+        { Kind: OrderKind.Mandatory } when state.Has(Quirk.OneWayOrdersAreWeak) => Link.NeedsFirstToAct,
         { Kind: OrderKind.Optional } when then.Meta["restart-type"] == "restart" => Link.RequiresThen,
         { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
         _ => Link.Order,
@@ -135,7 +135,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         }
 
         // One running instance is enough for what follows, or as many as clone-min demands.
-        var least = state.Input.IsOfPacemaker ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
+        var least = state.Has(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
         var gate = graph.Add("running", first, null, false, least: Math.Max(1, least));
         // A group runs once its last member does.
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
@@ -177,8 +177,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
                 first.Children,
                 each => node is not null && StepsOf(each.Primitives[0]).Node == node);
             if (leader is not null) Pair(leader, firstTask, follower, thenTask, link);
-            // Without symmetry Pacemaker starts an instance that has none to follow.
-            else if (state.Input.IsOfPacemaker ? (link & Link.NeedsFirst) != 0 : link != Link.Order)
+            else if (state.Has(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order)
                 foreach (var each in follower.Primitives)
                     foreach (var action in StepsOf(each).Of(thenTask))
                         graph.Forbid(action, $"no instance of {first.Id} on its node");

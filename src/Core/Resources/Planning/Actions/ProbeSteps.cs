@@ -78,7 +78,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
         // Any instance of a clone may be active there. Unique instances even stop for that, and Pacemaker's groups.
         var isSpared = settings.IsUnique ? instance.IsActive
-            : !(state.Input.IsOfPacemaker && instance.Parent != clone)
+            : !(state.Has(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone)
                 && Array.Exists(clone.Primitives, peer => peer.IsActive);
         if (isSpared) return;
         foreach (var peer in clone.Primitives)

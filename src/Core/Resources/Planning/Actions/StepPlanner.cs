@@ -31,7 +31,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
         if (instance is not { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] }
-            || ((instance.IsOrphan || instance.IsFrozen) && state.Input.IsOfPacemaker))
+            || ((instance.IsOrphan || instance.IsFrozen) && state.Has(Quirk.FrozenIsNoCompany)))
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && Refusal(instance, true) is { } refusal) graph.Forbid(steps.Start, refusal);
         // A group stops from its end, and not past a member that must stay.
@@ -55,12 +55,12 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var stays = target is not null && instance.RunningOn.Contains(target);
         // What runs on a node that is switched off ends there by itself. Pacemaker counts it as a second copy.
         var ignoresLost = state.Options.FencingEnabled
-            && !(state.Input.IsOfPacemaker && instance is { NeedsFencing: true, RemoteNode: null });
+            && !(state.Has(Quirk.DoubtfulCopyRestarts) && instance is { NeedsFencing: true, RemoteNode: null });
         foreach (var node in instance.RunningOn)
             stays &= node == target || (node.IsUnclean && ignoresLost);
         var change = stays && target is not null ? _changes.Of(instance, target) : Change.None;
         var isBroken = (instance.IsFailed && !instance.RecoversByDemotion) || instance.MustRestart
-            || change == Change.Restart || (instance.IsOnlyInferred && state.Input.IsOfPacemaker)
+            || change == Change.Restart || (instance.IsOnlyInferred && state.Has(Quirk.DoubtfulCopyRestarts))
             || (instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true });
         steps.Reloads = change == Change.Reload;
         Invariant.That(stays || change == Change.None);
@@ -95,8 +95,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
         steps.Stops = [.. steps.Stops, stop];
-        // Pacemaker also demotes a copy that is not promoted, which no node of Ocf would do.
-        if (state.Input.IsOfPacemaker ? instance.Role != Role.Promoted : !instance.PromotedOn.Contains(node)) return;
+        if (state.Has(Quirk.DemotesEveryCopy) ? instance.Role != Role.Promoted : !instance.PromotedOn.Contains(node))
+            return;
         var demote = graph.Add("demote", instance, node, isRequired, reason);
         if (isJoining) graph.Forbid(demote, "the node is still joining");
         fencing.ReplaceStop(demote, node);
@@ -137,8 +137,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isThere = stays && instance.Role == Role.Promoted;
         var promote = graph.Add("promote", instance, instance.Target, isWanted && (leaves || !isThere));
         steps.Promote = promote;
-        // In a frozen partition Pacemaker also lets the role move with its instance.
-        var mayKeepRole = isThere || (state.Input.IsOfPacemaker && instance.Role == Role.Promoted);
+        var mayKeepRole = isThere || (state.Has(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!isWanted) graph.Forbid(promote, "not to be promoted");
         else if (!state.HasQuorum && instance.Meta["requires"] != "nothing"
             && !(mayKeepRole && state.Options.QuorumPolicy == QuorumPolicy.Freeze)
@@ -150,8 +149,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         {
             if (!isWanted || instance.IsFailed) graph.Require(demote, isWanted ? "failed" : "no longer promoted");
             if (!isWanted) continue;
-            // For an order Pacemaker repeats a promotion without a demotion.
-            var again = state.Input.IsOfPacemaker ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
+            var again = state.Has(Quirk.PromotesAgain) ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
             ClusterAction.Connect(demote, promote, isThere ? again | Link.NeedsFirst : Link.NeedsFirst);
             if (isThere) promote.Undo = demote;
         }

@@ -36,6 +36,9 @@ internal sealed class ClusterState
 
     public bool HasQuorum => Input.HasQuorum;
 
+    /// <summary>Says which are in force.</summary>
+    public required Predicate<Quirk> Has { get; init; }
+
     /// <summary>A device that was taken out of the configuration counts as long as a node remembers it.</summary>
     private bool HasFenceDevice => _hasFenceDevice ??= Input.Resources.Any(IsFenceDevice)
         || Input.Status.Any(node => node.Resources.Any(record => record.Class == "stonith"));

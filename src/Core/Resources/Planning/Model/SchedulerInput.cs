@@ -39,13 +39,7 @@ public sealed record SchedulerInput
 
     public IReadOnlyList<NodeRecord> Status { get; init; } = [];
 
-    /// <summary>
-    /// Whether clones are treated as Pacemaker treats them where Ocf's own clusters are spared a needless step.
-    /// Pacemaker restarts an instance so that another one can have its node, and stops a surplus instance where another
-    /// one is to start. What is ordered after a clone waits for <c>clone-min</c> instances even if the order is
-    /// optional, and even if the clone has fewer. The same goes for the other choices of <c>crm_simulate</c> that
-    /// <c>ObservedSeedTests</c> lists.
-    /// </summary>
+    /// <summary>Plan as Pacemaker does, also where a cluster of Ocf is spared a needless step.</summary>
     public bool IsOfPacemaker { get; init; }
 
     /// <summary>

@@ -31,20 +31,22 @@ internal sealed class ClonePlacement(
 
         clone.IsEverywhere = _settings.Max >= state.Nodes.Count(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
-        if (_settings.IsPromotable && !state.Input.IsOfPacemaker) _forPromotion = colocations.ForPromotion(clone);
+        if (_settings.IsPromotable && !state.Has(Quirk.FollowersMovePrimary))
+            _forPromotion = colocations.ForPromotion(clone);
         colocations.HearDependents(clone, clone.Scores);
-        if (state.Input.IsOfPacemaker)
+        if (state.Has(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
                 _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
         if (_settings.IsPromotable) AddPromotionScores();
         var instances = clone.Children.Order(new InstanceOrder(state, clone)).ToList();
         var limit = _settings.NodeMax;
         clone.PlacingOrder = instances;
-        var areAlike = !_settings.IsUnique && !state.Input.IsOfPacemaker;
+        var displaces = state.Has(Quirk.InstancesDisplace);
+        var areAlike = !_settings.IsUnique && !displaces;
         do Keep(instances, limit);
-        while (!state.Input.IsOfPacemaker && (areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances)));
+        while (!displaces && (areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances)));
         foreach (var instance in instances) Place(instance, limit);
-        if (state.Input.IsOfPacemaker) KeepLimit(instances, limit);
+        if (state.Has(Quirk.MovingGroupOverlooked)) KeepLimit(instances, limit);
         if (areAlike) KeepInPlace(instances);
         if (_settings.IsPromotable) Promote();
     }
@@ -141,7 +143,7 @@ internal sealed class ClonePlacement(
 
     /// <summary>See <see cref="KeepLimit"/>.</summary>
     private bool MayBeOverlooked(Instance instance) =>
-        state.Input.IsOfPacemaker && !instance.IsPrimitive && !_settings.IsUnique;
+        state.Has(Quirk.MovingGroupOverlooked) && !instance.IsPrimitive && !_settings.IsUnique;
 
     /// <summary>The node on which an instance runs well, and may stay.</summary>
     private Node? HomeOf(Instance instance, int limit)
@@ -201,8 +203,7 @@ internal sealed class ClonePlacement(
                     each.Scores[node.Index] = Score.MinusInfinity;
         foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
-        // An unmanaged instance beyond the size of the clone counts in no node's load.
-        if (_placed >= _settings.Max && state.Input.IsOfPacemaker)
+        if (_placed >= _settings.Max && state.Has(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
                 each.Place(null);
         if ((instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held)) is not { } target) return;
@@ -220,8 +221,7 @@ internal sealed class ClonePlacement(
                 // A score for the promoted role keeps no instance from running.
                 if (AttributeScore(instance, node) is not { } score) continue;
                 if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
-                // In Pacemaker it does not place the members of a group.
-                if (state.Input.IsOfPacemaker && instance.Parent != clone) continue;
+                if (state.Has(Quirk.GroupsIgnorePromotionScore) && instance.Parent != clone) continue;
                 var sum = Score.Add(instance.Scores[node.Index], score);
                 if (sum >= 0 || instance.Scores[node.Index] < 0) instance.Scores[node.Index] = sum;
             }
@@ -257,7 +257,7 @@ internal sealed class ClonePlacement(
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
             .ThenBy(instance => instance.Primitives[0].Target is { Record.IsDegraded: true })
-            .ThenBy(instance => state.Input.IsOfPacemaker
+            .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance)
                 && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {
             var first = instance.Primitives[0];
@@ -277,7 +277,7 @@ internal sealed class ClonePlacement(
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
     private Role RoleToKeep(Instance instance) =>
-        state.Input.IsOfPacemaker || (instance.Target is { } node && instance.RunningOn.Contains(node))
+        state.Has(Quirk.RoleMovesWithInstance) || (instance.Target is { } node && instance.RunningOn.Contains(node))
             ? instance.Role : Role.Stopped;
 
     private static bool MayPromote(Instance instance) =>
@@ -298,9 +298,10 @@ internal sealed class ClonePlacement(
         if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))
             return Score.Infinity;
         if (score < 0) return score;
-        if (state.Input.IsOfPacemaker && colocations.BindsPromotion(first, node)) score = Score.Infinity;
+        var colocationsRank = state.Has(Quirk.ColocationRanksPromotion);
+        if (colocationsRank && colocations.BindsPromotion(first, node)) score = Score.Infinity;
         // No preference of the clone for the node outweighs a wish to be promoted elsewhere.
-        return state.Input.IsOfPacemaker && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
+        return colocationsRank && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
             : colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));
     }
 }

@@ -45,9 +45,9 @@ internal sealed class ColocationScores(ClusterState state)
             whole = group;
         }
 
-        // In Pacemaker every instance hears what is to keep away from its clone.
         if (whole.Parent is { Clone: not null } clone)
-            all = all.Concat(clone.Dependents.Where(colocation => (state.Input.IsOfPacemaker && colocation.Score < 0)
+            all = all.Concat(clone.Dependents.Where(colocation =>
+                (state.Has(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
                 || (!clone.IsEverywhere && colocation.PrimaryRole != Role.Promoted)));
         return all.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
@@ -66,10 +66,9 @@ internal sealed class ColocationScores(ClusterState state)
         // A wish for the company of one resource says nothing to a clone that has an instance for every node.
         if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
-        if (state.Input.IsOfPacemaker && isWish && Math.Abs(colocation.Score) < Score.Infinity
+        if (state.Has(Quirk.EachInstanceCounts) && isWish && Math.Abs(colocation.Score) < Score.Infinity
             && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
         {
-            // Pacemaker counts each instance, and a stopped one against all nodes.
             foreach (var each in colocation.Primary.PlacingOrder.Select(First))
                 if (each.Target is not null || colocation.Score > 0)
                     Follow(colocation, each.Target, scores, isWish);
@@ -91,14 +90,13 @@ internal sealed class ColocationScores(ClusterState state)
         }
         else if (colocation.Score >= Score.Infinity)
         {
-            // With a clone as a whole Pacemaker ignores the attribute.
             var isOfClone = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
-            var attribute = state.Input.IsOfPacemaker && isOfClone ? "#uname" : colocation.Attribute;
+            var attribute = state.Has(Quirk.CloneIgnoresAttribute) && isOfClone ? "#uname" : colocation.Attribute;
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => AreAlike(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
             if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: var role }
-                && (role == Role.Promoted || (role == Role.Unpromoted && state.Input.IsOfPacemaker)))
+                && (role == Role.Promoted || (role == Role.Unpromoted && state.Has(Quirk.RoleColocationsPlace))))
                 PreferBestInstance(colocation.Primary, scores);
         }
         else
@@ -130,7 +128,7 @@ internal sealed class ColocationScores(ClusterState state)
 
     /// <summary>A wish does not count if it takes the last node. Pacemaker drops each that leaves no node.</summary>
     private bool IsVoid(int[] before, int[] after) =>
-        !IsPossible(after) && (state.Input.IsOfPacemaker || IsPossible(before));
+        !IsPossible(after) && (state.Has(Quirk.HopelessWishesDropped) || IsPossible(before));
 
     /// <summary>Those that will follow this resource have a say in where it goes.</summary>
     public void HearDependents(Instance instance, int[] scores)
@@ -156,9 +154,8 @@ internal sealed class ColocationScores(ClusterState state)
         return scores;
     }
 
-    /// <summary>In Pacemaker <c>influence=false</c> only keeps a resource that runs from being moved.</summary>
     private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
-        || (state.Input.IsOfPacemaker && !Array.Exists(primary.Primitives, each => each.IsActive));
+        || (state.Has(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
 
     public int PromotionScore(Instance instance, Node node, int score)
     {
@@ -182,7 +179,7 @@ internal sealed class ColocationScores(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         return (instance.EnclosingClone ?? instance).Primaries.Any(
             colocation => colocation is { DependentRole: Role.Promoted, Score: >= Score.Infinity }
-                && !(state.Input.IsOfPacemaker && colocation is
+                && !(state.Has(Quirk.ColocationRanksPromotion) && colocation is
                     { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false })
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
@@ -276,7 +273,7 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var instance in candidates)
             if (instance.Target is { } node && Fits(instance, role)
                 && !(speaker.Clone is not null
-                    && (instance.IsBlocked || (instance.IsFrozen && state.Input.IsOfPacemaker))))
+                    && (instance.IsBlocked || (instance.IsFrozen && state.Has(Quirk.FrozenIsNoCompany)))))
                 yield return node;
     }
 

@@ -8,6 +8,8 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class InstanceOrder(ClusterState state, Instance clone) : IComparer<Instance>
 {
+    private readonly bool _unwantedLast = state.Has(Quirk.UnwantedInstancesLast);
+
     public int Compare(Instance? one, Instance? other)
     {
         Invariant.That(one?.Parent == clone && other?.Parent == clone);
@@ -24,7 +26,7 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
             if (order == 0) order = Best(second).CompareTo(Best(first));
             if (order == 0) order = second.IsActive.CompareTo(first.IsActive);
             if (order == 0) order = IsOnline(second).CompareTo(IsOnline(first));
-            if (order == 0 && state.Input.IsOfPacemaker) order = IsLeaving(first).CompareTo(IsLeaving(second));
+            if (order == 0 && _unwantedLast) order = IsLeaving(first).CompareTo(IsLeaving(second));
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }
 
@@ -40,13 +42,13 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
 
     /// <summary>What cannot be moved takes its node first. For Pacemaker a failed stop does not count.</summary>
     private bool MayWait(Instance instance) => Placement.IsManaged(instance)
-        || (state.Input.IsOfPacemaker && instance.IsBlocked && instance.Parent == clone && Rank(instance) == 2);
+        || (_unwantedLast && instance.IsBlocked && instance.Parent == clone && Rank(instance) == 2);
 
     /// <summary>Zero if the instance may stay, two if it is unwanted where it runs, one if it has no home.</summary>
     private int Rank(Instance instance) => instance.RunningOn switch
     {
         [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? 0 : 2,
-        [{ IsOnline: true } node, ..] when state.Input.IsOfPacemaker && instance.Scores[node.Index] < 0 => 2,
+        [{ IsOnline: true } node, ..] when _unwantedLast && instance.Scores[node.Index] < 0 => 2,
         _ => 1,
     };
 

@@ -18,7 +18,8 @@ internal sealed class NodeChoice(ClusterState state)
         if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
             && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
         if (reservations is not null) RemoveReserved(instance, reservations);
-        if (state.Options.CountsCapacity) nodes = Utilization.Choose(instance, nodes, state.Input.IsOfPacemaker);
+        if (state.Options.CountsCapacity)
+            nodes = Utilization.Choose(instance, nodes, state.Has(Quirk.CompanionsAreTransitive));
         Node? best = null;
         foreach (var node in nodes)
             if (best is null || Compare(instance, node, best) < 0)

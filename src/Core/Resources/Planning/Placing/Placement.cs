@@ -10,7 +10,7 @@ internal sealed class Placement(ClusterState state)
 
     /// <summary>Null where capacity does not count. Pacemaker has none either.</summary>
     public Reservations? Reservations { get; } =
-        state.Options.CountsCapacity && !state.Input.IsOfPacemaker ? new Reservations(state) : null;
+        state.Options.CountsCapacity && !state.Has(Quirk.NoReservations) ? new Reservations(state) : null;
 
     public void PlaceAll()
     {
@@ -59,12 +59,12 @@ internal sealed class Placement(ClusterState state)
     public Node? PlacePrimitive(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
+        var rolesPlace = state.Has(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {
-            // For Pacemaker a mere wish not to be promoted somewhere also places the instance.
             if (colocation.DependentRole == Role.Promoted
-                && !(state.Input.IsOfPacemaker && colocation.Score is < 0 and > Score.MinusInfinity)) continue;
-            if (state.Input.IsOfPacemaker && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
+                && !(rolesPlace && colocation.Score is < 0 and > Score.MinusInfinity)) continue;
+            if (rolesPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
             Reservations?.Update(instance);

@@ -16,20 +16,20 @@ internal static class ResourceOrder
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
         Invariant.That(nodes.Count == state.Nodes.Count);
         var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
-        var isOfPacemaker = state.Input.IsOfPacemaker;
-        return [.. state.Resources.OrderByDescending(each => RankOf(each, nodes, isOfPacemaker), byFirstDifference)];
+        var countsRivals = state.Has(Quirk.RivalsRank);
+        return [.. state.Resources.OrderByDescending(each => RankOf(each, nodes, countsRivals), byFirstDifference)];
     }
 
-    private static int[] RankOf(Instance resource, List<Node> nodes, bool isOfPacemaker) =>
+    private static int[] RankOf(Instance resource, List<Node> nodes, bool countsRivals) =>
     [
-        resource.Priority, ScoreAtHome(resource, isOfPacemaker),
-        .. nodes.Select(node => ScoreOn(resource, node, isOfPacemaker)),
+        resource.Priority, ScoreAtHome(resource, countsRivals),
+        .. nodes.Select(node => ScoreOn(resource, node, countsRivals)),
     ];
 
     /// <summary>A group or clone is at home on the first node that runs a part of it.</summary>
-    private static int ScoreAtHome(Instance instance, bool isOfPacemaker) =>
+    private static int ScoreAtHome(Instance instance, bool countsRivals) =>
         instance.Primitives.SelectMany(each => each.RunningOn.Take(1)).MinBy(node => node.Index) is { } home
-            ? ScoreOn(instance, home, isOfPacemaker)
+            ? ScoreOn(instance, home, countsRivals)
             : Score.MinusInfinity;
 
     /// <summary>
@@ -37,10 +37,10 @@ internal static class ResourceOrder
     /// company, and for a group, a node that can run nothing has the lowest score. Pacemaker also counts those
     /// that it avoids.
     /// </summary>
-    private static int ScoreOn(Instance instance, Node node, bool isOfPacemaker)
+    private static int ScoreOn(Instance instance, Node node, bool countsRivals)
     {
         Invariant.That(instance.Parent is null);
-        var company = instance.Primaries.Where(each => each.Score > 0 || isOfPacemaker)
+        var company = instance.Primaries.Where(each => each.Score > 0 || countsRivals)
             .Select(each => (each.Primary, each.Score))
             .Concat(instance.Dependents.Where(each => each.Dependent.Clone is null)
                 .Select(each => (each.Dependent, each.Score)));

@@ -11,11 +11,11 @@ internal static class Utilization
     /// <summary>
     /// The nodes on which everything fits that must stay together. If there is none, the most capable ones.
     /// </summary>
-    public static List<Node> Choose(Instance instance, List<Node> nodes, bool isOfPacemaker)
+    public static List<Node> Choose(Instance instance, List<Node> nodes, bool isTransitive)
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.Needs, node));
-        var together = Companions(instance, isOfPacemaker);
+        var together = Companions(instance, isTransitive);
         if (together.Count == 1 || fitting.Count == 0) return fitting;
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var (name, amount) in together.SelectMany(each => each.Needs))
@@ -25,7 +25,7 @@ internal static class Utilization
         if (enough.Count > 0) return enough;
         var best = fitting.MinBy(node => node, Comparer<Node>.Create(Compare));
         var capable = fitting.FindAll(node => best is not null && Compare(node, best) == 0);
-        if (!isOfPacemaker || capable.MinBy(Slot) is not { } first) return capable;
+        if (!isTransitive || capable.MinBy(Slot) is not { } first) return capable;
         // Pacemaker only prefers that node, so a better score wins.
         return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index])
             ? fitting
@@ -51,13 +51,13 @@ internal static class Utilization
     /// <summary>
     /// Itself, the rest of its group, and what is directly bound to either. Pacemaker goes on from there, up to clones.
     /// </summary>
-    private static List<Instance> Companions(Instance instance, bool isOfPacemaker)
+    private static List<Instance> Companions(Instance instance, bool isTransitive)
     {
         var own = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
         var all = own.Primitives.ToList();
         all.AddRange(BoundTo(instance).SelectMany(
             other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
-        for (var index = 0; isOfPacemaker && index < all.Count; index++)
+        for (var index = 0; isTransitive && index < all.Count; index++)
             if (all[index].EnclosingClone is null)
                 all.AddRange(BoundTo(all[index]).Where(other => other.Clone is null)
                     .SelectMany(other => other.Primitives).Except(all).ToArray());

@@ -1,0 +1,101 @@
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Each way in which Pacemaker 2.1 plans differently from a cluster of Ocf. Most cost a needless step, so clusters run
+/// with none. A CIB is planned with all, to show what Pacemaker would do. The manual's list is made from the summaries.
+/// </summary>
+internal enum Quirk
+{
+    /// <summary>An instance that cannot stay may take the node of a healthy one, which restarts elsewhere.</summary>
+    InstancesDisplace,
+
+    /// <summary>In a clone with too many instances, a healthy one may stop instead of a failed one.</summary>
+    FailedInstanceKeepsNumber,
+
+    /// <summary>A cloned group that moves does not fill its new node, so another instance may stay stopped.</summary>
+    MovingGroupOverlooked,
+
+    /// <summary>An unmanaged instance beyond <c>clone-max</c> adds nothing to the load of its node.</summary>
+    SurplusHasNoLoad,
+
+    /// <summary>Instances on a banned or leaving node are placed last, even after a failed stop.</summary>
+    UnwantedInstancesLast,
+
+    /// <summary>The preferences of its followers can outweigh a negative score of a clone.</summary>
+    FollowersLiftBan,
+
+    /// <summary>A resource that can run beside any instance still influences which one is promoted.</summary>
+    FollowersMovePrimary,
+
+    /// <summary>Promotion scores do not attract the instances of a cloned group to a node.</summary>
+    GroupsIgnorePromotionScore,
+
+    /// <summary>At equal scores, and in a frozen partition, an instance that moves takes its role along.</summary>
+    RoleMovesWithInstance,
+
+    /// <summary>A colocation of the promoted role outweighs the clone's own preference for a node.</summary>
+    ColocationRanksPromotion,
+
+    /// <summary>A wish against a promotion moves the instance; a colocation of the unpromoted role does not.</summary>
+    RoleColocationsPlace,
+
+    /// <summary>Each instance of a clone counts the preferences of the resources that avoid the clone.</summary>
+    InstancesYieldToRivals,
+
+    /// <summary>An optional colocation with a clone counts each stopped instance against all nodes.</summary>
+    EachInstanceCounts,
+
+    /// <summary>A mandatory colocation with a whole clone ignores <c>node-attribute</c>.</summary>
+    CloneIgnoresAttribute,
+
+    /// <summary>An optional colocation that leaves no node is dropped, even if none was left before it.</summary>
+    HopelessWishesDropped,
+
+    /// <summary><c>influence=false</c> has no effect while the primary resource is stopped.</summary>
+    StoppedIsInfluenced,
+
+    /// <summary>In most cycles of mandatory colocations, a resource starts against the last one.</summary>
+    CyclesBreakColocation,
+
+    /// <summary>A resource may take the capacity of a running one of equal priority, which then has to move.</summary>
+    NoReservations,
+
+    /// <summary>Capacity is sought for a whole chain of colocations. If no node has it, scores decide.</summary>
+    CompanionsAreTransitive,
+
+    /// <summary>With a <c>placement-strategy</c>, negative colocations count for the order of placement.</summary>
+    RivalsRank,
+
+    /// <summary>A frozen instance satisfies no colocation and no order after a promotion; a primitive does.</summary>
+    FrozenIsNoCompany,
+
+    /// <summary><c>clone-min</c> holds for optional orders too, and even if it exceeds <c>clone-max</c>.</summary>
+    CloneMinIsStrict,
+
+    /// <summary>An order with <c>symmetrical=false</c> restarts nothing, and needs no instance on its node.</summary>
+    OneWayOrdersAreWeak,
+
+    /// <summary>An order repeats a promotion without a demotion before it.</summary>
+    PromotesAgain,
+
+    /// <summary>If one copy of an instance is promoted, its other copies are demoted too.</summary>
+    DemotesEveryCopy,
+
+    /// <summary>A resource restarts if it also ran on a node to be fenced, or if its arrival is not recorded.</summary>
+    DoubtfulCopyRestarts,
+
+    /// <summary>A cloned group stops while a joining node cannot be probed for it.</summary>
+    JoiningNodeStopsGroups,
+
+    /// <summary>A demotion without <c>on-fail</c> has that of the monitor of the promoted role.</summary>
+    DemotionInheritsOnFail,
+
+    /// <summary>A node under maintenance is fenced for the failure of a resource.</summary>
+    FencesInMaintenance,
+
+    /// <summary>No node is fenced while no resource is managed.</summary>
+    FencingNeedsResources,
+
+    /// <summary>An unmanaged group or clone that is active only on offline nodes is not listed.</summary>
+    LeftBehindIsUnlisted,
+}
