@@ -29,6 +29,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Real.ControlRequest.MaxSeconds"] = "it is released",
         ["Ocf.Real.NodeStatus.ShortfallOf("] = "it is released",
         ["Ocf.Real.FenceBench.OrderFor(Ocf.Configuration"] = "it is released",
+        ["Ocf.Resources.Refusals"] = "it is released",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
         ["Ocf.Scenarios.PromiseJudge.Results()"] = "released, so programs of users may call it",

@@ -9,7 +9,7 @@ internal static class RevertedFixes
 {
     private const string Sessions = "Groups/State/ClientSessions.cs";
     private const string Wait = "Resources/Manager/Observing/StateWait.cs";
-    private const string Status = "Resources/Planning/Input/SchedulerStatus.cs";
+    private const string Wishes = "Resources/Planning/Input/Wishes.cs";
     private const string Lease = "Nodes/Leases/ClientLease.cs";
 
     public static IReadOnlyList<SwarmMutant> All { get; } =
@@ -73,7 +73,7 @@ internal static class RevertedFixes
             "reported.IsOutdated ?",
             "reported.IsOutdated && !ON ?",
             "A standby that was away keeps its promotion score.") { Breaks = ["S14"], Needs = HasDatabase },
-        new("a-stopped-follower-moves-the-primary", "manager", Status,
+        new("a-stopped-follower-moves-the-primary", "manager", Wishes,
             "nodes |= situation.HomesOf(primary);",
             "if (!situation.HomesOf(primary).IsEmpty && !ON) nodes |= situation.HomesOf(primary);",
             "The node that was planned for a stopped address attracts the promoted role.")

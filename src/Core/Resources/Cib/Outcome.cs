@@ -47,24 +47,13 @@ internal sealed class Outcome(ClusterState state, Transition transition)
 
     private PlacedResource After(Instance instance)
     {
-        var steps = transition.StepsOf(instance);
-        string[] nodes = [];
-        foreach (var node in instance.RunningOn)
-            if (!transition.Fencing.WillFence(node) && steps.StopOn(node) is not { IsPlanned: true })
-                nodes = [.. nodes, node.Name];
-        var role = instance.Role;
-        if (steps.Demotes.Any(demote => demote.IsPlanned)) role = Role.Unpromoted;
-        if (steps.Start is { IsPlanned: true, Node: { } entered })
-        {
-            role = instance.EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
-            if (!nodes.Contains(entered.Name)) nodes = [.. nodes, entered.Name];
-        }
-
-        // What is started runs nowhere else: the promise on which all data depends.
-        Invariant.That(steps.Start is not { IsPlanned: true } || nodes.Length == 1);
-        if (steps.Promote is { IsPlanned: true }) role = Role.Promoted;
-        if (nodes.Length == 0) role = Role.Stopped;
-        Invariant.That(nodes.Length == 0 || role > Role.Stopped);
+        var steps = transition.Steps.Of(instance);
+        var nodes = Array.ConvertAll(transition.NodesAfter(instance), node => node.Name);
+        var role = nodes.Length == 0 ? Role.Stopped
+            : steps.Promote is { IsPlanned: true } ? Role.Promoted
+            : steps.Start is { IsPlanned: true } ? instance.ActiveRole
+            : steps.Demotes.Any(demote => demote.IsPlanned) ? Role.Unpromoted
+            : instance.Role;
         return new PlacedResource(instance.Id, instance.Definition.Id, instance.EnclosingClone?.Id, role, nodes);
     }
 }

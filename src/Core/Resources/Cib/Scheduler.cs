@@ -1,10 +1,8 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Decides where every resource belongs and what must be done for that (paper 4.4). It is a function: the same input
-/// gives the same plan, on every node and in every simulation.
+/// Plans for a CIB (paper 4.4). It reads the state from the history of operations, has the planner place and order the
+/// resources, and adds the steps that the nodes and the manager of Ocf take by themselves. It is a pure function.
 /// </summary>
 public static class Scheduler
 {
@@ -12,7 +10,7 @@ public static class Scheduler
 
     internal static Schedule Plan(SchedulerInput input, Predicate<Quirk> quirks)
     {
-        var state = new ClusterState(input) { Has = quirks };
+        var state = new ClusterState(input, plansFencing: true) { Has = quirks, PromotionScoreOf = PromotionScoreOf };
         var (nodes, resources) = Expansion.Of(input);
         new NodeReader(state).Read(nodes);
         var tree = new ResourceTree(state);
@@ -20,11 +18,65 @@ public static class Scheduler
         RemoteNodes.Connect(state);
         new HistoryReader(state, tree).Read();
         new Preferences(state).Apply();
-        new ColocationReader(state).Read();
+        new FailureLimits(state).Apply();
+        new TicketRules(state).Apply();
+        if (state.Options.ShutdownLock) ShutdownLocks.Apply(state);
         new Placement(state).PlaceAll();
+        var changes = new ParameterChanges(state);
+        foreach (var each in state.Primitives)
+            if (each.Target is { } node && each.RunningOn.Contains(node))
+                each.Change = changes.Of(each, node);
+        var transition = TransitionOf(state);
+        var actions = Array.ConvertAll(ExecutionOrder.Of(transition.Graph), action => new PlannedAction(
+            action.Task, action.RecordId ?? action.Instance?.ActionId(action.Node), action.Node?.Name,
+            action.IntervalMs, action.IsPseudo, action.Reason, action.PlacesBefore()));
+        return new Schedule(new Outcome(state, transition).Resources(), actions, new ScoreTable(state));
+    }
+
+    private static int? PromotionScoreOf(Instance instance, Node node)
+    {
+        // An agent in a container may speak for the node that hosts it.
+        if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
+            node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
+        var value = node.Attributes["master-" + instance.ActionId(node)];
+        if (instance.EnclosingClone is { Clone.IsUnique: false })
+            value ??= node.Attributes["master-" + instance.Definition.Id];
+        return value is null ? null : Written.Score(value);
+    }
+
+    private static Transition TransitionOf(ClusterState state)
+    {
         var transition = new Transition(state);
-        transition.Build();
-        Invariant.That(Array.TrueForAll(state.Primitives, instance => instance.Phase == PlacingPhase.Placed));
-        return new Schedule(new Outcome(state, transition).Resources(), transition.Planned(), new ScoreTable(state));
+        var (graph, table) = (transition.Graph, transition.Steps);
+        new UnfencingSteps(state, graph).Add();
+        AddShutdowns(state, graph, table);
+        transition.Settle();
+        // A restart would bring the new parameters too.
+        foreach (var steps in table.All)
+            if (steps.Reloads && steps.Start is { IsPlanned: false, IsPossible: true })
+                graph.Add("reload-agent", steps.Instance, steps.Instance.Target, true, "resource definition change");
+        new Cleanup(state, graph, table).Add();
+        var monitors = new MonitorSteps(state, graph, table);
+        foreach (var steps in table.All) monitors.Add(steps);
+        var notifications = new NotificationSteps(graph, transition.Fencing, table);
+        foreach (var resource in state.Resources)
+            foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.Alone)
+                notifications.Add(clone);
+        return transition;
+    }
+
+    /// <summary>A node that leaves goes once nothing runs there any more.</summary>
+    private static void AddShutdowns(ClusterState state, ActionGraph graph, StepTable table)
+    {
+        foreach (var node in state.Nodes)
+        {
+            if (!node.IsShuttingDown || !node.IsOnline || node.IsRemote
+                || (node.IsUnclean && !state.Options.Maintenance)) continue;
+            var shutdown = graph.Add("do_shutdown", null, node, true, "the node leaves");
+            foreach (var steps in table.All)
+                foreach (var stop in steps.Stops)
+                    if (stop.Node == node)
+                        ClusterAction.Connect(stop, shutdown, Link.NeedsFirst);
+        }
     }
 }

@@ -26,6 +26,9 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     /// <summary>What the members have reported, as far as this node has heard them.</summary>
     public MemberReports Reports => view.IsHead ? coordinator.Reports : _own;
 
+    /// <summary>That of the coordinator, or on a member with a whole picture the same plan made anew.</summary>
+    public Plan Plan => view.IsHead ? coordinator.Plan : _plan ??= Planner.Make(coordinator.Observe(_own));
+
     /// <summary>Null without quorum, or while a member has not reported. A dry run waits for no state.</summary>
     public Situation? Now => !view.IsQuorate || !IsWhole ? null
         : coordinator.Observe(Reports) is var now && now.IsStale ? now
@@ -37,13 +40,13 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         Invariant.That(view.Current is not null);
         _own.Begin(view.Current);
         IsGathering = false;
-        _plan = null;
+        (_plan, _limits) = (null, null);
     }
 
     public void OnReconfigured(Effects effects)
     {
         _own.OnReconfigured();
-        _plan = null;
+        (_plan, _limits) = (null, null);
         Invariant.That(!IsWhole);
         if (IsGathering && !view.IsOutdated) OnWanted(effects);
     }
@@ -64,7 +67,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 
         Invariant.That(view.Members.Contains(_own.Reported));
         IsGathering = true;
-        _plan = null;
+        (_plan, _limits) = (null, null);
         _own.AskMissing(view.Current, effects);
     }
 
@@ -91,9 +94,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         Invariant.That(view.Configuration.Groups[group.Index] == group);
         if (view.IsCoordinator) return coordinator.Plan.Obstacles[group.Index];
         if (view.IsHead || !view.IsQuorate) return Obstacle.Of(ObstacleKind.NoQuorum);
-        if (!IsWhole) return Obstacle.Of(ObstacleKind.NotCoordinator);
-        if (_plan is null) (_plan, _limits) = (Planner.Make(coordinator.Observe(_own)), null);
-        return _plan.Obstacles[group.Index];
+        return IsWhole ? Plan.Obstacles[group.Index] : Obstacle.Of(ObstacleKind.NotCoordinator);
     }
 
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
@@ -102,7 +103,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         var obstacle = ObstacleOf(group);
         if (obstacle.Kind == ObstacleKind.WaitsForAction && WhyThrottled(group) is { } why) return why;
         return obstacle.Kind == ObstacleKind.NoNodeMayRunIt
-            ? Refusals.Describe(coordinator.Observe(Reports), group)
+            ? Plan.Why.WhyNowhere(group)
             : obstacle.Describe(view.Configuration);
     }
 
@@ -116,13 +117,11 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         var situation = coordinator.Observe(Reports);
         if (situation.Preferred[group.Index] is not { } wanted) return "";
         var places = situation.HomesOf(group);
-        return places.IsEmpty || places.Contains(wanted)
-            ? ""
-            : Refusals.DescribeMove(situation, group, places.Lowest, wanted);
+        return places.IsEmpty || places.Contains(wanted) ? "" : Plan.Why.WhyNotMoved(group, places.Lowest, wanted);
     }
 
     public IReadOnlyList<PlaceVerdict> WeighPlaces(ResourceGroup group) =>
-        Now is { } now ? PlaceVerdicts.Of(now, group) : [];
+        Now is { } now ? Explanations.Of(now).Places(group) : [];
 
     /// <summary>Null unless an action of the group is due, and a limit holds it back.</summary>
     private string? WhyThrottled(ResourceGroup group)
@@ -130,7 +129,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         var (cluster, situation) = (view.Configuration, coordinator.Observe(Reports));
         var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.In(situation);
         var (first, last) = (group.Members[0].Index, group.Members[^1].Index);
-        foreach (var due in (view.IsCoordinator ? coordinator.Plan : _plan)?.Actions ?? [])
+        foreach (var due in Plan.Actions)
             if (due.Resource >= first && due.Resource <= last && situation.UnderWay(due.Resource, due.Node) is null
                 && limits.Reached(due, null) is { } limit)
                 return $"the {(due.Action == AgentAction.Expect ? "migration" : due.Action.Word())} of "

@@ -296,7 +296,7 @@ internal sealed class Coordinator
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
             if (Peers.MayBegin(action, Plan, effects)
                 && Actions.TryOrder(action, effects, Peers.NewsOf(action.Resource)))
-                History?.Add(action, Observe(Reports), Plan, effects);
+                History?.Add(action, Configuration, Plan, effects);
         }
 
         if (Actions.Count > 0) _askAgain.Arm(effects);

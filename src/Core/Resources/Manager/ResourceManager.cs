@@ -105,7 +105,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             if (_disk.Warning != "") yield return _disk.Warning;
             foreach (var warning in _coordinator.Disks.WarningsOn(_view.Self, _view.Members)) yield return warning;
             foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
-            foreach (var warning in ScopeRules.Warnings(_view)) yield return warning;
+            foreach (var warning in _quorumLoss.Warnings) yield return warning;
             foreach (var node in _coordinator.Grants.Awaited)
                 yield return $"holds back leaving nodes until {Configuration.NameOf(node)} is ready to leave too";
             foreach (var node in _coordinator.Detached)

@@ -23,7 +23,7 @@ internal sealed class SurvivalSurvey(
     /// <summary>Null unless the cluster is at rest.</summary>
     private Inputs? Present => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
         ? new Inputs(
-            view.Id, view.Quorum, plan, plan.Schedules, decisions.State, coordinator.Confined.Nodes, readiness.Version,
+            view.Id, view.Quorum, plan.Schedule, decisions.State, coordinator.Confined.Nodes, readiness.Version,
             coordinator.Scores.Electable)
         : null;
 
@@ -83,8 +83,8 @@ internal sealed class SurvivalSurvey(
             : "the cluster is changing";
     }
 
-    /// <param name="Schedules">Stands for all that the scheduler reads.</param>
+    /// <param name="Schedule">Stands for its input.</param>
     private sealed record Inputs(
-        ViewId View, QuorumForecast Quorum, ScheduledPlan Plan, long Schedules, OperatorState Decisions,
+        ViewId View, QuorumForecast Quorum, ClusterSchedule Schedule, OperatorState Decisions,
         NodeSet Confined, long Readiness, object Electable);
 }

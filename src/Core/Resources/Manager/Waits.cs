@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -32,8 +31,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
     /// <summary>Those of a partition with quorum in which every member has reported.</summary>
     public IEnumerable<WaitSummary> In(Situation now, ClusterPicture picture)
     {
-        var fencing = new Plan(0);
-        FencingNeed.Find(now, fencing);
+        var fencing = FencingNeed.In(now);
         var unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
         if (!unclean.IsEmpty)
             yield return Wait(OfCluster, $"recovery needs the fencing of {Names(unclean)}", ForFencing(unclean));
@@ -44,18 +42,18 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && unclean.Contains(obstacle.Nodes)) continue;
             if (picture.WhyNotAsWanted(group) is not "" and var why)
-                yield return Wait(group.Id, why, RemediesFor(obstacle, group, now));
+                yield return Wait(group.Id, why, RemediesFor(obstacle, group, now, picture.Plan));
             else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
                 && !group.StaysUnpromoted
                 && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared))
-                yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now));
+                yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
         }
     }
 
     private static WaitSummary Wait(string subject, string reason, IEnumerable<Remedy> remedies) =>
         new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
 
-    private IEnumerable<Remedy> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now)
+    private IEnumerable<Remedy> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now, Plan plan)
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
         var (where, refresh) = (Names(obstacle.Nodes), $"ocf resource refresh {id}");
@@ -79,7 +77,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(Start),
             ObstacleKind.AllStopped => [new("", "ocf property set stop-all-resources=false")],
             ObstacleKind.Unmanaged => [Manage(group)],
-            ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now).DefaultIfEmpty(
+            ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now, plan).DefaultIfEmpty(
                 new("after changing the constraints, node health or capacity that forbid it", "ocf config apply FILE")),
             ObstacleKind.NoQuorum or ObstacleKind.NotCoordinator => [], // The plan of this view is yet to come.
             _ when obstacle.IsPassing => [],
@@ -96,20 +94,18 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
         .. cluster.Properties.MaintenanceMode ? [EndMaintenanceMode] : Array.Empty<Remedy>(),
     ];
 
-    private IEnumerable<Remedy> ForPromotion(ResourceGroup group, Situation now)
+    private IEnumerable<Remedy> ForPromotion(ResourceGroup group, Situation now, Plan plan)
     {
         if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
-        foreach (var each in cluster.Tickets)
-            if (group.Has(each.Resource) && !now.Tickets.Any(held => held.Id == each.Ticket && !held.Standby))
-                return [Grant(each.Ticket)];
+        if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
         var score = new Remedy(
             "if the agent sets no promotion score, and NODE is certain to have the newest data",
             $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");
-        return ForPlacement(group, now).Append(score);
+        return ForPlacement(group, now, plan).Append(score);
     }
 
     /// <summary>A group also waits for whatever keeps down the groups that it needs.</summary>
-    private IEnumerable<Remedy> ForPlacement(ResourceGroup group, Situation now)
+    private IEnumerable<Remedy> ForPlacement(ResourceGroup group, Situation now, Plan plan)
     {
         var chain = new List<ResourceGroup> { group };
         for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
@@ -120,23 +116,16 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
                 yield return new(
                     "", $"ocf resource enable {(now.IsWanted[each.Index] ? each.Members[enabled].Id : each.Id)}");
             if (i > 0 && !now.IsManaged[each.Index]) yield return Manage(each);
-            if (Refusals.MissingTicket(now, each) is { } ticket) yield return Grant(ticket);
+            if (now.MissingTicket(each) is { } ticket) yield return Grant(ticket);
             foreach (var node in cluster.AllNodes)
-                if (each.Scores[node.Index] >= 0 && Refusals.WhatIsWritten(cluster, each, node) is null)
+                if (!plan.Why.Schedule.OwnBanOn(each, node).IsConfigured)
                     foreach (var remedy in ForNode(each, node, now))
                         yield return remedy;
-            foreach (var needed in NeededBy(each, cluster))
+            foreach (var needed in OutageCauses.NeededBy(each, cluster))
                 if (now.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !chain.Contains(needed))
                     chain.Add(needed);
         }
     }
-
-    public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster) =>
-        cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
-            .Select(each => each.Primary)
-            .Concat(cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory && group.Has(each.Then))
-                .Select(each => each.First))
-            .Select(cluster.FindGroupWith).Where(index => index >= 0).Select(index => cluster.Groups[index]);
 
     private IEnumerable<Remedy> ForNode(ResourceGroup group, NodeId node, Situation now)
     {

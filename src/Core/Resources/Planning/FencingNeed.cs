@@ -49,6 +49,13 @@ public static class FencingNeed
         Invariant.That(situation.Members.IsEmpty || !plan.Fence.Contains(situation.Members)); // One has to do it.
     }
 
+    internal static Losses In(in Situation situation)
+    {
+        var plan = new Plan(0);
+        Find(situation, plan);
+        return plan.Losses;
+    }
+
     /// <summary>
     /// The <c>priority-fencing-delay</c> if the lost nodes may fence back and run the more important resources. A group
     /// that should run, and does so on no member, counts for the lost nodes.

@@ -41,7 +41,7 @@ internal sealed class LastTargets(int groups)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _all.Length; i++)
             if (!isProvisional || _all[i] is not null
-                || SchedulerStatus.IsActive(situation, situation.Configuration.Groups[i]))
+                || situation.IsActive(situation.Configuration.Groups[i]))
                 _all[i] = plan.Targets[i] ?? _all[i];
     }
 }

@@ -1,5 +1,5 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -10,50 +10,27 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class MigrationDeadlock
 {
-    /// <summary>A schedule for this input in which no migration waits for its own end.</summary>
-    public static Schedule Avoid(SchedulerModel model, SchedulerInput input)
-    {
-        var schedule = Scheduler.Plan(input);
-        for (var round = 0; model.HasMigratingRivals && Find(model, schedule.Actions) is { } group; round++)
-        {
-            Invariant.That(round < input.Resources.Count); // Each round forbids the migration of another group.
-            var resources = input.Resources.ToArray();
-            // The instances of a unique clone with roles share one place in that list.
-            var id = model.Definitions[group.Index].Id;
-            var place = Array.FindIndex(resources, each => each.Id == id);
-            resources[place] = SchedulerModel.With(resources[place], "allow-migrate", "false");
-            input = input with { Resources = resources };
-            schedule = Scheduler.Plan(input);
-        }
-
-        return schedule;
-    }
-
     /// <summary>Takes all steps that can be taken. A migration that is left over, and has a rival, is stuck.</summary>
-    private static ResourceGroup? Find(SchedulerModel model, IReadOnlyList<Scheduling.PlannedAction> steps)
+    public static ResourceGroup? Find(SchedulerModel model, ScheduledStep[] steps)
     {
-        if (!steps.Any(step => MigratesWithRival(model, step))) return null;
-        var open = Enumerable.Range(0, steps.Count).ToList();
+        if (!model.HasMigratingRivals || !steps.Any(MigratesWithRival)) return null;
+        var open = Enumerable.Range(0, steps.Length).ToList();
         while (open.FindIndex(CanBeTaken) is >= 0 and var next) open.RemoveAt(next);
-        // The scheduler leaves out steps that wait for each other, so only a rival can hold up the first one.
-        Invariant.That(open.Count == 0 || open.Exists(other => MakesRoomFor(model, steps[other], steps[open[0]])));
-        return open.Select(index => steps[index]).FirstOrDefault(step => MigratesWithRival(model, step))
-            is { Resource: { } stuck }
-            ? model.GroupOf(model.ResourceNamed(stuck))
-            : null;
+        // A schedule leaves out steps that wait for each other, so only a rival can hold up the first one.
+        Invariant.That(open.Count == 0 || open.Exists(other => MakesRoomFor(steps[other], steps[open[0]])));
+        return open.Select(index => steps[index]).Where(MigratesWithRival)
+            .Select(step => model.GroupOf(step.Resource)).FirstOrDefault();
 
         bool CanBeTaken(int index) => !steps[index].After.Any(before => open.BinarySearch(before) >= 0)
-            && !open.Exists(other => MakesRoomFor(model, steps[other], steps[index]));
+            && !open.Exists(other => MakesRoomFor(steps[other], steps[index]));
+
+        bool MigratesWithRival(ScheduledStep step) => step.Action == AgentAction.MigrateFrom
+            && model.GroupOf(step.Resource).Members.Any(member => model.KeptApart[member.Index].Count > 0);
+
+        // The rule of StepRules, which the schedule does not contain.
+        bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival) =>
+            arrival is { Action: AgentAction.MigrateFrom or AgentAction.Start, Resource: >= 0 }
+            && stop.Action == AgentAction.Stop && stop.Node == arrival.Node
+            && model.KeptApart[arrival.Resource].Contains(stop.Resource);
     }
-
-    private static bool MigratesWithRival(SchedulerModel model, Scheduling.PlannedAction step) =>
-        step is { Task: "migrate_from", Resource: { } id }
-        && model.GroupOf(model.ResourceNamed(id)).Members.Any(member => model.KeptApart[member.Index].Count > 0);
-
-    /// <summary>The rule of <see cref="StepRules"/>, which the schedule does not contain.</summary>
-    private static bool MakesRoomFor(
-        SchedulerModel model, Scheduling.PlannedAction stop, Scheduling.PlannedAction arrival) =>
-        arrival is { Task: "migrate_from" or "start", IsPseudo: false, Resource: { } comes }
-        && stop is { Task: "stop", IsPseudo: false, Resource: { } goes } && stop.Node == arrival.Node
-        && model.KeptApart[model.ResourceNamed(comes)].Contains(model.ResourceNamed(goes));
 }

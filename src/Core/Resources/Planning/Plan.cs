@@ -1,35 +1,6 @@
-using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
-
-/// <summary>An action to be ordered now. What must come after it is planned when it has ended.</summary>
-public readonly record struct PlannedAction(int Resource, NodeId Node, AgentAction Action)
-{
-    /// <summary>Of a live migration: the node at its other end.</summary>
-    public NodeId? Peer { get; init; }
-}
-
-/// <summary>How far an ordered action has come, as its node has told.</summary>
-public enum Progress
-{
-    Ordered,
-    TakenUp,
-    Refused,
-}
-
-/// <summary>An action that a node was ordered to carry out and has not ended yet.</summary>
-public sealed record PendingAction(long ActionId, NodeId Node, AgentAction Action, Progress Progress)
-{
-    /// <summary>Of <see cref="AgentAction.Notify"/>.</summary>
-    public PeerNews? News { get; init; }
-
-    /// <summary>Times that it was sent, without those that the disk of this node has held back.</summary>
-    public int Copies { get; init; }
-
-    /// <summary>See <see cref="PlannedAction.Peer"/>.</summary>
-    public NodeId? Peer { get; init; }
-}
 
 /// <summary>What the coordinator should do in a situation, and for each group what keeps it from running.</summary>
 public sealed class Plan(int groups)
@@ -59,6 +30,11 @@ public sealed class Plan(int groups)
 
     /// <summary>Null where there is nothing to schedule yet.</summary>
     internal ScheduledPlan? Scheduled { get; private set; }
+
+    internal Losses Losses => new(Fence, NotKnownOff, Spared);
+
+    /// <summary>Only a plan with a schedule has actions, or an obstacle that is a matter of placement.</summary>
+    internal Explanations Why => Scheduled?.Why ?? throw new InvariantViolation("nothing is scheduled");
 
     /// <summary>Begins anew: a coordinator has one plan for its life.</summary>
     public void Clear()

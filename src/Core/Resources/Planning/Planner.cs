@@ -40,4 +40,8 @@ public static class Planner
         else if (situation.Currency != StateCurrency.Awaited) plan.Schedule(situation);
         else plan.Block(Obstacle.Of(ObstacleKind.WaitsForState, situation.Members));
     }
+
+    /// <summary>What a schedule for the situation would be made from.</summary>
+    internal static PlanningInput InputOf(in Situation situation) =>
+        new(SchedulerModel.Of(situation.Configuration), situation, FencingNeed.In(situation));
 }

@@ -11,7 +11,6 @@ internal sealed class ScheduledPlan
 {
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
-    private readonly LastSchedule _schedule;
     private readonly StepRules _rules;
     private readonly StepsAhead _steps;
     private readonly PromotionOrder _promotions;
@@ -23,14 +22,14 @@ internal sealed class ScheduledPlan
 
     // The same: nothing is known yet of one of them.
     private readonly bool[] _isUnclear;
+    private ClusterSchedule? _schedule;
     private Situation _situation;
     private NodeSet _awaited;
 
     public ScheduledPlan(in Situation situation, Plan plan)
     {
         (_situation, _plan, _model) = (situation, plan, SchedulerModel.Of(situation.Configuration));
-        _schedule = new LastSchedule(_model);
-        (_rules, _steps) = (new StepRules(_model, situation, plan), _schedule.Steps);
+        (_rules, _steps) = (new StepRules(_model, situation, plan), new StepsAhead(_model));
         _promotions = new PromotionOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
@@ -38,8 +37,10 @@ internal sealed class ScheduledPlan
         Invariant.That(plan.Targets.Length == _model.Groups.Length);
     }
 
-    /// <inheritdoc cref="LastSchedule.Count"/>
-    public long Schedules => _schedule.Count;
+    /// <summary>It is the same object for as long as its input does not change.</summary>
+    public ClusterSchedule Schedule => _schedule ?? throw new InvariantViolation("no plan has begun");
+
+    public Explanations Why => new(Schedule, _situation.Table);
 
     /// <summary>Fills the plan anew. Nothing of the last one remains but its schedule, if that still holds.</summary>
     public void Begin(in Situation situation)
@@ -49,10 +50,18 @@ internal sealed class ScheduledPlan
         Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
         (_situation, _awaited) = (situation, LastTargets.Awaited(situation));
         _rules.Take(situation);
-        _schedule.Take(situation, _plan);
+        // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
+        var input = new PlanningInput(_model, situation, _plan.Losses);
+        if (_schedule?.Input.IsSameAs(input) != true)
+        {
+            _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
+            SchedulerStatus.Compare(_schedule, situation, _plan);
+        }
+
+        _steps.Reopen();
         FindOvertaken();
         foreach (var group in _model.Groups)
-            if (group.CloneOptions is null && _schedule.ActiveOn(group.Members[0].Index) is { IsEmpty: false } places)
+            if (group.CloneOptions is null && Schedule.ActiveOn(group.Members[0].Index) is { IsEmpty: false } places)
                 _plan.Targets[group.Index] = places.Lowest;
         AddNext();
         foreach (var group in _model.Groups) Explain(group);
@@ -211,8 +220,8 @@ internal sealed class ScheduledPlan
                 return After(ObstacleKind.Invalid, says, members[i].Index);
         if (ScopeRules.IsLost(group, _situation)) return ScopeRules.ObstacleOf(group, _situation);
         if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
-        if (!_schedule.ActiveOn(members[enabled - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
-        return Refusals.MissingTicket(_situation, group) is { } ticket
+        if (!Schedule.ActiveOn(members[enabled - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
+        return _situation.MissingTicket(group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
     }
@@ -230,7 +239,7 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(group.Members.Count > 0);
         foreach (var member in group.Members)
-            if (_schedule.ActiveOn(member.Index).IsEmpty)
+            if (Schedule.ActiveOn(member.Index).IsEmpty)
                 return false;
         return true;
     }

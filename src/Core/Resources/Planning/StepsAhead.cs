@@ -15,19 +15,8 @@ internal sealed class StepsAhead(SchedulerModel model)
     private int _count;
 
     /// <summary>Takes the steps of another schedule. <see cref="Reopen"/> begins with them.</summary>
-    public void Take(IReadOnlyList<Scheduling.PlannedAction> steps)
-    {
-        _steps = steps.Count == 0 ? [] : new Step[steps.Count];
-        for (var i = 0; i < _steps.Length; i++)
-        {
-            var (resource, node) = (steps[i].Resource, steps[i].Node);
-            var after = steps[i].After as int[] ?? [.. steps[i].After];
-            foreach (var before in after) Invariant.That(before < i);
-            _steps[i] = resource is null || node is null || ActionOf(steps[i]) is not { } action
-                ? new Step(-1, default, default, after)
-                : new Step(model.ResourceNamed(resource), model.NodeNamed(node), action, after);
-        }
-    }
+    public void Take(ScheduledStep[] steps) =>
+        _steps = Array.ConvertAll(steps, each => new Step(each.Resource, each.Node, each.Action, each.After));
 
     /// <summary>Every step is still to be done.</summary>
     public void Reopen()
@@ -123,19 +112,6 @@ internal sealed class StepsAhead(SchedulerModel model)
     }
 
     private bool IsOpen(in Step step) => step.Resource >= 0 && Contain(step.Action, step.Resource, step.Node);
-
-    /// <summary>Null for a point in the plan, and for what nodes do by themselves: nothing waits for that.</summary>
-    private static AgentAction? ActionOf(Scheduling.PlannedAction step) => step.IsPseudo ? null : step.Task switch
-    {
-        "start" => AgentAction.Start,
-        "stop" => AgentAction.Stop,
-        "promote" => AgentAction.Promote,
-        "demote" => AgentAction.Demote,
-        "migrate_to" => AgentAction.MigrateTo,
-        "migrate_from" => AgentAction.MigrateFrom,
-        "monitor" when step.IntervalMs == 0 => AgentAction.Monitor,
-        _ => null,
-    };
 
     /// <summary>The action that leads from one state to the other, or has begun to; null if there is none.</summary>
     private static AgentAction? Lead(ResourceState before, ResourceState now) => (before, now) switch

@@ -45,9 +45,8 @@ public static class ClusterDescription
 
     internal static SchedulerInput Of(Situation situation)
     {
-        Invariant.That(situation.Quorate && situation.Reported == situation.Members);
-        var (model, plan) = (SchedulerModel.Of(situation.Configuration), Planner.Make(situation));
-        var input = Complete(situation.Configuration, SchedulerStatus.Describe(model, situation, plan));
+        var (now, lost) = (Planner.InputOf(situation), FencingNeed.In(situation).NotKnownOff);
+        var input = Complete(situation.Configuration, now.Configuration());
         return input with
         {
             // Fencing without devices: as resources they would count in the load of their nodes.
@@ -57,12 +56,8 @@ public static class ClusterDescription
                 SituationAttributes.Write(situation),
             ],
             HadQuorum = true,
-            Status =
-            [
-                .. input.Status.Select(node => plan.NotKnownOff.Contains(model.NodeNamed(node.Name))
-                    ? node with { Join = "member", Expected = "member" }
-                    : Complete(node, model.NodeNamed(node.Name), situation)),
-            ],
+            Status = situation.Configuration.AllNodes.Select(
+                node => StatusRecords.Of(now, situation.Table, node, lost.Contains(node))),
         };
     }
 
@@ -87,7 +82,7 @@ public static class ClusterDescription
     {
         if (definition.Kind != ResourceKind.Primitive)
             return definition with { Children = [.. definition.Children.Select(one => Complete(one, configuration))] };
-        var resource = configuration.Resources[SchedulerModel.Of(configuration).ResourceNamed(definition.Id)];
+        var resource = configuration.Resources[definition.Index];
         Invariant.That(definition.Operations.Count == 0);
         return definition with
         {
@@ -121,33 +116,8 @@ public static class ClusterDescription
     }
 
     /// <summary>The scheduler tells monitors apart by their interval, so each role needs its own.</summary>
-    private static long IntervalOf(Resource resource, bool isPromoted) =>
+    internal static long IntervalOf(Resource resource, bool isPromoted) =>
         resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond + (isPromoted ? 1000 : 0);
-
-    /// <summary>Adds the fail counts, and the monitors that the node runs.</summary>
-    private static NodeRecord Complete(NodeRecord record, NodeId node, in Situation situation)
-    {
-        Invariant.That(situation.Members.Contains(node) || record.Resources.Count == 0);
-        var (counts, records) = (new List<(string, string)>(), new List<ResourceRecord>());
-        foreach (var known in record.Resources)
-        {
-            var resource = situation.Configuration.Resources[situation.Configuration.FindResource(known.Id)];
-            var status = situation.Table[node, resource.Index];
-            if (status.FailCount > 0) counts.Add(($"fail-count-{known.Id}", SchedulerModel.Text(status.FailCount)));
-            var (last, isPromoted) = (known.Operations[^1], status.State == ResourceState.Promoted);
-            var (interval, code) = (IntervalOf(resource, isPromoted), isPromoted ? 8 : 0);
-            var monitor = last with { Task = "monitor", IntervalMs = interval, Call = last.Call + 1 };
-            records.Add(known with
-            {
-                Operations = resource.Monitor == TimeSpan.Zero ? known.Operations
-                    : last.IntervalMs > 0 ? [.. known.Operations.SkipLast(1), monitor]
-                    : !status.State.IsRunning() ? known.Operations
-                    : [.. known.Operations, monitor with { ExitCode = code, Expected = code }],
-            });
-        }
-
-        return record with { Resources = records, Attributes = [.. record.Attributes, SchedulerModel.Block(counts)] };
-    }
 
     private static string Word(Enum value) => value.ToString().ToLowerInvariant();
 }

@@ -36,6 +36,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 
         new Migrations(state).Read(_departures);
         MultipleActive.Read(state);
+        foreach (var instance in state.Primitives)
+            foreach (var node in state.Nodes)
+                instance.IsKnownOn[node.Index] = instance.Records[node.Index] is not null;
     }
 
     private Node? NodeOf(NodeRecord record) => state.NodeWithId(record.Id) ?? state.NodeNamed(record.Name);
@@ -112,11 +115,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         // A failure on a node that is switched off says nothing of the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
             instance.IsFailed = false;
-        instance.RunningOn = [.. instance.RunningOn, node];
+        instance.RunOn(node, replay.Role);
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
-        if (replay.Role == Role.Promoted) instance.PromotedOn = [.. instance.PromotedOn, node];
-        if (replay.Role > instance.Role) instance.Role = replay.Role;
         // The last words of a remote node without a connection are no news.
         if (node.IsOnline || node.Kind != NodeKind.Remote || replay.Response == FailureResponse.Stop)
             Respond(instance, node, replay.Response);
@@ -131,7 +132,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
         if (known is null) RemoteNodes.ConnectRemoved(state, known = tree.AddOrphan(record));
-        var part = FindPart(known, WithoutNumber(record.Id));
+        var part = known.FindPart(WithoutNumber(record.Id));
         if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new Replay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
@@ -203,7 +204,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var known = state.Find(record.Id) ?? state.Find(plain);
         if (known is { IsOrphan: true, Parent: null }) plain = known.Id;
         if (known is not null && HasOtherAgent(known, plain, record)) state.Obsolete.Add((record.Id, node));
-        if (known is not null && FindPart(known, plain) is null)
+        if (known is not null && known.FindPart(plain) is null)
             return (null, new Replay(state, known.Primitives[0], node, record));
 
         if (known is null)
@@ -229,49 +230,21 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             return (one, new Replay(state, one, node, record));
         }
 
-        var sample = Part(clone.Children[0], plain);
+        var sample = ResourceTree.Part(clone.Children[0], plain);
         var replay = new Replay(state, sample, node, record);
-        var instance = MatchAnonymous(clone, plain, node, replay.Role > Role.Stopped);
+        var instance = tree.MatchAnonymous(clone, plain, node, replay.Role > Role.Stopped);
         if (record.Id == plain) clone.HasPlainRecords = true;
         if (instance is null) sample.Records[node.Index] ??= record;
         else if (replay.Role > Role.Stopped) instance.RecordedId = record.Id;
         return (instance, replay);
     }
 
-    /// <summary>
-    /// Instances of an anonymous clone are all alike, so a node has any of them: the one of which another part runs
-    /// there, else the first that runs nowhere.
-    /// </summary>
-    private Instance? MatchAnonymous(Instance clone, string plain, Node node, bool isActive)
-    {
-        Invariant.That(clone.Clone is { IsUnique: false });
-        var here = Array.Find(clone.Children, child => child.Primitives.Any(each => each.Home == node))
-            ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
-        if (here is not null && !Part(here, plain).RunningOn.Contains(node)) return Part(here, plain);
-        var free = here is null || !isActive
-            ? Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive))
-            : null;
-        if (free is not null) return Part(free, plain);
-        return isActive ? Part(tree.AddOrphan(clone, clone.Children.Length), plain) : null;
-    }
-
     /// <summary>The id belongs to something else now: another agent, or a clone instead of a primitive.</summary>
     private static bool HasOtherAgent(Instance known, string plain, ResourceRecord record)
     {
         Invariant.That(record.Id.StartsWith(plain, StringComparison.Ordinal));
-        var same = FindPart(known, plain)?.Definition;
+        var same = known.FindPart(plain)?.Definition;
         return same is null || (same.Type, same.Class, same.Provider) != (record.Type, record.Class, record.Provider);
-    }
-
-    private static Instance Part(Instance instance, string plain) =>
-        FindPart(instance, plain) ?? throw new InvariantViolation($"{instance.Id} has no {plain}");
-
-    private static Instance? FindPart(Instance instance, string plain)
-    {
-        foreach (var each in instance.Primitives)
-            if (each.Definition.Id == plain)
-                return each;
-        return null;
     }
 
     private static string WithoutNumber(string id)

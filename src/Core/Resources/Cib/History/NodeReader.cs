@@ -36,14 +36,9 @@ internal sealed class NodeReader(ClusterState state)
     private void Read(Node node)
     {
         Invariant.That(!node.IsOnline);
-        node.Attributes = AttributesOf(node);
+        state.SetAttributes(node, node.Record?.Attributes ?? []);
+        (node.IsDegraded, node.IsLeaving) = (node.Record?.IsDegraded == true, node.Record?.IsLeaving == true);
         if (node.Attributes.All.Any(IsOfFailure)) node.Failures = [.. node.Attributes.All.Where(IsOfFailure)];
-        if (state.Options.HealthStrategy != "none")
-            node.Health = new NodeHealth(state.Options).ScoreOf(node.Attributes);
-        if (node.Definition.Utilization.Count > 0)
-            foreach (var (name, value) in (state.Rules with { NodeAttributes = node.Attributes })
-                .Evaluate(node.Definition.Utilization).All)
-                node.Capacity[name] = Written.Score(value);
         node.IsStandby = node.Attributes.Flag("standby");
         node.IsUnderMaintenance = node.Attributes.Flag("maintenance")
             || node is { IsRemote: false, Record.UnderMaintenance: true };
@@ -61,27 +56,6 @@ internal sealed class NodeReader(ClusterState state)
     private static bool IsOfFailure(KeyValuePair<string, string> attribute) =>
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
         || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
-
-    /// <summary>Recorded values override configured ones. A rule sees the attributes before its block.</summary>
-    private Values AttributesOf(Node node)
-    {
-        var kind = node.Kind switch
-        {
-            NodeKind.Guest => "container",
-            NodeKind.Remote => "remote",
-            _ => node.Definition.IsAttached ? "remote" : "cluster",
-        };
-        var known = Values.Of(
-            new("#id", node.Id), new("#is_dc", node.Id == state.Input.Coordinator ? "true" : "false"),
-            new("#kind", kind), new("#uname", node.Name));
-        if (state.Options.ClusterName is { } cluster) known = known.And([new("#cluster-name", cluster)]);
-        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Record?.Attributes ?? [], known);
-        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
-        Invariant.That(known["#uname"] == node.Name);
-        return (known["site-name"] ?? state.Options.ClusterName) is { } site
-            ? Values.Of(KeyValuePair.Create("#site-name", site)).And(known.All)
-            : known;
-    }
 
     private void ReadWithFencing(Node node)
     {

@@ -3,15 +3,6 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-internal enum Change
-{
-    None,
-
-    /// <summary>The agent can take the new parameters over while it runs.</summary>
-    Reload,
-    Restart,
-}
-
 /// <summary>
 /// Compares the parameters of an operation with those with which it last ran. Nodes record only a checksum of them.
 /// </summary>

@@ -99,12 +99,10 @@ internal sealed class Replay
     {
         Invariant.That(operation.Status == OperationStatus.Pending);
         IsStarting = operation.Task == "start";
-        if (operation.Task is "start" or "migrate_from") Role = Active;
+        if (operation.Task is "start" or "migrate_from") Role = _instance.ActiveRole;
         if (operation.Task == "promote") Role = Role.Promoted;
         if (operation.Task == "migrate_to") Departure = operation;
     }
-
-    private Role Active => _instance.EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
 
     private void ApplySuccess(OperationRecord operation)
     {
@@ -115,7 +113,7 @@ internal sealed class Replay
             case "start" when ExitCode(operation) == 7:
                 break;
             case "start" or "migrate_from":
-                Role = Active;
+                Role = _instance.ActiveRole;
                 Forget();
                 break;
             case "stop":
@@ -148,7 +146,7 @@ internal sealed class Replay
         if (operation.IntervalMs == 0 && code is 2 or 5) IsUnfit = true;
         if (code is 7 or 2 or 5) Role = Role.Stopped;
         else if (code == 8) Role = Role.Promoted;
-        else if (Role < Active) Role = Active;
+        else if (Role < _instance.ActiveRole) Role = _instance.ActiveRole;
     }
 
     /// <summary>A recovery ends a failure. Policies that outlast it hold until the failure is cleared.</summary>
@@ -187,9 +185,9 @@ internal sealed class Replay
             "stop" when response is FailureResponse.RestartContainer or FailureResponse.Ignore => Role.Stopped,
             "promote" => Role.Promoted,
             "demote" when response == FailureResponse.Block => Role.Promoted,
-            "demote" => Active,
+            "demote" => _instance.ActiveRole,
             _ when code is 8 or 9 => Role.Promoted,
-            _ => Role < Active ? Active : Role,
+            _ => Role < _instance.ActiveRole ? _instance.ActiveRole : Role,
         };
         if (operation.Task != "stop") return;
         if (Role == Role.Stopped) IsFailureIgnored = true;

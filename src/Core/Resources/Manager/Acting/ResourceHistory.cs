@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ocf.Configuration;
 using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -26,13 +27,12 @@ public sealed class ResourceHistory
 
     private readonly List<string> _unwritten = [];
 
-    internal void Add(in PlannedAction order, in Situation situation, Plan plan, Effects effects)
+    internal void Add(in PlannedAction order, ClusterConfiguration names, Plan plan, Effects effects)
     {
-        Invariant.That(situation.Members.Contains(order.Node));
         if (order.Action is AgentAction.Expect or AgentAction.Monitor) return;
         if (_unwritten.Count == Topics.MaxEvents) return;
         if (_unwritten.Count == 0) effects.After(Gathering, new HistoryDue());
-        var (names, reason) = (situation.Configuration, OrderReasons.Of(order, situation, plan));
+        var reason = plan.Why.Of(order);
         _unwritten.Add(
             $"{names.Resources[order.Resource].Id} {order.Action.Word()} {names.NameOf(order.Node)} "
             + (reason.Length > MaxReason ? reason[..MaxReason] + "..." : reason).ReplaceLineEndings(" "));

@@ -78,13 +78,11 @@ internal sealed class Forecast(Situation initial)
             }
 
             if (!isQuorate) ExpireTickets();
-            var (model, plan) = (SchedulerModel.Of(_configuration), new Plan(0));
-            if (_now.Quorate) FencingNeed.Find(_now, plan);
-            var gone = isQuorate ? Fenceable(plan.Fence) : NodeSet.Empty;
-            if (gone.IsEmpty && _steps is not null)
-                _scores ??= Scheduler.Plan(SchedulerStatus.Describe(model, _now, plan)).Scores;
+            var losses = _now.Quorate ? FencingNeed.In(_now) : default;
+            var gone = isQuorate ? Fenceable(losses.Fence) : NodeSet.Empty;
+            if (gone.IsEmpty && _steps is not null) _scores ??= new ScoreTable(Explanations.Of(_now).Schedule.State);
             // The coordinator goes on while the fence devices work.
-            _steps?.NotifyOfLost(_now, plan.NotKnownOff);
+            _steps?.NotifyOfLost(_now, losses.NotKnownOff);
             foreach (var next in Foresight.Rounds(
                 _now, (before, ordered) => _steps?.Add(before, ordered), step => Readiness?.Refuses(step) == true))
                 yield return _now = next;

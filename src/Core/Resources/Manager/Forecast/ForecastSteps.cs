@@ -59,7 +59,7 @@ internal sealed class ForecastSteps(Situation initial)
             Notify(round.Key, now.Table.RunningOn(round.Key) | failed, "peers change");
         }
 
-        AddTogether(actions, action => OrderReasons.Of(action, now, plan));
+        AddTogether(actions, action => plan.Why.Of(action));
         foreach (var round in rounds)
         {
             var active = round.Aggregate(

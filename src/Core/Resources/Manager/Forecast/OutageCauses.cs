@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -21,7 +22,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
 {
     private const string Service = Diagnosis.Service;
 
-    private readonly NodeSet _standbyByFailure = after.StandbyByFailure;
+    private Explanations Why => field ??= Explanations.Of(after);
 
     private ClusterConfiguration Cluster => after.Configuration;
 
@@ -52,16 +53,21 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
             return new(
                 OutageCause.ZoneQuorum, $"the zone {group.QuorumScope} would lose its quorum",
                 "start the absent nodes of that zone, or add one");
-        foreach (var each in Cluster.Tickets)
-            if (group.Has(each.Resource) && !after.Tickets.Any(held => held.Id == each.Ticket && !held.Standby)
-                && (!isDown || each.Role != Scheduling.Role.Promoted))
-                return new(
-                    OutageCause.Ticket, $"this cluster does not hold the ticket {each.Ticket}",
-                    $"if no other site holds it, run 'ocf ticket grant {each.Ticket}'");
-        if (Waits.NeededBy(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
+        if (after.MissingTicket(group, forPromotion: !isDown) is { } ticket)
+            return new(
+                OutageCause.Ticket, $"this cluster does not hold the ticket {ticket}",
+                $"if no other site holds it, run 'ocf ticket grant {ticket}'");
+        if (NeededBy(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
             return new(OutageCause.Dependency, $"it depends on {needed.Id}", $"keep {needed.Id} available");
         return (isDown ? null : OfReplicas(group)) ?? OfPlacement(group);
     }
+
+    public static IEnumerable<ResourceGroup> NeededBy(ResourceGroup group, ClusterConfiguration cluster) =>
+        cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
+            .Select(each => each.Primary)
+            .Concat(cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory && group.Has(each.Then))
+                .Select(each => each.First))
+            .Select(cluster.FindGroupWith).Where(index => index >= 0).Select(index => cluster.Groups[index]);
 
     private Diagnosis OfQuorum(NodeSet survivors)
     {
@@ -92,7 +98,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     /// <summary>Two groups that need each other do not explain each other.</summary>
     private bool IsCauseFor(ResourceGroup needed, ResourceGroup group) =>
         (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
-        && !Waits.NeededBy(needed, Cluster).Any(each => each.Index == group.Index);
+        && !NeededBy(needed, Cluster).Any(each => each.Index == group.Index);
 
     private Diagnosis? OfReplicas(ResourceGroup group)
     {
@@ -109,54 +115,44 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     {
         var allowed = NodeSet.Empty;
         foreach (var node in Cluster.AllNodes - failed)
-            if (group.Scores[node.Index] >= 0 && Refusals.WhatIsWritten(Cluster, group, node) is null)
+            if (!Why.Schedule.OwnBanOn(group, node).IsConfigured)
                 allowed += node;
         foreach (var node in allowed & after.Members)
             if ((OfCommands(group, node) ?? OfFaults(group, node)) is { } found)
                 return found;
         var orStart = allowed.Overlaps(Absent) ? $"start {Names(allowed & Absent)}, or " : "";
-        if (InstanceLimits.FullFor(group, after).Overlaps(allowed))
+        var bans = after.Members.Select(node => Why.Schedule.BanOn(group, node).Kind);
+        if (bans.Contains(ReasonKind.InstanceLimit))
             return new(
                 OutageCause.Capacity, "the other nodes have as many instances as one node may",
                 $"{orStart}raise clone-node-max or replicas-per-host");
-        var refusals = after.Members.Select(node => (Node: node, Text: allowed.Contains(node)
-            ? Refusals.WhatIsSaid(after, group, node, after.Facts?[node.Index] ?? [])
-            : group.Scores[node.Index] < 0 ? "is forbidden by its score"
-            : Refusals.WhatIsWritten(Cluster, group, node)));
-        if (refusals.All(each => each.Text is not null))
-            return new(
+        if (bans.Contains(ReasonKind.Capacity))
+            return new(OutageCause.Capacity, "no other node has room for it", $"{orStart}add capacity");
+        return bans.Contains(ReasonKind.None)
+            ? new(
+                OutageCause.Constraint, "its constraints cannot be met on the other nodes",
+                $"{orStart}relax them; see 'ocf why {Service}'")
+            : new(
                 OutageCause.Constraint,
-                "no other member may run it"
-                + string.Concat(refusals.Take(3).Select(each => $"; {Cluster.NameOf(each.Node)} {each.Text}")),
+                string.Join("; ", Why.BansOn(group, after.Members).Take(3).Prepend("no other member may run it")),
                 $"{orStart}allow it on another node");
-        return Cluster.Properties.PlacementStrategy != PlacementStrategy.Default
-            && refusals.Any(each => each.Text is null && !HasRoom(group, each.Node))
-                ? new(OutageCause.Capacity, "no other node has room for it", $"{orStart}add capacity")
-                : new(
-                    OutageCause.Constraint, "its constraints cannot be met on the other nodes",
-                    $"{orStart}relax them; see 'ocf why {Service}'");
     }
-
-    private bool HasRoom(ResourceGroup group, NodeId node) => Cluster.Resources
-        .Where(each => after.Table[node, each.Index].State.IsRunning() || group.Has(each.Id))
-        .SelectMany(each => each.Utilization).GroupBy(each => each.Key, each => (long)each.Value)
-        .All(need => need.Sum()
-            <= Cluster.Nodes[node.Index].Utilization.FirstOrDefault(has => has.Key == need.Key).Value);
 
     private Diagnosis? OfCommands(ResourceGroup group, NodeId node)
     {
         var name = Cluster.NameOf(node);
-        if (after.Banned[group.Index].Contains(node))
+        if (Why.Schedule.OwnBanOn(group, node).Kind == ReasonKind.OperatorBan)
             return new(
                 OutageCause.Ban, $"it is banned from {Names(after.Banned[group.Index] & after.Members)}",
                 $"run 'ocf resource unmove {Service}'");
-        if (after.Locked.Contains(node))
-            return new(OutageCause.Standby, $"{name} is locked", $"run 'ocf node unlock {name}'");
-        if (after.Standby.Contains(node))
-            return new(OutageCause.Standby, $"{name} is in standby", $"run 'ocf node unstandby {name}'");
-        return after.Maintenance.Contains(node)
-            ? new(OutageCause.Maintenance, $"{name} is in maintenance", $"run 'ocf node unmaintenance {name}'")
-            : null;
+        return Why.Schedule.Input.Nodes[node.Index].Ban switch
+        {
+            ReasonKind.Locked => new(OutageCause.Standby, $"{name} is locked", $"run 'ocf node unlock {name}'"),
+            ReasonKind.Standby => new(OutageCause.Standby, $"{name} is in standby", $"run 'ocf node unstandby {name}'"),
+            ReasonKind.Maintenance =>
+                new(OutageCause.Maintenance, $"{name} is in maintenance", $"run 'ocf node unmaintenance {name}'"),
+            _ => null,
+        };
     }
 
     private Diagnosis? OfFaults(ResourceGroup group, NodeId node)
@@ -169,7 +165,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
                 return new(
                     OutageCause.MissingAgent, $"the agent of {id}, or a program that it needs, is missing on {name}",
                     $"install it, then run 'ocf resource refresh {id}'");
-            if ((after.Table.BannedOn(index) | (after.FailedBefore?[index] ?? default)).Contains(node)
+            if (Why.Schedule.OwnBanOn(group, node) == new Reason(ReasonKind.Failures, id)
                 || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
                 return Failure(id, $"{id} has failed on {name}");
             if (readiness.Refuses(new PlannedAction(index, node, AgentAction.Start)))
@@ -179,7 +175,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
                     $"see the warnings of 'ocf status' on {name}");
         }
 
-        if (!_standbyByFailure.Contains(node)) return null;
+        if (Why.Schedule.BanOn(group, node).Kind != ReasonKind.StandbyByFailure) return null;
         var culprit = Cluster.Resources.First(each => after.Table[node, each.Index].Demands == OnFail.Standby).Id;
         return Failure(culprit, $"{name} is in standby after a failure of {culprit}");
 

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -44,4 +45,12 @@ internal sealed class QuorumLoss(ManagerView view)
                 view.Configuration.Timing.Token);
         effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
     }
+
+    /// <summary>For the status of a partition without the cluster's quorum.</summary>
+    public IEnumerable<string> Warnings =>
+        from zone in ZoneQuorum.Of(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
+        where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
+            && ZoneQuorum.Of(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
+        select $"has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep "
+            + "running, and none is started or recovered";
 }

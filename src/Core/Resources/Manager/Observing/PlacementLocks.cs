@@ -100,7 +100,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         if (!situation.Members.Contains(node)) return entry.IsExpired || fenced.Contains(node);
         var group = configuration.Groups[held.Group];
         return !situation.Leaving.Contains(node)
-            && (SchedulerStatus.IsActive(situation, group) || !situation.IsWanted[group.Index]);
+            && (situation.IsActive(group) || !situation.IsWanted[group.Index]);
     }
 
     /// <summary>Null if the configuration has changed, and has no such lock any more.</summary>

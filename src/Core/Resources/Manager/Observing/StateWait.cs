@@ -4,24 +4,6 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>How far a plan may rely on this node's copy of the replicated state.</summary>
-internal enum StateCurrency
-{
-    Current,
-
-    /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
-    Awaited,
-
-    /// <summary>The copy has not caught up in time: see <see cref="StalePolicy"/>.</summary>
-    Stale,
-
-    /// <summary>
-    /// As <see cref="Stale"/>, and nothing starts at all: the copy is known to be behind, or nodes with an unrelated
-    /// history have quorum too.
-    /// </summary>
-    Disputed,
-}
-
 /// <summary>The replicated state has had its time to catch up in that view.</summary>
 internal sealed record StateOverdue(ViewId View) : Alarm;
 

@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -27,9 +28,15 @@ internal sealed class ActionGraph(int capacity)
             LeastBefore = least,
             IsPseudo = least > 0,
         };
-        action.Check();
         Actions.Add(action);
         return action;
+    }
+
+    public ClusterAction Add(AgentAction action, Instance instance, Node? node, bool isRequired, string reason = "")
+    {
+        var step = Add(action.Word(), instance, node, isRequired, reason);
+        step.Action = action;
+        return step;
     }
 
     /// <summary>
@@ -58,7 +65,7 @@ internal sealed class ActionGraph(int capacity)
         if ((link & Link.RequiresThen) != 0 && first is { IsPlanned: true, IsMigration: false })
         {
             // What restarts cannot be left alive on another node; what only starts has never been needed there.
-            if (then.IsMigration && first is not { Task: "start", Instance.IsActive: false })
+            if (then.IsMigration && first is not { Action: AgentAction.Start, Instance.IsActive: false })
             {
                 then.IsMigration = false;
                 _changed.Enqueue(then);
@@ -77,43 +84,41 @@ internal sealed class ActionGraph(int capacity)
     private void Count(ClusterAction action)
     {
         Invariant.That(action.LeastBefore > 0);
-        var possible = 0;
+        var (possible, missing) = (0, default(Instance));
         foreach (var (first, _) in action.Before)
-            if (first.IsPossible)
-                possible++;
-        if (possible < action.LeastBefore) Forbid(action, "too few instances");
+            if (first.IsPossible) possible++;
+            else missing ??= first.Instance;
+        if (possible < action.LeastBefore) Forbid(action, "too few instances", missing);
     }
 
-    public void Require(ClusterAction action, string reason)
+    public void Require(ClusterAction action, string reason, Instance? cause = null)
     {
         if (action.IsRequired || action.IsFixed) return;
-        Invariant.That(reason.Length > 0);
         action.IsRequired = true;
-        if (action.Reason == "") action.Reason = reason;
+        if (action.Reason == "") (action.Reason, action.Cause) = (reason, cause);
         _changed.Enqueue(action);
     }
 
-    public void Forbid(ClusterAction action, string reason)
+    public void Forbid(ClusterAction action, string reason, Instance? cause = null)
     {
         if (!action.IsPossible) return;
-        Invariant.That(reason.Length > 0);
-        action.IsPossible = false;
-        action.Reason = reason;
+        (action.IsPossible, action.Reason, action.Cause) = (false, reason, cause);
         _changed.Enqueue(action);
     }
 
     /// <summary>The reason is put into words only where it is news.</summary>
     private void Require(ClusterAction action, string reason, ClusterAction because)
     {
-        Invariant.That(action != because);
-        if (!action.IsRequired && !action.IsFixed) Require(action, $"{reason} {Name(because)}");
+        if (!action.IsRequired && !action.IsFixed) Require(action, $"{reason} {Name(because)}", Owner(because, action));
     }
 
     private void Forbid(ClusterAction action, string reason, ClusterAction because)
     {
-        Invariant.That(action != because);
-        if (action.IsPossible) Forbid(action, $"{reason} {Name(because)}");
+        if (action.IsPossible) Forbid(action, $"{reason} {Name(because)}", Owner(because, action));
     }
 
     private static string Name(ClusterAction action) => $"{action.Instance?.Id ?? action.Node?.Name} {action.Task}";
+
+    private static Instance? Owner(ClusterAction because, ClusterAction action) =>
+        because.Instance is { } other && other != action.Instance ? other : because.Cause;
 }

@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -32,7 +33,13 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
 
     public int Index { get; } = index;
 
+    /// <summary>Its place in the order of execution; -1 if the plan does not contain it.</summary>
+    public int Place { get; set; } = -1;
+
     public string Task { get; } = task;
+
+    /// <summary>Null for a point in the plan, and for the steps that only a CIB has.</summary>
+    public AgentAction? Action { get; set; }
 
     public Instance? Instance { get; } = instance;
 
@@ -61,6 +68,9 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     /// <summary>Why it is required or impossible.</summary>
     public string Reason { get; set; } = "";
 
+    /// <summary>The other resource that has made it so.</summary>
+    public Instance? Cause { get; set; }
+
     /// <summary>A start that has become impossible means that what runs must be stopped.</summary>
     public ClusterAction? Undo { get; set; }
 
@@ -78,7 +88,15 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
         then._before.Add(first, link);
     }
 
-    public void Check() => Invariant.That(LeastBefore == 0 || IsPseudo);
+    /// <summary>The places of the steps that come first, in ascending order.</summary>
+    public int[] PlacesBefore()
+    {
+        List<int>? places = null;
+        foreach (var (first, _) in Before)
+            if (first.Place >= 0)
+                (places ??= []).Add(first.Place);
+        return places is { Count: > 1 } ? [.. places.Order().Distinct()] : places?.ToArray() ?? [];
+    }
 
     public override string ToString() => $"{Instance?.Id}_{Task}_{IntervalMs}@{Node}";
 }

@@ -82,7 +82,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         Invariant.That(Math.Abs(colocation.Score) >= Score.Infinity);
         var action = colocation.DependentRole == Role.Promoted ? steps.Promote : steps.Start;
         if (action is not { IsPossible: true, IsFixed: false }) return false;
-        graph.Forbid(action, "colocation with " + colocation.Primary.Id);
+        graph.Forbid(action, "colocation with " + colocation.Primary.Id, colocation.Primary);
         return true;
     }
 }

@@ -40,7 +40,7 @@ internal static class ExecutionOrder
         void Append(ClusterAction next, int place)
         {
             Invariant.That(isIn[next.Index]);
-            ordered[done++] = next;
+            ordered[next.Place = done++] = next;
             foreach (var (then, _) in next.After)
                 if (isIn[then.Index] && --waits[then.Index] == 0 && then.Index < place)
                     passed.Enqueue(then, then.Index);

@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -50,7 +51,7 @@ internal sealed class FencingSteps
     /// <summary>A lost node may still have the promoted instance.</summary>
     public void DelayPromotion(ClusterAction promote)
     {
-        Invariant.That(promote.Task == "promote");
+        Invariant.That(promote.Action == AgentAction.Promote);
         foreach (var fence in _fences)
             if (fence is not null)
                 ClusterAction.Connect(fence, promote, Link.Order);

@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -37,7 +38,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
         Invariant.That(steps.Start is not null);
         foreach (var stop in steps.Stops)
             foreach (var (then, link) in stop.After)
-                if ((link & Link.NeedsFirst) != 0 && then is { IsPlanned: true, Task: "demote" }
+                if ((link & Link.NeedsFirst) != 0 && then is { IsPlanned: true, Action: AgentAction.Demote }
                     && then.Instance != steps.Instance)
                     return true;
         return false;
@@ -49,8 +50,8 @@ internal sealed class MigrationSteps(ActionGraph graph)
         var half = instance.PartialMigration;
         var source = half?.Source ?? instance.RunningOn[0];
         Invariant.That(source != start.Node);
-        var arrive = graph.Add("migrate_from", instance, start.Node, true, "moves alive");
-        var first = half is null ? graph.Add("migrate_to", instance, source, true, "moves alive") : arrive;
+        var arrive = graph.Add(AgentAction.MigrateFrom, instance, start.Node, true, "moves alive");
+        var first = half is null ? graph.Add(AgentAction.MigrateTo, instance, source, true, "moves alive") : arrive;
         if (first != arrive) ClusterAction.Connect(first, arrive, Link.NeedsFirst);
         (_moves ??= []).Add(instance.Index, new Move(steps, first, arrive));
         start.IsPseudo = true;
@@ -79,7 +80,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
             {
                 if (before.Instance == own.Instance) continue;
                 var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
-                if (other is not null && before.Task != "start") continue;
+                if (other is not null && before.Action != AgentAction.Start) continue;
                 var awaited = other?.Arrival ?? before;
                 if (!Precedes(move.First, awaited)) ClusterAction.Connect(awaited, move.First, Link.Order);
             }

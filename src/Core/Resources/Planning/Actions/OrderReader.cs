@@ -180,7 +180,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             else if (state.Has(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order)
                 foreach (var each in follower.Primitives)
                     foreach (var action in StepsOf(each).Of(thenTask))
-                        graph.Forbid(action, $"no instance of {first.Id} on its node");
+                        graph.Forbid(action, $"no instance of {first.Id} on its node", first);
         }
     }
 

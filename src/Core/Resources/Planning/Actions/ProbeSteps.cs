@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -21,8 +22,6 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
                 && (container.Target != host || container.MustRestart || connection.Target is null)) continue;
             foreach (var resource in state.Resources) Add(resource, node);
         }
-
-        Invariant.That(graph.Actions.TrueForAll(action => action.Task != "monitor" || action.Node is not null));
     }
 
     private void Add(Instance resource, Node node)
@@ -34,7 +33,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         }
 
         foreach (var child in resource.Children) Add(child, node);
-        if (!resource.IsPrimitive || resource.Records[node.Index] is not null) return;
+        if (!resource.IsPrimitive || resource.IsKnownOn[node.Index]) return;
         Invariant.That(resource.Children.Length == 0);
         Probe(resource, node);
     }
@@ -50,7 +49,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
             foreach (var each in clone.Primitives)
             {
                 if (each.Definition.Id != part.Definition.Id) continue;
-                isKnown |= each.Records[node.Index] is not null;
+                isKnown |= each.IsKnownOn[node.Index];
                 if (each.Target == node) there ??= each;
             }
 
@@ -62,7 +61,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     {
         Invariant.That(instance.IsPrimitive);
         if (!instance.IsProbedOn(node)) return;
-        var probe = graph.Add("monitor", instance, node, true, "probe");
+        var probe = graph.Add(AgentAction.Monitor, instance, node, true, "probe");
         if (table.Of(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.

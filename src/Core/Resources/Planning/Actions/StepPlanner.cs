@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
@@ -8,8 +9,6 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class StepPlanner(ClusterState state, ActionGraph graph, FencingSteps fencing)
 {
-    private readonly ParameterChanges _changes = new(state);
-
     public ResourceSteps Plan(Instance instance)
     {
         Invariant.That(instance.Phase == PlacingPhase.Placed);
@@ -23,8 +22,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     /// <summary>The cluster does nothing with it. What depends on it sees it as it is.</summary>
     private void LeaveAlone(Instance instance, ResourceSteps steps)
     {
-        steps.Start = graph.Add("start", instance, steps.Node, false);
-        steps.Promote = graph.Add("promote", instance, steps.Node, false);
+        steps.Start = graph.Add(AgentAction.Start, instance, steps.Node, false);
+        steps.Promote = graph.Add(AgentAction.Promote, instance, steps.Node, false);
         steps.Start.IsFixed = steps.Promote.IsFixed = true;
         if (instance.RunningOn is not [{ IsOnline: true, IsPending: false }, ..])
             graph.Forbid(steps.Start, "unmanaged");
@@ -40,7 +39,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (!holdsAll && !holdsGroup) return;
         foreach (var node in instance.RunningOn)
         {
-            var stop = graph.Add("stop", instance, node, false);
+            var stop = graph.Add(AgentAction.Stop, instance, node, false);
             graph.Forbid(stop, instance.IsBlocked ? "a failure blocks " + instance.Id : "unmanaged");
             if (holdsAll) steps.Stops = [.. steps.Stops, stop];
             else steps.Stays = [.. steps.Stays, stop];
@@ -58,7 +57,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             && !(state.Has(Quirk.DoubtfulCopyRestarts) && instance is { NeedsFencing: true, RemoteNode: null });
         foreach (var node in instance.RunningOn)
             stays &= node == target || (node.IsUnclean && ignoresLost);
-        var change = stays && target is not null ? _changes.Of(instance, target) : Change.None;
+        var change = stays ? instance.Change : Change.None;
         var isBroken = (instance.IsFailed && !instance.RecoversByDemotion) || instance.MustRestart
             || change == Change.Restart || (instance.IsOnlyInferred && state.Has(Quirk.DoubtfulCopyRestarts))
             || (instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true });
@@ -90,14 +89,14 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
 
     private void AddStop(Instance instance, Node node, bool isRequired, string reason, ResourceSteps steps)
     {
-        var stop = graph.Add("stop", instance, node, isRequired, reason);
+        var stop = graph.Add(AgentAction.Stop, instance, node, isRequired, reason);
         fencing.ReplaceStop(stop, node);
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
         steps.Stops = [.. steps.Stops, stop];
         if (state.Has(Quirk.DemotesEveryCopy) ? instance.Role != Role.Promoted : !instance.PromotedOn.Contains(node))
             return;
-        var demote = graph.Add("demote", instance, node, isRequired, reason);
+        var demote = graph.Add(AgentAction.Demote, instance, node, isRequired, reason);
         if (isJoining) graph.Forbid(demote, "the node is still joining");
         fencing.ReplaceStop(demote, node);
         ClusterAction.Connect(demote, stop, Link.RequiresFirst | Link.NeedsFirst);
@@ -107,7 +106,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
 
     private void AddStart(Instance instance, bool isRequired, bool stays, ResourceSteps steps)
     {
-        var start = graph.Add("start", instance, instance.Target, isRequired && instance.Target is not null);
+        var start = graph.Add(AgentAction.Start, instance, instance.Target, isRequired && instance.Target is not null);
         steps.Start = start;
         Invariant.That(!stays || instance.Target is not null);
         if (instance.Target is null) graph.Forbid(start, "no node for " + instance.Id);
@@ -135,7 +134,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance.EnclosingClone is not { Clone.IsPromotable: true }) return;
         var isWanted = instance.NextRole == Role.Promoted;
         var isThere = stays && instance.Role == Role.Promoted;
-        var promote = graph.Add("promote", instance, instance.Target, isWanted && (leaves || !isThere));
+        var promote = graph.Add(AgentAction.Promote, instance, instance.Target, isWanted && (leaves || !isThere));
         steps.Promote = promote;
         var mayKeepRole = isThere || (state.Has(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!isWanted) graph.Forbid(promote, "not to be promoted");

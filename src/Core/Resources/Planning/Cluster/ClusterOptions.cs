@@ -12,7 +12,7 @@ internal enum QuorumPolicy
 }
 
 /// <summary>The options of the whole cluster, under Pacemaker's names and with its defaults.</summary>
-internal sealed class ClusterOptions(Values values)
+internal sealed class ClusterOptions(Values values, bool plansFencing)
 {
     private static readonly (string Name, string Old, string Older)[] OldNames =
     [
@@ -20,7 +20,7 @@ internal sealed class ClusterOptions(Values values)
            select (name, "default-" + name, name + "-default"),
     ];
 
-    public bool FencingEnabled { get; } = values.Flag("stonith-enabled", true);
+    public bool FencingEnabled { get; } = plansFencing && values.Flag("stonith-enabled", true);
 
     /// <summary>Every node has a watchdog.</summary>
     public bool HasWatchdog { get; } = values.Flag("have-watchdog");

@@ -9,12 +9,13 @@ internal sealed class ClusterState
     private bool? _hasFenceDevice;
     private Instance[]? _primitives;
 
-    public ClusterState(SchedulerInput input)
+    /// <param name="plansFencing">False in a cluster of Ocf, where lost nodes are planned for separately.</param>
+    public ClusterState(SchedulerInput input, bool plansFencing)
     {
         Input = input;
         _instances = new InstanceIndex(input.Resources.Count);
         Rules = new RuleContext(input.Now);
-        Options = new ClusterOptions(Rules.Evaluate(input.Options));
+        Options = new ClusterOptions(Rules.Evaluate(input.Options), plansFencing);
         Nodes = new List<Node>(input.Nodes.Count);
         Resources = new List<Instance>(input.Resources.Count);
         Invariant.That(InstanceCount == 0);
@@ -38,6 +39,9 @@ internal sealed class ClusterState
 
     /// <summary>Says which are in force.</summary>
     public required Predicate<Quirk> Has { get; init; }
+
+    /// <summary>What the agent of a primitive has reported on a node; null if nothing.</summary>
+    public required Func<Instance, Node, int?> PromotionScoreOf { get; init; }
 
     /// <summary>A device that was taken out of the configuration counts as long as a node remembers it.</summary>
     private bool HasFenceDevice => _hasFenceDevice ??= Input.Resources.Any(IsFenceDevice)
@@ -66,6 +70,37 @@ internal sealed class ClusterState
     {
         Invariant.That(node.Index == Nodes.Count);
         Nodes.Add(node);
+    }
+
+    /// <summary>Its health and its capacity follow from them.</summary>
+    public void SetAttributes(Node node, IReadOnlyList<AttributeBlock> reported)
+    {
+        node.Attributes = AttributesOf(node, reported);
+        if (Options.HealthStrategy != "none") node.Health = new NodeHealth(Options).Judge(node.Attributes);
+        var rules = Rules with { NodeAttributes = node.Attributes };
+        foreach (var (name, value) in rules.Evaluate(node.Definition.Utilization).All)
+            node.Capacity[name] = Written.Score(value);
+    }
+
+    /// <summary>Reported values override configured ones. A rule sees the attributes before its block.</summary>
+    private Values AttributesOf(Node node, IReadOnlyList<AttributeBlock> reported)
+    {
+        var kind = node.Kind switch
+        {
+            NodeKind.Guest => "container",
+            NodeKind.Remote => "remote",
+            _ => node.Definition.IsAttached ? "remote" : "cluster",
+        };
+        var known = Values.Of(
+            new("#id", node.Id), new("#is_dc", node.Id == Input.Coordinator ? "true" : "false"),
+            new("#kind", kind), new("#uname", node.Name));
+        if (Options.ClusterName is { } cluster) known = known.And([new("#cluster-name", cluster)]);
+        known = (Rules with { NodeAttributes = known }).Evaluate(reported, known);
+        known = (Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
+        Invariant.That(known["#uname"] == node.Name);
+        return (known["site-name"] ?? Options.ClusterName) is { } site
+            ? Values.Of(KeyValuePair.Create("#site-name", site)).And(known.All)
+            : known;
     }
 
     /// <summary>A search costs less than an index: whatever names a node is then done for all nodes anyway.</summary>

@@ -8,6 +8,7 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class Instance(ResourceDefinition definition, string id, Instance? parent, Values meta, int nodes)
 {
     private Instance[]? _primitives;
+    private Reason[]? _bans;
 
     public ResourceDefinition Definition { get; } = definition;
 
@@ -55,8 +56,6 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>A clone with an instance for every node: nobody can wish it elsewhere.</summary>
     public bool IsEverywhere { get; set; }
 
-    public bool MustStop { get; set; }
-
     /// <summary>A failure forbids every action until an administrator has cleaned up.</summary>
     public bool IsBlocked { get; set; }
 
@@ -82,8 +81,14 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>Nodes that it has left by migration, where a rest of it is still to be stopped.</summary>
     public Node[] Leftovers { get; set; } = [];
 
-    /// <summary>By node: what it has recorded of this resource.</summary>
-    public ResourceRecord?[] Records { get; } = new ResourceRecord?[nodes];
+    /// <summary>By node: whether it has looked for this resource.</summary>
+    public bool[] IsKnownOn { get; } = new bool[nodes];
+
+    /// <summary>By node: what a CIB has recorded of this resource.</summary>
+    public ResourceRecord?[] Records => field ??= new ResourceRecord?[Scores.Length];
+
+    /// <summary>What the configured parameters need on its target, where it runs with others.</summary>
+    public Change Change { get; set; }
 
     /// <summary>The id under which nodes know it, if that is not its own.</summary>
     public string? RecordedId { get; set; }
@@ -101,7 +106,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public bool IsExclusive { get; set; }
 
     /// <summary>Scores for the promoted role alone.</summary>
-    public (Node Node, int Score)[] PromotionPreferences { get; private set; } = [];
+    public (Node Node, int Score, Reason Reason)[] PromotionPreferences { get; private set; } = [];
 
     public bool IsFailureIgnored { get; set; }
 
@@ -159,6 +164,9 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
 
     public bool IsActive => RunningOn.Length > 0;
 
+    /// <summary>The role in which it starts.</summary>
+    public Role ActiveRole => EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
+
     /// <summary>The outermost clone, group or bundle; itself if it stands alone.</summary>
     public Instance Top => Parent?.Top ?? this;
 
@@ -189,8 +197,42 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
             || (!IsFenceDevice && RemoteNode is null && node.Attributes.Flag("resource-discovery-enabled", true));
     }
 
-    public void PreferPromotion(Node node, int score) =>
-        PromotionPreferences = [.. PromotionPreferences, (node, score)];
+    public void PreferPromotion(Node node, int score, Reason reason) =>
+        PromotionPreferences = [.. PromotionPreferences, (node, score, reason)];
+
+    /// <summary>Once it is placed: why it could not have that node.</summary>
+    public Reason BanOn(Node node) => _bans?[node.Index] ?? default;
+
+    /// <summary>A finite score is no reason beside an infinite one: to lift it would change nothing.</summary>
+    public void AddScore(Node node, int score, Reason reason)
+    {
+        var (wasFinal, isFinal) = (Scores[node.Index] <= Score.MinusInfinity, score <= Score.MinusInfinity);
+        Scores[node.Index] = Score.Add(Scores[node.Index], score);
+        if (isFinal && !wasFinal) _bans?[node.Index] = default;
+        if (isFinal || (score < 0 && !wasFinal)) RuleOut(node, reason);
+    }
+
+    /// <summary>Records a reason, and changes no score.</summary>
+    public void RuleOut(Node node, Reason reason) =>
+        (_bans ??= new Reason[Scores.Length])[node.Index] = BanOn(node).Or(reason);
+
+    /// <summary>Records the reason of the scores that have become negative, and drops outweighed ones.</summary>
+    public void Blame(Reason reason)
+    {
+        for (var i = 0; i < Scores.Length; i++)
+            if (Scores[i] >= 0) _bans?[i] = default;
+            else if (!(_bans ??= new Reason[Scores.Length])[i].Exists) _bans[i] = reason;
+    }
+
+    public void RunOn(Node node, Role role)
+    {
+        RunningOn = [.. RunningOn, node];
+        if (role == Role.Promoted) PromotedOn = [.. PromotedOn, node];
+        if (role > Role) Role = role;
+    }
+
+    /// <summary>Its primitive with that configured id.</summary>
+    public Instance? FindPart(string plainId) => Array.Find(Primitives, each => each.Definition.Id == plainId);
 
     public void Add(params Instance[] children)
     {
@@ -235,7 +277,12 @@ internal sealed record Colocation(
     Role PrimaryRole,
     int Score,
     string Attribute,
-    bool Influences);
+    bool Influences)
+{
+    public const string OfGroup = "group:members";
+
+    public Reason Reason => new(Id == OfGroup ? ReasonKind.Sibling : ReasonKind.Colocation, Id);
+}
 
 /// <summary>What a location constraint says of a resource and a node, apart from the score.</summary>
 internal enum Mention : byte
@@ -250,4 +297,13 @@ internal enum Mention : byte
 
     /// <summary>It is not looked for there.</summary>
     Hidden,
+}
+
+internal enum Change
+{
+    None,
+
+    /// <summary>The agent can take the new parameters over while it runs.</summary>
+    Reload,
+    Restart,
 }

@@ -40,10 +40,16 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public bool IsUnderMaintenance { get; set; }
 
+    /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
+    public bool IsDegraded { get; set; }
+
+    /// <summary>A node of Ocf that is leaving. It stops even what a lost ticket has frozen.</summary>
+    public bool IsLeaving { get; set; }
+
     public Values Attributes { get; set; }
 
     /// <summary>What its health adds to the score of every resource here.</summary>
-    public int Health { get; set; }
+    public (int Score, Reason Reason) Health { get; set; }
 
     /// <summary>Those attributes that count failures; most nodes have none.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Failures { get; set; } = [];

@@ -1,23 +1,16 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>What a node's health attributes (<c>#health-...</c>) do to the score of every resource there.</summary>
 internal sealed class NodeHealth(ClusterOptions options)
 {
-    public int ScoreOf(Values attributes)
+    public (int Score, Reason Reason) Judge(Values attributes)
     {
-        Invariant.That(options.HealthStrategy != "none");
-        return Of(attributes).Select(attribute => ScoreOf(attribute.Value))
+        var all = attributes.All.Where(each => each.Key.StartsWith("#health", StringComparison.Ordinal)).ToList();
+        var score = all.Select(each => ScoreOf(each.Value))
             .Aggregate(options.HealthStrategy == "progressive" ? options.HealthBase : 0, Score.Add);
+        var complaints = from each in all where ScoreOf(each.Value) < 0 select $"{each.Key}={each.Value}";
+        return (score, new(ReasonKind.Health, string.Join(" and ", complaints.DefaultIfEmpty("too little health"))));
     }
-
-    /// <summary>The attributes that count against the node, for people.</summary>
-    public string Complaints(Values attributes) => string.Join(
-        " and ", Of(attributes).Where(each => ScoreOf(each.Value) < 0).Select(each => $"{each.Key}={each.Value}"));
-
-    private static IEnumerable<KeyValuePair<string, string>> Of(Values attributes) =>
-        attributes.All.Where(attribute => attribute.Key.StartsWith("#health", StringComparison.Ordinal));
 
     private int ScoreOf(string value) => options.HealthStrategy switch
     {

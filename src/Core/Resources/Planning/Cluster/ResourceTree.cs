@@ -20,7 +20,7 @@ internal sealed class ResourceTree(ClusterState state)
     }
 
     /// <summary>A further instance of a clone, for what runs although the configuration has no room.</summary>
-    public Instance AddOrphan(Instance clone, int number)
+    private Instance AddOrphan(Instance clone, int number)
     {
         Invariant.That(clone.Clone is not null);
         var instance = Build(clone.Definition.Children[0], clone, number, isOrphan: true);
@@ -43,6 +43,26 @@ internal sealed class ResourceTree(ClusterState state)
         state.Resources.Add(instance);
         return instance;
     }
+
+    /// <summary>
+    /// Instances of an anonymous clone are all alike, so a node has any of them: the one of which another part runs
+    /// there, else the first that runs nowhere.
+    /// </summary>
+    public Instance? MatchAnonymous(Instance clone, string plain, Node node, bool isActive)
+    {
+        Invariant.That(clone.Clone is { IsUnique: false });
+        var here = Array.Find(clone.Children, child => child.Primitives.Any(each => each.Home == node))
+            ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
+        if (here is not null && !Part(here, plain).RunningOn.Contains(node)) return Part(here, plain);
+        var free = here is null || !isActive
+            ? Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive))
+            : null;
+        if (free is not null) return Part(free, plain);
+        return isActive ? Part(AddOrphan(clone, clone.Children.Length), plain) : null;
+    }
+
+    public static Instance Part(Instance instance, string plain) =>
+        instance.FindPart(plain) ?? throw new InvariantViolation($"{instance.Id} has no {plain}");
 
     private Instance Build(ResourceDefinition definition, Instance? parent, int number, bool isOrphan = false)
     {

@@ -7,13 +7,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The cluster as the scheduler wants to be told of it (paper 4.4.5). What the configuration says is made once;
-/// <see cref="SchedulerStatus"/> adds what is so now.
+/// What planning needs of a configuration, made once for each (paper 4.4.5). <see cref="PlanningInput"/> adds what is
+/// so now. Quorum and fencing are not a matter of placement: see <see cref="Planner"/> and <see cref="StepRules"/>.
 /// </summary>
-/// <remarks>
-/// Fencing and quorum are not the scheduler's business here: the manager asks it only with quorum, and starts nothing
-/// that a lost node may still run.
-/// </remarks>
 internal sealed class SchedulerModel
 {
     public const string CloneEnding = "-clone";
@@ -21,29 +17,29 @@ internal sealed class SchedulerModel
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
     private readonly StalePolicy _disputed;
-    private readonly SortedDictionary<string, NodeId> _nodes = new(StringComparer.Ordinal);
+    private readonly NodeId[] _nodes;
     private readonly ResourceGroup[] _groupOf;
-    private readonly ClusterConfiguration _configuration;
 
     // By group: how a constraint names it.
     private readonly string[][] _names;
 
     private SchedulerModel(ClusterConfiguration configuration)
     {
-        foreach (var node in configuration.AllNodes) _nodes.Add(configuration.NameOf(node), node);
+        _nodes = [.. configuration.AllNodes.Select(each => each).OrderBy(configuration.NameOf, StringComparer.Ordinal)];
         Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
-        (_configuration, Groups) = (configuration, [.. configuration.Groups]);
+        (Cluster, Groups) = (configuration, [.. configuration.Groups]);
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
         Definitions = [.. Groups.Select(group => With(Define(group), ResourceOptions.Group, group))];
-        Records =
-            [.. configuration.Resources.Select(each => Record(each) with { Operations = SchedulerStatus.Stopped })];
-        StartedRecords = [.. Records.Select(each => each with { Operations = SchedulerStatus.Started })];
-        DownRecords =
-        [
-            .. configuration.Nodes.Select(
-                at => new NodeRecord(at.Name, at.Name, false, false, "down", "down", false, false, false, [], [])),
-        ];
-        Related = Relate(configuration);
+        (Related, Families) = (Relate(each => each.IsPromotable), Relate(_ => true));
+        FamilyMembers = Enumerable.Range(0, Families.Length).ToLookup(each => Families[each]);
+        PrimariesOf = (
+            from each in configuration.Colocations
+            let primary = Groups[configuration.FindGroupWith(each.Primary)]
+            where each is { PrimaryRole: Role.Promoted, Score: > 0 } && primary.CloneOptions is not null
+            select (each.Dependent, primary))
+            .ToLookup(each => configuration.FindGroupWith(each.Dependent), each => each.primary);
+        RulesReadScores = configuration.Locations.SelectMany(each => each.Rules).SelectMany(NodeFacts.AttributesOf)
+            .Any(name => name.StartsWith("master-", StringComparison.Ordinal));
         var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
         RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
         KeptApart = KeepApart(configuration);
@@ -55,6 +51,8 @@ internal sealed class SchedulerModel
         _disputed = new StalePolicy(configuration, startsNothing: true);
         Restarts = new RestartOrder(configuration);
     }
+
+    public ClusterConfiguration Cluster { get; }
 
     public SchedulerInput Input { get; }
 
@@ -75,6 +73,16 @@ internal sealed class SchedulerModel
     /// <summary>By the first of related resources: their groups.</summary>
     public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
 
+    /// <summary>As <see cref="Related"/>, with all instances of a unique clone. No step waits beyond these.</summary>
+    public int[] Families { get; }
+
+    public ILookup<int, int> FamilyMembers { get; }
+
+    /// <summary>By group: the clones whose promoted role it follows.</summary>
+    public ILookup<int, ResourceGroup> PrimariesOf { get; }
+
+    public bool RulesReadScores { get; }
+
     /// <summary>By resource: those that must never share a node with it.</summary>
     public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
 
@@ -83,15 +91,6 @@ internal sealed class SchedulerModel
 
     /// <summary>By group.</summary>
     public IReadOnlyList<ResourceDefinition> Definitions { get; }
-
-    /// <summary>By resource: what nodes record of it where it is stopped, as it is on most.</summary>
-    public IReadOnlyList<ResourceRecord> Records { get; }
-
-    /// <summary>The same where it runs well.</summary>
-    public IReadOnlyList<ResourceRecord> StartedRecords { get; }
-
-    /// <summary>By node: its record while it is no member.</summary>
-    public IReadOnlyList<NodeRecord> DownRecords { get; }
 
     public static SchedulerModel Of(ClusterConfiguration configuration) =>
         Made.GetValue(configuration, static each => new SchedulerModel(each));
@@ -112,35 +111,27 @@ internal sealed class SchedulerModel
             ? definition with { Meta = [Block(values), .. definition.Meta] }
             : definition;
 
-    /// <summary>A score that admits the group to no node of an opt-in cluster.</summary>
-    public LocationConstraint Wish(ResourceGroup group, NodeId node, int score, Role role = Role.Unknown) => new(
-        "", _names[group.Index], _configuration.NameOf(node), score, role,
-        _configuration.Properties.SymmetricCluster ? LocationConstraint.Always : LocationConstraint.ScoreOnly, []);
+    /// <summary>Only a configured score, or what stands in for a rule, admits to a node of an opt-in cluster.</summary>
+    public LocationConstraint LocationOf(in Wish wish, NodeId node) => new(
+        "", wish.Member < 0 ? _names[wish.Group] : [Cluster.Resources[wish.Member].Id], Cluster.NameOf(node),
+        wish.Score, wish.Role,
+        Cluster.Properties.SymmetricCluster || wish.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState
+            ? LocationConstraint.Always
+            : LocationConstraint.ScoreOnly, []) { Reason = wish.Reason };
+
+    public NodeId IdOf(Node node) => _nodes[node.Index];
 
     public static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A service of the system has no provider: <c>systemd:nginx</c>.</summary>
-    private static (string Class, string Provider, string Type) PartsOf(string agent)
+    public static (string Class, string Provider, string Type) PartsOf(string agent)
     {
         var parts = agent.Split(':');
         Invariant.That(parts.Length is 2 or 3);
         return (parts[0], parts.Length == 3 ? parts[1] : "", parts[^1]);
     }
 
-    public NodeId NodeNamed(string name) => _nodes[name];
-
     public ResourceGroup GroupOf(int resource) => _groupOf[resource];
-
-    /// <summary>
-    /// The index of the resource that a step is about; steps name an instance of a clone by its number.
-    /// </summary>
-    public int ResourceNamed(string name)
-    {
-        var colon = name.LastIndexOf(':');
-        var resource = _configuration.FindResource(colon < 0 ? name : name[..colon]);
-        Invariant.That(resource >= 0);
-        return resource;
-    }
 
     private SchedulerInput InputOf(ClusterConfiguration configuration)
     {
@@ -148,20 +139,24 @@ internal sealed class SchedulerModel
         var locations = new List<LocationConstraint>();
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
-            if (ScopeRules.Outside(group, configuration).Contains(node))
-                locations.Add(Wish(group, node, Score.MinusInfinity));
-            else if (group.Scores[node.Index] is not 0 and var score)
-                locations.Add(Wish(group, node, score) with { Discovery = LocationConstraint.Always });
+        {
+                var (score, reason) = ScopeRules.Outside(group, configuration).Contains(node)
+                    ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
+                    : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
+                if (score != 0) locations.Add(LocationOf(new(group.Index, -1, default, score, default, reason), node));
+            }
+
         locations.AddRange(configuration.Locations.Select(
             each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));
         return new SchedulerInput
         {
             Now = 0,
             Options = [OptionsOf(configuration.Properties)],
-            Nodes = _nodes.Select(node => new NodeDefinition(node.Key, node.Key, NodeKind.Member)
+            Nodes = _nodes.Select(node => new NodeDefinition(
+                Cluster.NameOf(node), Cluster.NameOf(node), NodeKind.Member)
             {
-                IsAttached = configuration.RemoteNodes.Contains(node.Value),
-                Utilization = Amounts(configuration.Nodes[node.Value.Index].Utilization),
+                IsAttached = configuration.RemoteNodes.Contains(node),
+                Utilization = Amounts(configuration.Nodes[node.Index].Utilization),
             }).ToArray(),
             Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
             Locations = locations,
@@ -186,7 +181,6 @@ internal sealed class SchedulerModel
 
     private static AttributeBlock OptionsOf(ClusterProperties properties) => Block(((string, string)[])
     [
-        ("stonith-enabled", "false"), ("no-quorum-policy", "ignore"),
         ("placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant()),
         ("maintenance-mode", Text(properties.MaintenanceMode)),
         ("stop-all-resources", Text(properties.StopAllResources)),
@@ -265,6 +259,7 @@ internal sealed class SchedulerModel
         var (kind, provider, type) = PartsOf(resource.Agent);
         var primitive = new ResourceDefinition(ResourceKind.Primitive, resource.Id)
         {
+            Index = resource.Index,
             Class = kind,
             Provider = provider,
             Type = type,
@@ -274,39 +269,35 @@ internal sealed class SchedulerModel
         return With(With(primitive, ResourceOptions.Meta, resource), ResourceOptions.Member, resource);
     }
 
-    private static ResourceRecord Record(Resource resource)
-    {
-        var (kind, provider, type) = PartsOf(resource.Agent);
-        return new ResourceRecord(resource.Id, kind, provider, type, null, []);
-    }
-
     private static IReadOnlyList<AttributeBlock> Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts) =>
         amounts.Count == 0 ? [] : [Block([.. amounts.Select(each => (each.Key, Text(each.Value)))])];
 
     private static string Text(bool value) => value ? "true" : "false";
 
-    /// <summary>See <see cref="Related"/>.</summary>
-    private static int[] Relate(ClusterConfiguration configuration)
+    /// <summary>A union-find in which the lowest resource stands for its set.</summary>
+    /// <param name="joinsSiblings">Whether the instances of that unique clone are in one set.</param>
+    private int[] Relate(Predicate<ResourceGroup> joinsSiblings)
     {
-        var related = Enumerable.Range(0, configuration.Resources.Count).ToArray();
-        foreach (var group in configuration.Groups)
+        var related = new int[Cluster.Resources.Count];
+        foreach (var group in Groups)
             foreach (var member in group.Members)
-                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
+                related[member.Index] = group is { Instance.Number: > 0 } && joinsSiblings(group)
                     ? related[group.Members[0].Index - 1]
                     : group.Members[0].Index;
-        foreach (var each in configuration.Colocations) Join(each.Dependent, each.Primary);
-        foreach (var each in configuration.Orders)
+        foreach (var each in Cluster.Colocations) Join(RootOf(each.Dependent), RootOf(each.Primary));
+        foreach (var each in Cluster.Orders)
             foreach (var first in each.Firsts)
-                Join(first, each.Then);
-        Invariant.That(related.Index().All(each => each.Item <= each.Index));
+                Join(RootOf(first), RootOf(each.Then));
+        for (var i = 0; i < related.Length; i++) related[i] = related[related[i]];
         return related;
 
-        void Join(string one, string other)
+        void Join(int one, int other) => related[Math.Max(one, other)] = Math.Min(one, other);
+
+        int RootOf(string id)
         {
-            var (left, right) = (related[FirstOf(configuration, one)], related[FirstOf(configuration, other)]);
-            for (var i = 0; i < related.Length; i++)
-                if (related[i] == Math.Max(left, right))
-                    related[i] = Math.Min(left, right);
+            var at = MembersOf(Cluster, id).First();
+            while (related[at] != at) at = related[at] = related[related[at]];
+            return at;
         }
     }
 
@@ -334,6 +325,4 @@ internal sealed class SchedulerModel
         configuration.FindGroup(id) is >= 0 and var group
             ? configuration.Groups[group].Members.Select(member => member.Index)
             : [configuration.FindResource(id)];
-
-    private static int FirstOf(ClusterConfiguration configuration, string id) => MembersOf(configuration, id).First();
 }

@@ -55,7 +55,7 @@ internal static class SchedulerStatus
             if (!situation.IsManaged[group.Index]
                 || (group.MultipleActive == MultipleActivePolicy.Block && !situation.RunsTwiceOn(group).IsEmpty))
                 definition = SchedulerModel.With(definition, "is-managed", "false");
-            if (LiveMigration.IsAllowed(group, situation))
+            if (MigrationLimits.IsAllowed(group, situation))
                 definition = SchedulerModel.With(definition, "allow-migrate", "true");
             if (!ReferenceEquals(definition, model.Definitions[group.Index]))
                 (changed ??= [.. model.Definitions])[group.Index] = definition;
@@ -90,7 +90,7 @@ internal static class SchedulerStatus
             Now = situation.Date, Locations = locations, Status = records, Tickets = situation.Tickets,
             TicketConstraints = LossPolicies.InForce(model.Input.TicketConstraints, situation),
         };
-        return situation.IsStale ? model.StaleIn(situation).Restrict(input, model, situation) : input;
+        return situation.IsStale ? Restrict(input, model, situation) : input;
     }
 
     /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
@@ -120,7 +120,7 @@ internal static class SchedulerStatus
         if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
         if (ScopeRules.IsLost(group, situation)) return situation.Members;
         var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation)
-            | LiveMigration.ThirdNodes(group, situation);
+            | MigrationLimits.ThirdNodes(group, situation);
         if (!model.Stale.Allows(AgentAction.Start, group))
             nodes |= situation.CatchingUp & situation.Table.In(group.Members[0].Index, ResourceState.Stopped);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
@@ -219,7 +219,7 @@ internal static class SchedulerStatus
         SchedulerModel model, in Situation situation, NodeId node, bool isResting, bool isToFence)
     {
         Invariant.That(!isToFence || situation.Configuration.Properties.FencingEnabled);
-        if (!situation.Members.Contains(node)) return model.DownRecords[node.Index];
+        if (!situation.Members.Contains(node)) return new(model.Cluster.NameOf(node), model.Cluster.NameOf(node), false, false, "down", "down", false, false, false, [], []);
         var (name, resources) = (situation.Configuration.NameOf(node), situation.Configuration.Resources);
         List<(string Name, string Value)>? attributes = isResting ? new() { ("standby", "on") } : null;
         if (!situation.IsStale && situation.Facts?[node.Index] is { Count: > 0 } facts)
@@ -273,11 +273,68 @@ internal static class SchedulerStatus
             [SchedulerModel.Block(attributes)], records);
     }
 
-    private static ResourceRecord RecordOf(
-        SchedulerModel model, Resource resource, IReadOnlyList<OperationRecord> operations) =>
-        operations == Stopped ? model.Records[resource.Index]
-        : operations == Started ? model.StartedRecords[resource.Index]
-        : model.Records[resource.Index] with { Operations = operations };
+    private static ResourceRecord RecordOf(SchedulerModel model, Resource resource, IReadOnlyList<OperationRecord> all)
+    {
+        var (kind, provider, type) = SchedulerModel.PartsOf(resource.Agent);
+        return new ResourceRecord(resource.Id, kind, provider, type, null, all);
+    }
+
+    private static LocationConstraint Wish(
+        this SchedulerModel model, ResourceGroup group, NodeId node, int score, Role role = Role.Unknown) =>
+        model.LocationOf(new(group.Index, -1, default, score, role, default), node);
+
+    /// <summary>Ends the node unless both paths give the same steps, places and scores, and each has words.</summary>
+    public static void Compare(ClusterSchedule typed, Situation situation, Plan plan)
+    {
+        var (model, cluster) = (typed.Input.Model, situation.Configuration);
+        var input = Describe(model, situation, plan);
+        input = input with { Options = [SchedulerModel.Block(("stonith-enabled", "false")), .. input.Options] };
+        var old = Scheduler.Plan(input);
+        while (MigrationDeadlock.Find(model, StepsOf(old)) is { } stuck)
+        {
+            var all = input.Resources.Select(each => each.Id == model.Definitions[stuck.Index].Id
+                ? SchedulerModel.With(each, "allow-migrate", "false") : each);
+            old = Scheduler.Plan(input = input with { Resources = [.. all] });
+        }
+
+        var steps = StepsOf(old);
+        Invariant.That(steps.Length == typed.Steps.Length && steps.Zip(typed.Steps).All(each =>
+            each.First with { After = each.Second.After } == each.Second && each.First.After.SequenceEqual(each.Second.After)));
+        Invariant.That(old.Scores.SequenceEqual(new ScoreTable(typed.State)));
+        var active = new NodeSet[cluster.Resources.Count];
+        foreach (var placed in old.Resources)
+            foreach (var name in placed.Nodes)
+                active[cluster.FindResource(placed.Definition)] += cluster.FindNode(name).GetValueOrDefault();
+        Invariant.That(active.Index().All(each => each.Item == typed.ActiveOn(each.Index)));
+        var why = new Explanations(typed, situation.Table);
+        foreach (var step in steps.Where(each => each is { Resource: >= 0, Action: not AgentAction.Monitor }))
+            Invariant.That(why.Of(new PlannedAction(step.Resource, step.Node, step.Action)) != "");
+
+        ScheduledStep[] StepsOf(Schedule schedule) =>
+        [
+            .. schedule.Actions.Where(each => each.Task != "cancel").Select(each => each is { IsPseudo: false, Resource: { } id, Node: { } name }
+                ? new ScheduledStep(
+                    cluster.FindResource(id.Split(':')[0]), cluster.FindNode(name).GetValueOrDefault(),
+                    Enum.Parse<AgentAction>(each.Task.Replace("_", ""), ignoreCase: true), [.. each.After])
+                : new ScheduledStep(-1, default, default, [.. each.After])),
+        ];
+    }
+
+    /// <summary>Replaces the constraints that read attributes: what they place stays where it is.</summary>
+    private static SchedulerInput Restrict(SchedulerInput input, SchedulerModel model, in Situation situation)
+    {
+        var locations = (input = StalePolicy.Restrict(input)).Locations.ToList();
+        foreach (var group in model.Groups.Where(model.StaleIn(situation).Confines))
+        foreach (var node in situation.Members)
+        {
+            var isAbsent = situation.Table[node, group.Members[0].Index].State
+                is ResourceState.Stopped or ResourceState.Starting;
+            var wish = model.Wish(group, node, isAbsent ? Score.MinusInfinity : Score.Infinity);
+            locations.Add(wish with { Discovery = LocationConstraint.Always });
+        }
+
+        return input with { Locations = locations };
+    }
 
     /// <summary>Null if nothing is known of the resource there yet.</summary>
     private static IReadOnlyList<OperationRecord>? Operations(in Situation situation, Resource resource, NodeId node)

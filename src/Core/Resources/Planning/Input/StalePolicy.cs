@@ -53,21 +53,15 @@ internal sealed class StalePolicy
     public static int ScoreOf(ResourceState state) =>
         state is ResourceState.Promoted or ResourceState.Promoting ? Score.Infinity : Score.MinusInfinity;
 
-    /// <summary>Replaces the constraints that read attributes: what they place stays where it is.</summary>
-    public SchedulerInput Restrict(SchedulerInput input, SchedulerModel model, in Situation situation)
-    {
-        var locations = input.Locations.Where(each => !Reads(each)).ToList();
-        foreach (var group in model.Groups.Where(each => _isConfined[each.Index]))
-        foreach (var node in situation.Members)
-        {
-            var isAbsent = situation.Table[node, group.Members[0].Index].State
-                is ResourceState.Stopped or ResourceState.Starting;
-            var wish = model.Wish(group, node, isAbsent ? Score.MinusInfinity : Score.Infinity);
-            locations.Add(wish with { Discovery = LocationConstraint.Always });
-        }
+    /// <summary>Whether the state may forbid the group to start.</summary>
+    public bool Confines(ResourceGroup group) => _isConfined[group.Index];
 
-        return input with { Locations = locations, Colocations = [.. input.Colocations.Where(each => !Reads(each))] };
-    }
+    /// <summary>Drops the constraints that read attributes. <see cref="Wishes"/> holds what they would place.</summary>
+    public static SchedulerInput Restrict(SchedulerInput input) => input with
+    {
+        Locations = [.. input.Locations.Where(each => !Reads(each))],
+        Colocations = [.. input.Colocations.Where(each => !Reads(each))],
+    };
 
     private void Confine(string id) => _isConfined[_configuration.FindGroupWith(id)] = true;
 

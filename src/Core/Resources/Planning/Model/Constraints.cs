@@ -20,6 +20,14 @@ public sealed record LocationConstraint(
 
     /// <summary>Ocf's own: the score counts, but admits the resources to no node of an opt-in cluster.</summary>
     public const string ScoreOnly = "score-only";
+
+    /// <summary>What a negative score is recorded as. It is set where no operator has written the constraint.</summary>
+    internal Reason Reason
+    {
+        get => field.Exists ? field
+            : new(Discovery == Never ? ReasonKind.Discovery : Node is null ? ReasonKind.Rule : ReasonKind.Location, Id);
+        init;
+    }
 }
 
 /// <summary>Several resources that a constraint names together.</summary>

@@ -32,6 +32,9 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 
     /// <summary>The configuration does not name it; it follows from another resource.</summary>
     internal bool IsImplied { get; init; }
+
+    /// <summary>Of a primitive in a cluster of Ocf: its <see cref="Resource.Index"/>.</summary>
+    internal int Index { get; init; }
 }
 
 /// <summary>How an agent's action is called: a recurring monitor, or what differs from the defaults.</summary>

@@ -33,7 +33,8 @@ internal sealed class ClonePlacement(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
         if (_settings.IsPromotable && !state.Has(Quirk.FollowersMovePrimary))
             _forPromotion = colocations.ForPromotion(clone);
-        colocations.HearDependents(clone, clone.Scores);
+        clone.Blame(default);
+        colocations.HearDependents(clone);
         if (state.Has(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
                 _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
@@ -200,7 +201,11 @@ internal sealed class ClonePlacement(
             if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]
                 || (held is not null && node != held))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
+                {
                     each.Scores[node.Index] = Score.MinusInfinity;
+                    each.RuleOut(node, clone.BanOn(node).Or(new(ReasonKind.Sibling)));
+                }
+
         foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
         if (_placed >= _settings.Max && state.Has(Quirk.SurplusHasNoLoad))
@@ -235,16 +240,11 @@ internal sealed class ClonePlacement(
     private int? AttributeScore(Instance instance, Node node)
     {
         Invariant.That(_settings.IsPromotable);
-        var isKnown = Array.Exists(instance.Records, record => record is not null);
+        var isKnown = instance.IsKnownOn.Contains(true);
         if (!_settings.IsUnique && isKnown && !instance.RunningOn.Contains(node)
             && (Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
-                || Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null))) return null;
-        // An agent in a container may speak for the node that hosts it.
-        if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
-            node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
-        var value = node.Attributes["master-" + instance.ActionId(node)]
-            ?? (_settings.IsUnique ? null : node.Attributes["master-" + instance.Definition.Id]);
-        return value is null ? null : Written.Score(value);
+                || Array.TrueForAll(clone.Primitives, peer => !peer.IsKnownOn[node.Index]))) return null;
+        return state.PromotionScoreOf(instance, node);
     }
 
     private void Promote()
@@ -256,7 +256,7 @@ internal sealed class ClonePlacement(
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
-            .ThenBy(instance => instance.Primitives[0].Target is { Record.IsDegraded: true })
+            .ThenBy(instance => instance.Primitives[0].Target is { IsDegraded: true })
             .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance)
                 && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {
@@ -292,7 +292,7 @@ internal sealed class ClonePlacement(
         if (!Placement.IsManaged(first) && first.Role == Role.Promoted) return Score.Infinity;
         var attributes = instance.Primitives.Select(each => AttributeScore(each, node)).OfType<int>().ToList();
         var score = attributes.Count == 0 ? -1 : attributes.Aggregate(0, Score.Add);
-        foreach (var (preferred, value) in first.PromotionPreferences)
+        foreach (var (preferred, value, _) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
         if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))

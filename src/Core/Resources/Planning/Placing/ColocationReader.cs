@@ -28,7 +28,7 @@ internal sealed class ColocationReader(ClusterState state)
         foreach (var child in instance.Children) ReadGroups(child);
         if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("collocated", true)) return;
         for (var index = 1; index < instance.Children.Length; index++)
-            Add(new Colocation("group:members", instance.Children[index], Role.Unknown, instance.Children[index - 1],
+            Add(new Colocation(Colocation.OfGroup, instance.Children[index], Role.Unknown, instance.Children[index - 1],
                 Role.Unknown, Score.Infinity, "#uname", instance.Children[index].Meta.Flag("critical", true)
                     && instance.Children[index] is not { Definition.IsImplied: true, RemoteNode: not null }));
     }

@@ -131,14 +131,13 @@ internal sealed class ColocationScores(ClusterState state)
         !IsPossible(after) && (state.Has(Quirk.HopelessWishesDropped) || IsPossible(before));
 
     /// <summary>Those that will follow this resource have a say in where it goes.</summary>
-    public void HearDependents(Instance instance, int[] scores)
+    public void HearDependents(Instance instance)
     {
-        Invariant.That(scores.Length == state.Nodes.Count);
         if (instance is { Parent: null, Dependents: [] }) return;
         var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
         foreach (var colocation in dependents)
             if (Influences(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
-                Add(colocation, scores, 1, 0);
+                Add(colocation, instance.Scores, 1, 0, owner: instance);
     }
 
     /// <summary>
@@ -184,7 +183,8 @@ internal sealed class ColocationScores(ClusterState state)
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
-    private void Add(Colocation colocation, int[] scores, int sign, int depth, Instance? group = null)
+    private void Add(
+        Colocation colocation, int[] scores, int sign, int depth, Instance? group = null, Instance? owner = null)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = First(colocation.Dependent);
@@ -196,13 +196,14 @@ internal sealed class ColocationScores(ClusterState state)
         if (IsVoid(scores, next)) return;
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
+        owner?.Blame(colocation.Reason);
         // Those that follow a group as a whole are heard when the group is placed, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
             : dependent.Dependents;
         foreach (var further in more)
             if (Influences(further, dependent))
-                Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group);
+                Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
         dependent.IsHeard = false;
     }
 

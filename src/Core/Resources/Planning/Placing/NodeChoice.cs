@@ -17,9 +17,7 @@ internal sealed class NodeChoice(ClusterState state)
         var nodes = _possible;
         if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
             && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
-        if (reservations is not null) RemoveReserved(instance, reservations);
-        if (state.Options.CountsCapacity)
-            nodes = Utilization.Choose(instance, nodes, state.Has(Quirk.CompanionsAreTransitive));
+        if (state.Options.CountsCapacity) nodes = WithRoom(instance, reservations);
         Node? best = null;
         foreach (var node in nodes)
             if (best is null || Compare(instance, node, best) < 0)
@@ -30,8 +28,13 @@ internal sealed class NodeChoice(ClusterState state)
             ? current : best;
     }
 
-    private void RemoveReserved(Instance instance, Reservations reservations) =>
-        _possible.RemoveAll(node => reservations.Forbid(instance, node));
+    private List<Node> WithRoom(Instance instance, Reservations? reservations)
+    {
+        var free = _possible.FindAll(node => reservations?.Forbid(instance, node) != true);
+        free = Utilization.Choose(instance, free, state.Has(Quirk.CompanionsAreTransitive));
+        foreach (var node in _possible.Except(free)) instance.RuleOut(node, new(ReasonKind.Capacity));
+        return free;
+    }
 
     /// <summary>The first copy counts. What needs no fencing ignores those on nodes to be fenced.</summary>
     private static Node? HomeOf(Instance instance) => instance.NeedsFencing
@@ -48,7 +51,7 @@ internal sealed class NodeChoice(ClusterState state)
     }
 
     private static bool IsLastChoice(Instance instance, Node node) =>
-        node.Record is { IsDegraded: true } && !instance.RunningOn.Contains(node);
+        node.IsDegraded && !instance.RunningOn.Contains(node);
 
     private int Compare(Instance instance, Node one, Node other)
     {

@@ -15,6 +15,7 @@ internal sealed class Placement(ClusterState state)
     public void PlaceAll()
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
+        new ColocationReader(state).Read();
         foreach (var node in state.Nodes)
         {
             if (node.Connection is not { EnclosingClone: null } connection) continue;
@@ -37,7 +38,7 @@ internal sealed class Placement(ClusterState state)
 
     private bool MayRunAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node)
         || (node.Kind == NodeKind.Remote && each.IsProbedOn(node)
-            && Array.TrueForAll((each.EnclosingClone ?? each).Primitives, peer => peer.Records[node.Index] is null)));
+            && Array.TrueForAll((each.EnclosingClone ?? each).Primitives, peer => !peer.IsKnownOn[node.Index])));
 
     public void Place(Instance instance)
     {
@@ -59,6 +60,7 @@ internal sealed class Placement(ClusterState state)
     public Node? PlacePrimitive(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
+        instance.Blame(default);
         var rolesPlace = state.Has(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {
@@ -67,14 +69,14 @@ internal sealed class Placement(ClusterState state)
             if (rolesPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
+            instance.Blame(colocation.Reason);
             Reservations?.Update(instance);
         }
 
-        _colocations.HearDependents(instance, instance.Scores);
+        _colocations.HearDependents(instance);
         instance.Place(Choose(instance));
         Reservations?.Update(instance);
-        instance.NextRole = instance.Target is null ? Role.Stopped
-            : instance.EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
+        instance.NextRole = instance.Target is null ? Role.Stopped : instance.ActiveRole;
         return instance.Target;
     }
 
@@ -83,8 +85,10 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(instance.Phase == PlacingPhase.Placing);
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
             || instance.Meta["target-role"]?.ToLowerInvariant() == "stopped";
-        instance.MustStop |= mustStop || Array.Exists(instance.RunningOn, node => node.IsStandby);
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
+        if (state.Options.StopAll)
+            foreach (var node in state.Nodes)
+                instance.RuleOut(node, new(ReasonKind.Setting, "stop-all-resources"));
         if (mustStop) return null;
         // What is inside a container has no choice; if that does not run, nothing in it can be started.
         return instance.Home ?? _choice.Best(instance, Reservations);

@@ -3,13 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// The scores of every resource on every node before resources are placed: constraints, stickiness, failures, and the
-/// health of the nodes.
+/// The scores of every resource on every node before resources are placed: constraints, stickiness, and the health
+/// of the nodes.
 /// </summary>
 internal sealed class Preferences(ClusterState state)
 {
     private readonly bool _hasRemoteNodes = state.Nodes.Exists(node => node.IsRemote);
-    private readonly List<Node> _failing = state.Nodes.FindAll(node => node.Failures.Count > 0);
 
     public void Apply()
     {
@@ -21,11 +20,7 @@ internal sealed class Preferences(ClusterState state)
         {
             if (_hasRemoteNodes) KeepFromRemoteNodes(instance);
             Stick(instance);
-            foreach (var node in _failing) LeaveAfterFailures(instance, node);
         }
-
-        new TicketRules(state).Apply();
-        if (state.Options.ShutdownLock) ShutdownLocks.Apply(state);
     }
 
     /// <summary>In an opt-in cluster a resource needs a constraint for each node on which it may run.</summary>
@@ -49,10 +44,10 @@ internal sealed class Preferences(ClusterState state)
             // The connection with a guest goes with its container.
             if (isOptIn && instance.Mentions[node.Index] == Mention.None
                 && instance is not { Definition.IsImplied: true, RemoteNode: not null })
-                instance.Scores[node.Index] = Score.MinusInfinity;
+                instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.NotAdmitted));
             if (instance.IsExclusive && instance.Mentions[node.Index] != Mention.Exclusive)
-                instance.Scores[node.Index] = Score.MinusInfinity;
-            if (hasHealth) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], node.Health);
+                instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.Discovery));
+            if (hasHealth) instance.AddScore(node, node.Health.Score, node.Health.Reason);
         }
 
         foreach (var child in instance.Children) Close(child);
@@ -96,7 +91,7 @@ internal sealed class Preferences(ClusterState state)
         {
             foreach (var each in instance.Primitives.Append(instance))
             {
-                each.PreferPromotion(node, score);
+                each.PreferPromotion(node, score, constraint.Reason);
                 each.IsExclusive |= constraint.Discovery == "exclusive";
             }
 
@@ -115,7 +110,7 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(node.Index < instance.Scores.Length);
         // The connection with a container may be held elsewhere.
         if (instance is { Parent.Definition.IsImplied: true, RemoteNode: not null }) return;
-        if (counts) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], score);
+        if (counts) instance.AddScore(node, score, constraint.Reason);
         instance.Mentions[node.Index] = constraint.Discovery switch
         {
             "never" when instance.Mentions[node.Index] != Mention.Exclusive => Mention.Hidden,
@@ -157,25 +152,5 @@ internal sealed class Preferences(ClusterState state)
             : instance.Meta.Score("resource-stickiness", instance.EnclosingClone is null ? 0 : 1);
         foreach (var node in instance.RunningOn)
             instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
-    }
-
-    private void LeaveAfterFailures(Instance instance, Node node)
-    {
-        Invariant.That(instance.IsPrimitive);
-        var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
-        if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
-        if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
-        var failures = new FailCount(state, instance, node);
-        if (failures.Count < threshold || failures.HasExpired) return;
-        if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;
-        // Any instance of an anonymous clone would fail there.
-        Forbid(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
-    }
-
-    private static void Forbid(Instance instance, Node node)
-    {
-        Invariant.That(node.Index < instance.Scores.Length);
-        instance.Scores[node.Index] = Score.MinusInfinity;
-        foreach (var child in instance.Children) Forbid(child, node);
     }
 }

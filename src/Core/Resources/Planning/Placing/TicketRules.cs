@@ -44,23 +44,21 @@ internal sealed class TicketRules(ClusterState state)
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
                 foreach (var each in instance.Primitives)
-                    if (Array.Exists(each.RunningOn, node => node.Record is { IsLeaving: true })) Forbid(each, false);
+                    if (Array.Exists(each.RunningOn, node => node.IsLeaving)) Forbid(each, false);
                     else (each.IsManaged, each.IsFrozen) = (false, true);
                 break;
             default:
                 Forbid(instance, isPromotedOnly);
                 break;
         }
-    }
 
-    private void Forbid(Instance instance, bool isPromotedOnly)
-    {
-        foreach (var each in instance.Primitives)
+        void Forbid(Instance resource, bool isRoleOnly)
         {
-            Invariant.That(each.IsPrimitive);
-            each.MustStop |= !isPromotedOnly;
-            if (!isPromotedOnly) Array.Fill(each.Scores, Score.MinusInfinity);
-            else foreach (var node in state.Nodes) each.PreferPromotion(node, Score.MinusInfinity);
+            var reason = new Reason(ReasonKind.Ticket, constraint.Ticket);
+            foreach (var each in resource.Primitives)
+                foreach (var node in state.Nodes)
+                    if (isRoleOnly) each.PreferPromotion(node, Score.MinusInfinity, reason);
+                    else each.AddScore(node, Score.MinusInfinity, reason);
         }
     }
 }

@@ -33,12 +33,4 @@ internal static class ScopeRules
         ObstacleKind.NoZoneQuorum,
         ZoneQuorum.Of(situation.Configuration).NodesIn(group.QuorumScope) - situation.Members,
         detail: group.QuorumScope);
-
-    /// <summary>For the status of a partition without the cluster's quorum.</summary>
-    public static IEnumerable<string> Warnings(ManagerView view) =>
-        from zone in ZoneQuorum.Of(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
-        where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
-            && ZoneQuorum.Of(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
-        select $"has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep "
-            + "running, and none is started or recovered";
 }

@@ -168,6 +168,31 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         ? Table.In(group.Members[0].Index, ResourceState.Promoted)
         : Table.RunningOn(group.Members[0].Index);
 
+    /// <summary>Whether something of the group is active on a member. What starts is not yet.</summary>
+    internal bool IsActive(ResourceGroup group)
+    {
+        for (var i = 0; i < group.Members.Count; i++)
+        {
+            var member = group.Members[i].Index;
+            var idle = Table.In(member, ResourceState.Stopped) | Table.In(member, ResourceState.Starting)
+                | Table.In(member, ResourceState.Unknown);
+            if (!idle.Contains(Members)) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>A ticket that the group needs, and that this cluster does not hold.</summary>
+    /// <param name="forPromotion">Those count too that only its promoted role needs.</param>
+    internal string? MissingTicket(ResourceGroup group, bool forPromotion = false)
+    {
+        foreach (var each in Configuration.Tickets)
+            if ((forPromotion || each.Role != Role.Promoted) && group.Has(each.Resource)
+                && !Tickets.Any(held => held.Id == each.Ticket && !held.Standby))
+                return each.Ticket;
+        return null;
+    }
+
     /// <summary>The members that run one unique resource of the group, if there are several.</summary>
     public NodeSet RunsTwiceOn(ResourceGroup group)
     {
@@ -209,4 +234,22 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         Invariant.That(Pending.Count == Configuration.Resources.Count * Configuration.Nodes.Count);
         return Pending[resource * Configuration.Nodes.Count + node.Index] is not null;
     }
+}
+
+/// <summary>How far a plan may rely on this node's copy of the replicated state.</summary>
+internal enum StateCurrency
+{
+    Current,
+
+    /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
+    Awaited,
+
+    /// <summary>The copy has not caught up in time: see <see cref="StalePolicy"/>.</summary>
+    Stale,
+
+    /// <summary>
+    /// As <see cref="Stale"/>, and nothing starts at all: the copy is known to be behind, or nodes with an unrelated
+    /// history have quorum too.
+    /// </summary>
+    Disputed,
 }

@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The status section of an exported CIB. That format has no states, so each is written as the shortest history of
+/// operations that leads to it. Only tools read this; no plan of a cluster does.
+/// </summary>
+internal static class StatusRecords
+{
+    private static readonly OperationRecord Start = Done("start", call: 2);
+    private static readonly OperationRecord Promote = Done("promote", call: 3);
+    private static readonly OperationRecord Failure = Done("monitor", call: 4, code: 1) with { IntervalMs = 10_000 };
+
+    public static NodeRecord Of(PlanningInput input, ResourceTable table, NodeId node, bool isLost)
+    {
+        var (cluster, now) = (input.Model.Cluster, input.Nodes[node.Index]);
+        var (name, join) = (cluster.NameOf(node), now.IsPresent || isLost ? "member" : "down");
+        List<(string, string)> attributes = now.IsEmptied ? [("standby", "on")] : [];
+        var records = new List<ResourceRecord>();
+        foreach (var resource in now.IsPresent ? cluster.Resources : [])
+        {
+            if (HistoryOf(input, resource.Index, node) is not [_, ..] history) continue;
+            var (status, agent) = (table[node, resource.Index], SchedulerModel.PartsOf(resource.Agent));
+            if (status.FailCount > 0)
+                attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.Text(status.FailCount)));
+            if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
+            records.Add(new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, null, history));
+        }
+
+        return new NodeRecord(
+            name, name, now.IsPresent, now.IsPresent, join, join, false, false, now.IsUnderMaintenance,
+            [SchedulerModel.Block(attributes), input.AttributesOf(node, withScores: true)], records);
+    }
+
+    private static OperationRecord[] HistoryOf(PlanningInput input, int resource, NodeId node)
+    {
+        var (cluster, copy) = (input.Model.Cluster, input[resource, node]);
+        return copy.State switch
+        {
+            CopyState.Unknown => [],
+            CopyState.Stopped => [Done("monitor", call: 1, code: 7) with { Expected = 7 }],
+            CopyState.Started => [Start, .. Arrivals()],
+            CopyState.Promoted => [Start, .. Arrivals(), Promote],
+            CopyState.Broken => [Start, Failure],
+            CopyState.BrokenPrimary => [Start, Promote, Failure],
+            CopyState.BrokenRole => [Start, Promote, Failure with { OnFail = "demote" }],
+            CopyState.Blocked => [Start, Failure with { OnFail = "block" }],
+            CopyState.StopFailed => [Start, Done("stop", call: 3, code: 1)],
+            _ => [Start, Done("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
+        };
+
+        // A CIB knows a leftover only as the source of a finished migration.
+        IEnumerable<OperationRecord> Arrivals() =>
+            from other in cluster.AllNodes.Select(each => each)
+            where input[resource, other] is { State: CopyState.Leftover } left && left.Peer == node
+            select Done("migrate_from", call: 3) with { MigrateSource = cluster.NameOf(other) };
+    }
+
+    private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
+    {
+        var (last, isPromoted) = (history[^1], state == ResourceState.Promoted);
+        var (interval, code) = (ClusterDescription.IntervalOf(resource, isPromoted), isPromoted ? 8 : 0);
+        var monitor = last with { Task = "monitor", IntervalMs = interval };
+        return last.IntervalMs > 0 ? [.. history[..^1], monitor]
+            : state.IsRunning() ? [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }]
+            : history;
+    }
+
+    private static OperationRecord Done(string task, int call, int code = 0) =>
+        new(task, task, 0, code, 0, OperationStatus.Done, call, 0, null, null, null, null, null);
+}

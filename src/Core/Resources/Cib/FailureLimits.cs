@@ -1,0 +1,30 @@
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>Bans a resource from the nodes on which it has reached its <c>migration-threshold</c>.</summary>
+internal sealed class FailureLimits(ClusterState state)
+{
+    public void Apply()
+    {
+        foreach (var node in state.Nodes.Where(each => each.Failures.Count > 0))
+            foreach (var instance in state.Primitives)
+                LeaveAfterFailures(instance, node);
+    }
+
+    private void LeaveAfterFailures(Instance instance, Node node)
+    {
+        var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
+        if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
+        if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
+        var failures = new FailCount(state, instance, node);
+        if (failures.Count < threshold || failures.HasExpired) return;
+        if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;
+        // Any instance of an anonymous clone would fail there.
+        Forbid(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
+    }
+
+    private static void Forbid(Instance instance, Node node)
+    {
+        instance.Scores[node.Index] = Score.MinusInfinity;
+        foreach (var child in instance.Children) Forbid(child, node);
+    }
+}

@@ -1,0 +1,138 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <param name="Resource">-1 for a point in the plan, which no node carries out.</param>
+/// <param name="After">The places of the steps that come first.</param>
+internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAction Action, int[] After);
+
+/// <summary>
+/// Where each resource belongs, the steps that lead there, and the reasons that were recorded on the way (paper 4.4.5).
+/// It is a pure function of its input. Whatever explains a decision reads it here, and derives nothing anew.
+/// </summary>
+internal sealed class ClusterSchedule
+{
+    private readonly InitialState _initial;
+    private readonly Transition _transition;
+    private readonly NodeSet[] _active;
+
+    private ClusterSchedule(PlanningInput input, List<int> grounded)
+    {
+        (Input, _initial) = (input, new InitialState(input, grounded));
+        new Preferences(State).Apply();
+        new TicketRules(State).Apply();
+        new Placement(State).PlaceAll();
+        _transition = new Transition(State);
+        _transition.Settle();
+        Steps = Array.ConvertAll(ExecutionOrder.Of(_transition.Graph), step =>
+            step is { IsPseudo: false, Action: { } action, Instance: { } instance, Node: { } node }
+                ? new ScheduledStep(instance.Definition.Index, Model.IdOf(node), action, step.PlacesBefore())
+                : new ScheduledStep(-1, default, default, step.PlacesBefore()));
+        _active = new NodeSet[Model.Related.Length];
+        foreach (var instance in State.Primitives)
+            foreach (var node in _transition.NodesAfter(instance))
+                _active[instance.Definition.Index] += Model.IdOf(node);
+    }
+
+    public PlanningInput Input { get; }
+
+    public ClusterState State => _initial.State;
+
+    /// <summary>Each comes after those that it waits for.</summary>
+    public ScheduledStep[] Steps { get; }
+
+    private SchedulerModel Model => Input.Model;
+
+    private ILookup<int, Instance> Instances => field ??= State.Primitives.ToLookup(each => each.Definition.Index);
+
+    private ILookup<int, Wish> Wishes => field ??= Input.Wishes.ToLookup(each => each.Group);
+
+    public static ClusterSchedule Of(PlanningInput input)
+    {
+        for (List<int> grounded = [];;)
+        {
+            var schedule = new ClusterSchedule(input, grounded);
+            if (MigrationDeadlock.Find(input.Model, schedule.Steps) is not { } stuck) return schedule;
+            Invariant.That(!grounded.Contains(stuck.Index));
+            grounded.Add(stuck.Index);
+        }
+    }
+
+    /// <summary>Where the resource is active after all steps.</summary>
+    public NodeSet ActiveOn(int resource) => _active[resource];
+
+    /// <summary>Of the instances of a clone the one counts that wants most to be there.</summary>
+    public int ScoreOn(ResourceGroup group, NodeId node) =>
+        Instances[group.Members[0].Index].Max(each => each.Scores[_initial.NodeOf(node).Index]);
+
+    /// <summary>What keeps the group, or an enabled member of it, from the node; none if it could run there.</summary>
+    public Reason BanOn(ResourceGroup group, NodeId node) => OwnBanOn(group, node).Or(new(Input.Nodes[node.Index].Ban));
+
+    /// <summary>The same if the node were available.</summary>
+    public Reason OwnBanOn(ResourceGroup group, NodeId node)
+    {
+        var found = default(Reason);
+        foreach (var member in group.Members.Take(Math.Max(1, Input.Groups[group.Index].EnabledMembers)))
+        foreach (var instance in _active[member.Index].Contains(node) ? [] : Instances[member.Index])
+        {
+            // A member follows its group, and an instance leaves room for the others. That is news only without a node.
+            var (ban, isDown) = (instance.BanOn(_initial.NodeOf(node)), _active[member.Index].IsEmpty);
+            if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].Stop == ReasonKind.None))
+                found = found.Or(ban);
+            if (_transition.Steps.Of(instance).Start is { IsPossible: false, IsFixed: false, Node: { } at } start
+                && (isDown || Model.IdOf(at) == node))
+                found = found.Or(
+                    start.Cause is { } cause ? new(ReasonKind.Prerequisite, NameOf(cause)) : new(ReasonKind.Cycle));
+        }
+
+        return found;
+    }
+
+    /// <summary>Whether a preference of that kind has drawn the group to the node.</summary>
+    public bool Attracts(ReasonKind why, ResourceGroup group, NodeId node) =>
+        Wishes[group.Index].Any(each => each.Reason.Kind == why && each.Nodes.Contains(node));
+
+    /// <summary>Why a resource is stopped, demoted or migrated on that node.</summary>
+    public Reason ReasonToEnd(int resource, NodeId node)
+    {
+        var (group, here) = (Model.GroupOf(resource), _initial.NodeOf(node));
+        var wanted = Input.Groups[group.Index];
+        foreach (var member in group.Members)
+            if (Input[member.Index, node].Fault is not ReasonKind.None and var fault)
+                return new(fault, member.Id);
+        if (wanted.Stop != ReasonKind.None) return new(wanted.Stop, "it");
+        if (group.Members.ElementAtOrDefault(wanted.EnabledMembers) is { } disabled && disabled.Index <= resource)
+            return new(ReasonKind.Disabled, disabled.Id);
+        if (Instances[resource].FirstOrDefault(each => each.RunningOn.Contains(here)) is not { } instance)
+            return new(ReasonKind.Leftover);
+        if (instance is { RunningOn.Length: > 1, PartialMigration: null }) return new(ReasonKind.RunsTwice);
+        if (instance.Target != here)
+            return BanOn(group, node) is { Exists: true } ban ? ban : ReasonToPrefer(instance.Target, group, node);
+
+        var steps = _transition.Steps.Of(instance);
+        var step = steps.StopOn(here) is { IsPlanned: true } stop ? stop : steps.Demotes.FirstOrDefault();
+        if (step?.Cause is { } cause) return new(ReasonKind.Dependency, NameOf(cause));
+        if (step?.Action != AgentAction.Demote) return new(ReasonKind.Restart, instance.Definition.Id);
+        foreach (var (at, score, reason) in instance.PromotionPreferences)
+            if (at == here && score <= Score.MinusInfinity)
+                return reason;
+        return instance.Top.Primitives.FirstOrDefault(each => each.NextRole == Role.Promoted && each.Target != here
+            && each.Role != Role.Promoted) is { } successor
+            ? ReasonToPrefer(successor.Target, group, node)
+            : new(ReasonKind.NotPromotable);
+    }
+
+    private Reason ReasonToPrefer(Node? target, ResourceGroup group, NodeId former)
+    {
+        if (target is null) return new(ReasonKind.Surplus);
+        if (Attracts(ReasonKind.Move, group, Model.IdOf(target))) return new(ReasonKind.Move, target.Name);
+        return Attracts(ReasonKind.Unsteady, group, Model.IdOf(target)) && !Attracts(ReasonKind.Unsteady, group, former)
+            ? new(ReasonKind.Unsteady, Model.Cluster.NameOf(former))
+            : new(ReasonKind.BetterScore, target.Name);
+    }
+
+    private static string NameOf(Instance resource) =>
+        (resource.Clone is null ? resource : resource.Children[0]).Definition.Id;
+}

@@ -1,0 +1,120 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>What speaks for a group on a node, or against it (paper 4.4.5).</summary>
+/// <param name="Text">Such as "could run it" or "is in standby".</param>
+/// <param name="Score">How much it wants to be there; null where that does not matter.</param>
+public readonly record struct PlaceVerdict(NodeId Node, string Text, int? Score);
+
+/// <summary>Puts the reasons of a schedule into words.</summary>
+/// <param name="table">Has the details of each failure.</param>
+internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table)
+{
+    public ClusterSchedule Schedule => schedule;
+
+    private Configuration.ClusterConfiguration Cluster => schedule.Input.Model.Cluster;
+
+    /// <summary>Makes a schedule only to explain it, also where a coordinator would wait.</summary>
+    public static Explanations Of(Situation situation)
+    {
+        var input = Planner.InputOf(situation with { Quorate = true, Reported = situation.Members });
+        return new(ClusterSchedule.Of(input), situation.Table);
+    }
+
+    /// <summary>What follows the name of the node; null if nothing keeps the group from it.</summary>
+    public string? BanOn(ResourceGroup group, NodeId node) =>
+        schedule.BanOn(group, node) is { Exists: true } ban ? OfBan(ban, node) : null;
+
+    /// <summary>A clause for each of these nodes that is ruled out.</summary>
+    public IEnumerable<string> BansOn(ResourceGroup group, NodeSet nodes) =>
+        nodes.Select(node => BanOn(group, node) is { } ban ? $"{Cluster.NameOf(node)} {ban}" : null).OfType<string>();
+
+    public string WhyNowhere(ResourceGroup group) =>
+        $"no node may run it: {string.Join("; ", BansOn(group, Cluster.AllNodes))}".TrimEnd(':', ' ');
+
+    /// <summary>Why a group runs in one place although an operator moved it to another.</summary>
+    public string WhyNotMoved(ResourceGroup group, NodeId place, NodeId wanted) =>
+        string.Join(": ", BansOn(group, NodeSet.Of(wanted)).Prepend($"it runs on {Cluster.NameOf(place)}"));
+
+    public PlaceVerdict[] Places(ResourceGroup group) => Cluster.AllNodes.Select(node =>
+        table[node, group.Members[^1].Index].State switch
+        {
+            ResourceState.Promoted => new(node, "runs it, promoted", schedule.ScoreOn(group, node)),
+            ResourceState.Started => new(node, "runs it", schedule.ScoreOn(group, node)),
+            _ when BanOn(group, node) is { } ban => new(node, ban, null),
+            _ => schedule.ScoreOn(group, node) is >= 0 and var score
+                ? new(node, "could run it", score)
+                : new PlaceVerdict(node, "could run it", null),
+        });
+
+    /// <summary>Why the step is planned, as a clause.</summary>
+    public string Of(in PlannedAction step)
+    {
+        var (group, node) = (schedule.Input.Model.GroupOf(step.Resource), step.Node);
+        if (step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom)
+            return schedule.Attracts(ReasonKind.Move, group, node)
+                ? "an operator moved it there"
+                : string.Join("; ", BansOn(group, Cluster.AllNodes - node).Prepend("no free node has a better score"));
+        var reason = schedule.ReasonToEnd(step.Resource, node);
+        return reason.Kind switch
+        {
+            ReasonKind.Failed => $"{reason.Subject} failed there ({StatusOf(reason, node).Reason})",
+            ReasonKind.Restart => $"{reason.Subject} is to be restarted",
+            ReasonKind.Redefined => $"{reason.Subject} has a new definition",
+            ReasonKind.Disabled => $"{reason.Subject} is disabled",
+            ReasonKind.KeptDown => "it has failed, and its on-fail is stop",
+            ReasonKind.RunsTwice => "it runs on several nodes",
+            ReasonKind.Leftover => "it runs on another node now",
+            ReasonKind.Move => $"an operator moved it to {reason.Subject}",
+            ReasonKind.Unsteady => $"{reason.Subject} is degraded, has a full disk, or was fenced repeatedly",
+            ReasonKind.BetterScore => $"{reason.Subject} has the better score",
+            ReasonKind.Surplus => "its clone has enough instances on other nodes",
+            ReasonKind.NotPromotable => "it no longer qualifies for the promoted role",
+            ReasonKind.Dependency => $"it depends on {reason.Subject}, which changes state or does not run",
+            _ => $"{Cluster.NameOf(node)} {OfBan(reason, node)}",
+        };
+    }
+
+    private string OfBan(Reason ban, NodeId node) => ban.Kind switch
+    {
+        ReasonKind.Absent => "is not in the view",
+        ReasonKind.Locked => "is locked",
+        ReasonKind.Standby => "is in standby",
+        ReasonKind.Leaving => "is leaving",
+        ReasonKind.StandbyByFailure => "is in standby after a failure",
+        ReasonKind.NegativeScore => "is forbidden by its score",
+        ReasonKind.Zone => $"is outside the zone {ban.Subject}",
+        ReasonKind.Discovery => "is ruled out by resource-discovery",
+        ReasonKind.Location or ReasonKind.Rule or ReasonKind.Colocation => $"is ruled out by '{ban.Subject}'",
+        ReasonKind.NotAdmitted => "is named by no location of it, and symmetric-cluster is false",
+        ReasonKind.ZoneQuorum => $"lacks the quorum of the zone {ban.Subject}",
+        ReasonKind.OperatorBan => "is banned by an operator, until 'unmove'",
+        ReasonKind.Setting => $"is ruled out by {ban.Subject}",
+        ReasonKind.InstanceLimit => $"has as many instances of {ban.Subject} as one node may",
+        ReasonKind.Ticket => $"may run it only with the ticket {ban.Subject}",
+        ReasonKind.Failures => StatusOf(ban, node) switch
+        {
+            { FailCount: 0, Ban: ResourceBan.None } => $"is banned after failures of {ban.Subject} before its restart",
+            { FailCount: 0 } status => $"cannot run {ban.Subject} ({status.Reason})",
+            { FailCount: 1 } status => $"is banned after a failure of {ban.Subject} ({status.Reason})",
+            var status => $"is banned after {status.FailCount} failures of {ban.Subject} ({status.Reason})",
+        },
+        ReasonKind.Invalid => $"is ruled out, because the parameters of {ban.Subject} are invalid",
+        ReasonKind.Health => $"has {ban.Subject}",
+        ReasonKind.StaleState => "waits for the replicated state",
+        ReasonKind.ToFence => "is to be fenced",
+        ReasonKind.Maintenance => "is in maintenance",
+        ReasonKind.Rival => $"has a blocked or unmanaged resource that {ban.Subject} must avoid",
+        ReasonKind.Migration => "is ruled out until the migration of its group has ended",
+        ReasonKind.Capacity => "has too little capacity left",
+        ReasonKind.Prerequisite => $"cannot start it, because it waits for {ban.Subject}",
+        ReasonKind.Cycle => "cannot start it, because its orders form a cycle",
+        ReasonKind.Sibling => "is ruled out by the rest of its group or clone",
+        _ => throw new InvariantViolation($"{ban.Kind} is no ban"),
+    };
+
+    private ResourceStatus StatusOf(Reason of, NodeId node) => table[node, Cluster.FindResource(of.Subject ?? "")];
+}

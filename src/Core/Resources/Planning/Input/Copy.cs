@@ -1,0 +1,135 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+internal enum CopyState : byte
+{
+    Stopped,
+    Unknown,
+    Started,
+    Promoted,
+
+    /// <summary>It is to be stopped, and may start again.</summary>
+    Broken,
+    BrokenPrimary,
+
+    /// <summary>Only its promoted role has failed (<c>on-fail: demote</c>).</summary>
+    BrokenRole,
+    Blocked,
+    StopFailed,
+
+    /// <summary>It is only to be stopped, while the resource goes on at its peer.</summary>
+    Leftover,
+
+    /// <summary>It has left by a live migration, and has yet to arrive at its peer.</summary>
+    Departed,
+}
+
+/// <summary>
+/// What a plan has to know of one resource on one node. An action under way counts as not yet done. It is then planned
+/// again, and what depends on it waits, so nothing has to be aborted when the situation changes meanwhile.
+/// </summary>
+internal readonly record struct Copy(CopyState State, NodeId Peer = default)
+{
+    /// <summary>Why its node wants it stopped.</summary>
+    public ReasonKind Fault { get; init; }
+
+    public int? PromotionScore { get; init; }
+
+    public bool IsPromoted => State is CopyState.Promoted or CopyState.BrokenPrimary or CopyState.BrokenRole;
+
+    /// <summary>It has failed in another way than by its stop.</summary>
+    public bool IsBroken => State is >= CopyState.Broken and <= CopyState.Blocked;
+
+    public static Copy OnMember(in Situation situation, Resource resource, NodeId node, bool isToFence)
+    {
+        var status = situation.Table[node, resource.Index];
+        Copy copy = (status.State, status.Demands) switch
+        {
+            (ResourceState.Unknown, _) => new(CopyState.Unknown),
+            (ResourceState.Stopped or ResourceState.Starting, _) => new(CopyState.Stopped),
+            (ResourceState.Started, OnFail.Restart) => new(CopyState.Broken),
+            (ResourceState.Promoted, OnFail.Restart) => new(CopyState.BrokenPrimary),
+            (ResourceState.Promoted, OnFail.Demote) => new(CopyState.BrokenRole),
+            (ResourceState.Started or ResourceState.Promoting or ResourceState.Departing, _) => new(CopyState.Started),
+            (ResourceState.Promoted or ResourceState.Demoting, _) => new(CopyState.Promoted),
+            (ResourceState.Expected, _) => new(IsOnItsWay(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
+            (ResourceState.Departed, _) when ArrivingOn(situation, resource) is { IsEmpty: false } target =>
+                new(CopyState.Departed, target.Lowest),
+            // What cannot be stopped ends with its node.
+            (ResourceState.StopFailed, _) => new(isToFence ? CopyState.Broken : CopyState.StopFailed),
+            (ResourceState.Failed, OnFail.Block) => new(CopyState.Blocked),
+            _ => Ending(situation, resource),
+        };
+        var fault = status.State == ResourceState.Failed || status.Demands > OnFail.Restart
+            || copy.State == CopyState.BrokenRole ? ReasonKind.Failed
+            : status.Demands != OnFail.Restart ? ReasonKind.None
+            : status.IsOutdated ? ReasonKind.Redefined : ReasonKind.Restart;
+        return copy with { Fault = fault, PromotionScore = ScoreOf(situation, resource, node, status.State) };
+    }
+
+    public static Copy OnDetached(DetachedNodes detached, Resource resource, NodeId node)
+    {
+        var left = detached.StateOf(node, resource.Id);
+        var state = left == ResourceState.Promoted && resource.IsPromotable ? CopyState.Promoted
+            : detached.IsActiveOn(node, resource.Id) ? CopyState.Started
+            : CopyState.Stopped;
+        return new(state) { PromotionScore = resource.IsPromotable ? StalePolicy.ScoreOf(left) : null };
+    }
+
+    /// <summary>
+    /// The score of an instance that has ended does not count for the next one. A refusal stands, or the primary would
+    /// be demoted for an instance that then cannot take over.
+    /// </summary>
+    private static int? ScoreOf(in Situation situation, Resource resource, NodeId node, ResourceState state)
+    {
+        if (!resource.IsPromotable) return null;
+        var score = situation.IsStale || situation.CatchingUp.Contains(node)
+            ? StalePolicy.ScoreOf(state)
+            : situation.PromotionScores?[resource.Index, node.Index];
+        var isOver = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
+        return !isOver || score == Score.MinusInfinity ? score : null;
+    }
+
+    /// <summary>
+    /// A failed probe, or a stop that is under way, must not interrupt a unique resource that is healthy on another
+    /// node. If that one has to be recovered anyway, both are stopped first.
+    /// </summary>
+    private static Copy Ending(in Situation situation, Resource resource)
+    {
+        var running = situation.Table.RunningOn(resource.Index) & situation.Members;
+        if (resource.CloneOptions is not null || running.Count != 1) return new(CopyState.Broken);
+        var home = OnMember(situation, resource, running.Lowest, isToFence: false);
+        return home.IsBroken ? new(CopyState.Started) : new(CopyState.Leftover, running.Lowest);
+    }
+
+    /// <summary>A live migration may still be meant for the node that expects the resource.</summary>
+    private static bool IsOnItsWay(in Situation situation, Resource resource)
+    {
+        var table = situation.Table;
+        Invariant.That(!table.In(resource.Index, ResourceState.Expected).IsEmpty);
+        var sources = table.In(resource.Index, ResourceState.Started)
+            | table.In(resource.Index, ResourceState.Departing) | table.In(resource.Index, ResourceState.Departed);
+        return sources.Overlaps(situation.Members);
+    }
+
+    /// <summary>
+    /// Where what has left its node is to arrive. None if it runs somewhere: then that migration is over.
+    /// </summary>
+    private static NodeSet ArrivingOn(in Situation situation, Resource resource)
+    {
+        var (table, index) = (situation.Table, resource.Index);
+        var sources = table.In(index, ResourceState.Departed) & situation.Members;
+        var running = table.In(index, ResourceState.Started) | table.In(index, ResourceState.Departing);
+        Invariant.That(!sources.IsEmpty);
+        if (sources.Count > 1 || (running & situation.Members).Count >= resource.MaxActive) return NodeSet.Empty;
+        var expecting = situation.Members & table.In(index, ResourceState.Expected);
+        // A node that was down may still expect an earlier migration, and no report says where this one went.
+        if (expecting.Count > 1) return NodeSet.Empty;
+        // Other instances of a clone may start meanwhile.
+        return resource.CloneOptions is not null && !expecting.IsEmpty
+            ? expecting
+            : expecting | (situation.Members & table.In(index, ResourceState.Starting));
+    }
+}

@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>Makes the nodes and instances that placement works on, as they are now.</summary>
+internal sealed class InitialState
+{
+    private readonly PlanningInput _input;
+    private readonly ResourceTree _tree;
+    private readonly Node[] _nodes;
+
+    public InitialState(PlanningInput input, List<int> grounded)
+    {
+        var model = input.Model;
+        State = new ClusterState(input.Configuration(grounded), plansFencing: false)
+        {
+            Has = _ => false,
+            PromotionScoreOf = (instance, node) => input[instance.Definition.Index, model.IdOf(node)].PromotionScore,
+        };
+        (_input, _tree, _nodes) = (input, new ResourceTree(State), new Node[input.Nodes.Length]);
+        foreach (var definition in model.Input.Nodes) Add(new Node(State.Nodes.Count, definition));
+        _tree.Build(State.Input.Resources);
+        var samples = new Instance[model.Related.Length];
+        foreach (var instance in State.Primitives) samples[instance.Definition.Index] ??= instance;
+
+        // Broken instances of a clone get the last numbers, which are the first to go
+        // (a-failed-probe-does-not-displace-a-healthy-instance).
+        foreach (var isLate in (ReadOnlySpan<bool>)[false, true])
+            foreach (var node in model.Cluster.AllNodes)
+                for (var i = 0; i < samples.Length && input.Nodes[node.Index].IsPresent; i++)
+                    if (isLate == (input[i, node].IsBroken && samples[i].EnclosingClone is not null))
+                        Add(samples[i], NodeOf(node), input[i, node]);
+        // Only now: the target of a migration would else be taken for the node of that instance.
+        foreach (var instance in State.Primitives)
+            if (instance.PartialMigration is var (_, target))
+                instance.RunningOn = [target, .. instance.RunningOn];
+    }
+
+    public ClusterState State { get; }
+
+    public Node NodeOf(NodeId node) => _nodes[node.Index];
+
+    private void Add(Node node)
+    {
+        var id = _input.Model.IdOf(node);
+        var now = _input.Nodes[id.Index];
+        State.Add(_nodes[id.Index] = node);
+        State.SetAttributes(node, [_input.AttributesOf(id, _input.Model.RulesReadScores)]);
+        (node.IsOnline, node.IsStandby, node.IsLeaving) = (now.IsPresent, now.IsEmptied, now.IsLeaving);
+        (node.IsUnderMaintenance, node.IsDegraded) = (now.IsUnderMaintenance, now.IsDegraded);
+    }
+
+    private void Add(Instance instance, Node node, Copy copy)
+    {
+        if (copy.State == CopyState.Unknown) return;
+        if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
+            instance = _tree.MatchAnonymous(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
+                ?? instance;
+        instance.IsKnownOn[node.Index] = true;
+        if (copy.State == CopyState.Leftover) instance.Leftovers = [.. instance.Leftovers, node];
+        if (copy.State is CopyState.Stopped or CopyState.Leftover) return;
+
+        instance.RunOn(node, copy.IsPromoted ? Role.Promoted : instance.ActiveRole);
+        instance.IsFailed |= copy.IsBroken || copy.State == CopyState.StopFailed;
+        instance.RecoversByDemotion |= copy.State == CopyState.BrokenRole;
+        if (copy.State == CopyState.Departed) instance.PartialMigration = (node, NodeOf(copy.Peer));
+        if (copy.State is CopyState.Blocked or CopyState.StopFailed)
+            (instance.IsBlocked, instance.IsManaged) = (true, false);
+        if (copy.State == CopyState.StopFailed)
+            instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.Failures, instance.Definition.Id));
+    }
+}

@@ -1,0 +1,36 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>When and where a group may move alive (paper 4.4.5).</summary>
+internal static class MigrationLimits
+{
+    /// <summary>A group moves alive only while all its migrating members are well: each needs those before.</summary>
+    public static bool IsAllowed(ResourceGroup group, in Situation situation)
+    {
+        if (!situation.MayMigrate || !group.Members[0].AllowsMigration) return false;
+        Invariant.That(group.CloneOptions is null || group.Members.Count == 1);
+        var table = situation.Table;
+        for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
+        {
+            var before = group.Members[i - 1].Index;
+            var alive = table.RunningOn(before) | table.In(before, ResourceState.Departing)
+                | table.In(before, ResourceState.Departed);
+            if (alive.IsEmpty) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>The nodes that a group must not go to while its members are spread over two.</summary>
+    public static NodeSet ThirdNodes(ResourceGroup group, in Situation situation)
+    {
+        if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;
+        Invariant.That(group.CloneOptions is null); // The instances of a clone are on many nodes by right.
+        var (table, used) = (situation.Table, NodeSet.Empty);
+        foreach (var member in group.Members)
+            used |= table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
+                | table.In(member.Index, ResourceState.Departed);
+        return (used & situation.Members).Count > 1 ? situation.Members - used : NodeSet.Empty;
+    }
+}

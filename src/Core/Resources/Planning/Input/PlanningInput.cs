@@ -1,0 +1,147 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>What <see cref="FencingNeed"/> has found; see <see cref="Plan"/>.</summary>
+internal readonly record struct Losses(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
+
+/// <param name="Ban">Why it takes no resource.</param>
+/// <param name="IsPresent">What runs there is known: it is a member, or has detached and said so.</param>
+/// <param name="Facts">The attributes that rules ask for; another list after each change.</param>
+internal readonly record struct NodeInput(
+    ReasonKind Ban, bool IsPresent, bool IsUnderMaintenance, IReadOnlyList<(string Name, string Value)>? Facts,
+    bool IsDegraded = false, bool IsLeaving = false)
+{
+    /// <summary>Its resources are to go elsewhere.</summary>
+    public bool IsEmptied => Ban is not (ReasonKind.None or ReasonKind.Absent or ReasonKind.Maintenance);
+}
+
+/// <param name="Stop">Why all of it is to be stopped.</param>
+internal readonly record struct GroupInput(ReasonKind Stop, int EnabledMembers, bool IsManaged, bool MayMigrate);
+
+/// <summary>
+/// All that a schedule depends on besides the configuration (paper 4.4.5). Placement reads a situation through this
+/// alone. So equal inputs have equal schedules, and a new fact needs only its rule: in <see cref="Wishes"/>, in
+/// <see cref="Copy"/>, or here. The test for a change, the explanations and the exported CIB follow from that.
+/// </summary>
+internal sealed class PlanningInput
+{
+    private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _cluster;
+    private readonly IReadOnlyList<TicketConstraint> _tickets;
+    private readonly Copy[] _copies;
+
+    public PlanningInput(SchedulerModel model, in Situation situation, Losses losses)
+    {
+        // The copies and bans of a member that has not reported would be overlooked.
+        Invariant.That(situation.Quorate && situation.Reported == situation.Members);
+        var (cluster, failed) = (situation.Configuration, situation.StandbyByFailure);
+        (Model, Nodes, Groups) = (model, new NodeInput[cluster.Nodes.Count], new GroupInput[model.Groups.Length]);
+        _cluster = (situation.Date, situation.IsStale, situation.Tickets);
+        _tickets = LossPolicies.InForce(model.Input.TicketConstraints, situation);
+        _copies = new Copy[cluster.Resources.Count * Nodes.Length];
+        // A detached node counts as one under maintenance, so that what depends on its resources keeps running.
+        var detached = losses.Spared & situation.Detached.Described;
+        foreach (var node in cluster.AllNodes)
+            Nodes[node.Index] = situation.Members.Contains(node) ? OfMember(situation, node, failed, losses.Fence)
+                : detached.Contains(node) ? new(ReasonKind.Absent, true, true, situation.Facts?[node.Index])
+                : new(ReasonKind.Absent, false, false, null);
+        for (var i = 0; i < cluster.Resources.Count; i++)
+            foreach (var node in situation.Members | detached)
+                _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
+                    ? Copy.OnDetached(situation.Detached, cluster.Resources[i], node)
+                    : Copy.OnMember(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+        var wishes = new Wishes(model, situation, losses, Wishes);
+        foreach (var group in model.Groups)
+        {
+            Groups[group.Index] = OfGroup(situation, group);
+            wishes.Add(group);
+        }
+    }
+
+    public SchedulerModel Model { get; }
+
+    public NodeInput[] Nodes { get; }
+
+    public GroupInput[] Groups { get; }
+
+    public List<Wish> Wishes { get; } = [];
+
+    public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
+
+    public bool IsSameAs(PlanningInput other) => _cluster == other._cluster && _copies.SequenceEqual(other._copies)
+        && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
+        && Wishes.SequenceEqual(other.Wishes) && _tickets.SequenceEqual(other._tickets);
+
+    /// <summary>The resources and constraints that are in force, without the state of any node.</summary>
+    /// <param name="grounded">Groups that must not migrate after all.</param>
+    public SchedulerInput Configuration(List<int>? grounded = null)
+    {
+        var configured = _cluster.IsStale ? StalePolicy.Restrict(Model.Input) : Model.Input;
+        var locations = configured.Locations.ToList();
+        foreach (var wish in Wishes)
+            foreach (var node in wish.Nodes)
+                locations.Add(Model.LocationOf(wish, node));
+        var definitions = Array.ConvertAll(Model.Groups, each => Define(each, grounded?.Contains(each.Index) == true));
+        return configured with
+        {
+            Resources = InstanceRoles.Gather(Model.Groups, definitions), Locations = locations,
+            Now = _cluster.Date, Tickets = _cluster.Tickets, TicketConstraints = _tickets,
+        };
+    }
+
+    /// <summary>What rules see of a node.</summary>
+    /// <param name="withScores">Adds the promotion scores, which may be supposed ones in a dry run.</param>
+    public AttributeBlock AttributesOf(NodeId node, bool withScores)
+    {
+        List<(string, string)> all = [.. Nodes[node.Index].Facts ?? []];
+        foreach (var resource in withScores ? Model.Cluster.Resources : [])
+            if (this[resource.Index, node].PromotionScore is { } score)
+                all.Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
+        return SchedulerModel.Block(all);
+    }
+
+    private static NodeInput OfMember(in Situation situation, NodeId node, NodeSet failed, NodeSet toFence)
+    {
+        var (isLeaving, isLeftAlone) = (situation.Leaving.Contains(node), situation.Maintenance.Contains(node));
+        var ban = (situation.Standby & situation.Locked).Contains(node) ? ReasonKind.Locked
+            : situation.Standby.Contains(node) ? ReasonKind.Standby
+            : isLeaving ? ReasonKind.Leaving
+            : failed.Contains(node) ? ReasonKind.StandbyByFailure
+            : toFence.Contains(node) ? ReasonKind.ToFence
+            : isLeftAlone ? ReasonKind.Maintenance : ReasonKind.None;
+        var facts = situation.IsStale ? null : situation.Facts?[node.Index];
+        return new(ban, IsPresent: true, isLeftAlone, facts, situation.Flapping.Contains(node), isLeaving);
+    }
+
+    private static GroupInput OfGroup(in Situation situation, ResourceGroup group) => new(
+        !situation.IsWanted[group.Index] ? ReasonKind.Disabled
+            : situation.KeptDownOn(group).IsEmpty ? ReasonKind.None : ReasonKind.KeptDown,
+        situation.EnabledMembersOf(group),
+        situation.IsManaged[group.Index]
+            && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty),
+        MigrationLimits.IsAllowed(group, situation));
+
+    private ResourceDefinition Define(ResourceGroup group, bool isGrounded)
+    {
+        var (definition, now) = (Model.Definitions[group.Index], Groups[group.Index]);
+        if (now.EnabledMembers != group.StartedMembers) definition = WithEnabled(definition, now.EnabledMembers);
+        if (now.Stop != ReasonKind.None) definition = SchedulerModel.With(definition, "target-role", "Stopped");
+        if (!now.IsManaged) definition = SchedulerModel.With(definition, "is-managed", "false");
+        return now.MayMigrate && !isGrounded ? SchedulerModel.With(definition, "allow-migrate", "true") : definition;
+    }
+
+    /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
+    private static ResourceDefinition WithEnabled(ResourceDefinition parent, int members) => parent with
+    {
+        Children =
+        [
+            .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone ? WithEnabled(child, members)
+                : i == members ? SchedulerModel.With(child, "target-role", "Stopped")
+                : child with { Meta = [.. child.Meta.Select(WithoutRole)] }),
+        ],
+    };
+
+    private static AttributeBlock WithoutRole(AttributeBlock block) =>
+        block with { Values = [.. block.Values.Where(each => each.Key != "target-role")] };
+}

@@ -1,0 +1,133 @@
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>A score that the situation gives a group, or one member of it, on some nodes.</summary>
+/// <param name="Member">The index of that resource; -1 for the group.</param>
+internal readonly record struct Wish(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason);
+
+/// <summary>The bans and preferences that commands, failures and lost nodes add to the configured ones.</summary>
+internal readonly struct Wishes(SchedulerModel model, Situation situation, Losses losses, List<Wish> all)
+{
+    /// <summary>More than any usual preference, and less than what an operator or a constraint demands.</summary>
+    private const int Steady = Score.Infinity / 2;
+
+    public void Add(ResourceGroup group)
+    {
+        AddBans(group);
+        if (situation.Unsteady.Overlaps(situation.Members))
+            foreach (var node in situation.Members - situation.Unsteady)
+                if (group.Scores[node.Index] >= 0)
+                    Add(group, NodeSet.Of(node), Steady, ReasonKind.Unsteady);
+
+        // Of a promotable clone an operator moves the promoted role.
+        var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
+        if (HeldOn(group) is { IsEmpty: false } held) Add(group, held, Score.Infinity, ReasonKind.None, role);
+        else if (PlaceWanted(group) is var (place, score, why)) Add(group, NodeSet.Of(place), score, why, role);
+
+        // What attributes would place stays where it is while they may be outdated.
+        if (!situation.IsStale || !model.StaleIn(situation).Confines(group)) return;
+        var (table, first) = (situation.Table, group.Members[0].Index);
+        var absent = table.In(first, ResourceState.Stopped) | table.In(first, ResourceState.Starting);
+        Add(group, situation.Members & absent, Score.MinusInfinity, ReasonKind.StaleState);
+        Add(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
+    }
+
+    private void Add(ResourceGroup group, NodeSet nodes, int score, ReasonKind why, Role role = Role.Unknown) =>
+        all.Add(new Wish(group.Index, -1, nodes, score, role, new(why)));
+
+    private void Ban(ResourceGroup group, NodeSet nodes, ReasonKind why, string? subject = null, int member = -1)
+    {
+        if ((nodes &= situation.Members).IsEmpty) return;
+        all.Add(new Wish(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(why, subject)));
+    }
+
+    /// <summary>
+    /// A group runs as a whole, so it keeps off each node that cannot run one of its enabled, critical members.
+    /// Where no node can, none of them runs.
+    /// </summary>
+    private void AddBans(ResourceGroup group)
+    {
+        var (table, members, blocked) = (situation.Table, situation.Members, NodeSet.Empty);
+        if (situation.LockOn(group) is { } held && held.Forbids(situation))
+            Ban(group, members, ReasonKind.Setting, held.Node is null ? "multiple-active" : "shutdown-lock");
+        if (ScopeRules.IsLost(group, situation)) Ban(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
+
+        // What is blocked cannot leave, and would only push away the resources that it follows.
+        for (var i = 0; i < group.Members.Count; i++) blocked |= table.Demanding(group.Members[i].Index, OnFail.Block);
+        Ban(group, situation.Banned[group.Index] - blocked, ReasonKind.OperatorBan);
+        var full = InstanceLimits.FullFor(group, situation);
+        Ban(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
+        Ban(group, MigrationLimits.ThirdNodes(group, situation) - blocked, ReasonKind.Migration);
+        var behind = situation.CatchingUp & table.In(group.Members[0].Index, ResourceState.Stopped);
+        if (model.Stale.Confines(group)) Ban(group, behind - blocked, ReasonKind.StaleState);
+        for (int i = 0, critical = group.CriticalMembers; i < situation.EnabledMembersOf(group); i++)
+        {
+            var (index, id) = (group.Members[i].Index, group.Members[i].Id);
+            var (member, spared) = i < critical ? (-1, blocked) : (index, NodeSet.Empty);
+            var before = situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
+            Ban(group, (table.BannedOn(index) | before) - spared, ReasonKind.Failures, id, member);
+            Ban(group, HeldByRivals(index) - spared, ReasonKind.Rival, id, member);
+            if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
+                Ban(group, members, ReasonKind.Invalid, id, member);
+        }
+    }
+
+    /// <summary>
+    /// The nodes on which the resource could never start, because what must not share a node with it stays there until
+    /// an operator acts (a-resource-avoids-the-node-of-a-blocked-rival).
+    /// </summary>
+    private NodeSet HeldByRivals(int resource)
+    {
+        var (table, rivals, nodes) = (situation.Table, model.KeptApart[resource], NodeSet.Empty);
+        for (var i = 0; i < rivals.Count; i++)
+        {
+            Invariant.That(model.KeptApart[rivals[i]].Contains(resource)); // Else the rival could come to this one.
+            nodes |= table.Demanding(rivals[i], OnFail.Block) | table.In(rivals[i], ResourceState.StopFailed);
+            if (!situation.IsManaged[model.GroupOf(rivals[i]).Index]) nodes |= table.RunningOn(rivals[i]);
+        }
+
+        return nodes & table.In(resource, ResourceState.Stopped);
+    }
+
+    /// <summary>
+    /// What would have to wait for a lost node before it can start elsewhere is not stopped for a better place. Nor
+    /// does anything move before this node has the attributes of the others. Of a clone the promoted role is held.
+    /// </summary>
+    private NodeSet HeldOn(ResourceGroup group)
+    {
+        var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.Without(group.Members));
+        if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
+        if (group.CloneOptions is null) return PlaceOf(group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
+        return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
+    }
+
+    /// <summary>Where the group is to go or to stay, whatever its scores say; null if they decide.</summary>
+    private (NodeId Node, int Score, ReasonKind Why)? PlaceWanted(ResourceGroup group)
+    {
+        // The instances of a clone without roles are all alike: there is nothing to move.
+        if (group.CloneOptions is { IsPromotable: false }) return null;
+        if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
+        // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
+        // it has just started (a-resource-stays-where-it-has-started-despite-its-lock).
+        if (situation.IsActive(group)) return null;
+        if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity, ReasonKind.None);
+
+        // Between its stop and its start a group keeps the place that was chosen for it.
+        return group.CloneOptions is null && PlaceOf(group) is { } last ? (last, group.TotalStickiness, default) : null;
+    }
+
+    /// <summary>Where the first of its members runs, or where it was last placed.</summary>
+    private NodeId? PlaceOf(ResourceGroup group)
+    {
+        var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
+        if (!running.IsEmpty) return running.Lowest;
+        // The scores of a follower count for the promoted role, so a mere hint for its place must not point elsewhere
+        // (a-stopped-follower-does-not-move-a-primary-that-returns).
+        var nodes = NodeSet.Empty;
+        foreach (var primary in model.PrimariesOf[group.Index]) nodes |= situation.HomesOf(primary);
+        nodes &= situation.Members;
+        return situation.LastTargets[group.Index] is { } last && (nodes.IsEmpty || nodes.Contains(last)) ? last : null;
+    }
+}
