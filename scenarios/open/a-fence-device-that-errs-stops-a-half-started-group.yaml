@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 # Cause: a node whose device does not say whether it has its storage keeps what runs, and is banned for what does not
-# (LocalResources). A group keeps off each node that is banned for one member (SchedulerStatus.BannedFor), so the member
+# (LocalResources). A group keeps off each node that is banned for one member (Wishes.AddBans), so the member
 # that runs is stopped. The checker knows no such cause. A fix must leave that member alone, or count the cause.
 # Remedy: repair the device.
 ocf: 1

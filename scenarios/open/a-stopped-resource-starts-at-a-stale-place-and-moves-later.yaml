@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: while a lost node is not known to be off, SchedulerStatus.HeldOn holds each resource at its place, and for a
+# Cause: while a lost node is not known to be off, Wishes.HeldOn holds each resource at its place, and for a
 # stopped one that is its last target. So it starts on n1 and moves later. A fix must hold only what runs.
 # The checker has a part too: a node with a watchdog counts as fenced once it has no power (Watchdog.LosePower), so the
 # return of n3 ends as a cause while the cluster still waits. That also fails the delayed move of a running resource.

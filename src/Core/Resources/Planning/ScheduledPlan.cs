@@ -52,12 +52,7 @@ internal sealed class ScheduledPlan
         _rules.Take(situation);
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
-        if (_schedule?.Input.IsSameAs(input) != true)
-        {
-            _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
-            SchedulerStatus.Compare(_schedule, situation, _plan);
-        }
-
+        if (_schedule?.Input.IsSameAs(input) != true) _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
         _steps.Reopen();
         FindOvertaken();
         foreach (var group in _model.Groups)

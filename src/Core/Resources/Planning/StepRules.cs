@@ -71,23 +71,6 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     public NodeSet NotStopped(int resource) =>
         (situation.Members - situation.Table.In(resource, ResourceState.Stopped)) | Pending(resource);
 
-    /// <summary>
-    /// The nodes on which the resource could never start, because what must not share a node with it stays there until
-    /// an operator acts (a-resource-avoids-the-node-of-a-blocked-rival).
-    /// </summary>
-    public static NodeSet HeldByRivals(SchedulerModel model, in Situation situation, int resource)
-    {
-        var (table, rivals, nodes) = (situation.Table, model.KeptApart[resource], NodeSet.Empty);
-        for (var i = 0; i < rivals.Count; i++)
-        {
-            Invariant.That(model.KeptApart[rivals[i]].Contains(resource)); // Else the rival could come to this one.
-            nodes |= table.Demanding(rivals[i], OnFail.Block) | table.In(rivals[i], ResourceState.StopFailed);
-            if (!situation.IsManaged[model.GroupOf(rivals[i]).Index]) nodes |= table.RunningOn(rivals[i]);
-        }
-
-        return nodes & table.In(resource, ResourceState.Stopped);
-    }
-
     private static NodeId SourceOf(in PlannedAction step)
     {
         Invariant.That(step.Peer is not null && step.Peer != step.Node);

@@ -37,7 +37,6 @@ internal sealed class NodeReader(ClusterState state)
     {
         Invariant.That(!node.IsOnline);
         state.SetAttributes(node, node.Record?.Attributes ?? []);
-        (node.IsDegraded, node.IsLeaving) = (node.Record?.IsDegraded == true, node.Record?.IsLeaving == true);
         if (node.Attributes.All.Any(IsOfFailure)) node.Failures = [.. node.Attributes.All.Where(IsOfFailure)];
         node.IsStandby = node.Attributes.Flag("standby");
         node.IsUnderMaintenance = node.Attributes.Flag("maintenance")

@@ -40,14 +40,7 @@ public sealed record NodeRecord(
     bool Fenced,
     bool UnderMaintenance,
     IReadOnlyList<AttributeBlock> Attributes,
-    IReadOnlyList<ResourceRecord> Resources)
-{
-    /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
-    internal bool IsDegraded { get; init; }
-
-    /// <summary>A node of Ocf that is leaving. It stops even what a lost ticket has frozen.</summary>
-    internal bool IsLeaving { get; init; }
-}
+    IReadOnlyList<ResourceRecord> Resources);
 
 /// <summary>What a node has done with a resource.</summary>
 /// <param name="Container">The resource in which it ran, for a connection to a guest node.</param>
