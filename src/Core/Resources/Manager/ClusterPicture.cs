@@ -128,10 +128,8 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     {
         var (cluster, situation) = (view.Configuration, coordinator.Observe(Reports));
         var limits = view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.In(situation);
-        var (first, last) = (group.Members[0].Index, group.Members[^1].Index);
-        foreach (var due in Plan.Actions)
-            if (due.Resource >= first && due.Resource <= last && situation.UnderWay(due.Resource, due.Node) is null
-                && limits.Reached(due, null) is { } limit)
+        foreach (var due in Plan.Scheduled?.DueFor(group) ?? [])
+            if (situation.UnderWay(due.Resource, due.Node) is null && limits.Reached(due, null) is { } limit)
                 return $"the {(due.Action == AgentAction.Expect ? "migration" : due.Action.Word())} of "
                     + $"{cluster.Resources[due.Resource].Id} on {cluster.NameOf(due.Node)} waits for other actions: "
                     + $"{limit} is reached";

@@ -204,7 +204,7 @@ internal sealed class Coordinator
         if (Reports.AreComplete) Spread(effects);
         Actions.Repeat(effects);
         Reports.Orphans.ForgetOrders();
-        Replan(effects);
+        if (Actions.Count == 0 || Plan.Scheduled?.IsAdvancing() != true) Replan(effects);
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
     }
 

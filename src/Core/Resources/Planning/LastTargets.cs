@@ -14,16 +14,9 @@ internal sealed class LastTargets(int groups)
     /// After a change of the configuration the first place of a group is chosen when all nodes have the change and have
     /// probed: the quickest nodes would get all that is new otherwise.
     /// </summary>
-    /// <returns>The nodes that a group without a place waits for.</returns>
-    public static NodeSet Awaited(in Situation situation)
-    {
-        if (!situation.IsRegrouping) return NodeSet.Empty;
-        Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
-        var nodes = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
-        for (var i = 0; i < situation.Configuration.Resources.Count; i++)
-            nodes |= situation.Table.In(i, ResourceState.Unknown);
-        return situation.KnowsState ? nodes : nodes | situation.Members;
-    }
+    public static bool AreProvisional(in Situation situation) => situation.IsRegrouping
+        && (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)
+            || !(situation.Members | situation.KnownOff).Contains(situation.Configuration.AllNodes));
 
     public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)
     {
@@ -37,7 +30,7 @@ internal sealed class LastTargets(int groups)
     public void Take(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _all.Length);
-        var isProvisional = !Awaited(situation).IsEmpty
+        var isProvisional = AreProvisional(situation)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _all.Length; i++)
             if (!isProvisional || _all[i] is not null

@@ -21,6 +21,7 @@ internal static class LiveMigration
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
         }
 
+        if (!situation.Table.HasAny(ResourceState.Expected)) return;
         for (int resource = 0, count = situation.Configuration.Resources.Count; resource < count; resource++)
             foreach (var node in situation.Table.In(resource, ResourceState.Expected) & situation.Members)
                 if (!steps.ArrivalsOf(resource).Contains(node))

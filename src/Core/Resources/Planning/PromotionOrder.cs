@@ -15,12 +15,12 @@ namespace Ocf.Resources;
 internal sealed class PromotionOrder(SchedulerModel model, StepsAhead steps, Plan plan)
 {
     /// <summary>Removes the promotions that must wait from the actions that could be ordered now.</summary>
-    /// <param name="awaitsProbes">Some starts wait until all nodes have probed a new resource.</param>
-    public void Delay(in Situation situation, bool awaitsProbes)
+    /// <param name="awaitsOthers">Steps are missing from them: starts that wait for probes, or a backlog.</param>
+    public void Delay(in Situation situation, bool awaitsOthers)
     {
         var actions = plan.Actions;
         // A node that is to be fenced gets no stop, and its instance ends with its power.
-        var awaitsNodes = awaitsProbes || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
+        var awaitsNodes = awaitsOthers || !(plan.Fence | (plan.NotKnownOff - plan.Spared)).IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
             if (FollowsStop(actions[i]) && (awaitsNodes || MakesProgress(actions[i].Resource, situation)))
                 actions.RemoveAt(i);

@@ -9,6 +9,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ScheduledPlan
 {
+    /// <summary>With fewer steps left, a plan costs too little to be worth saving.</summary>
+    private const int ManySteps = 500;
+
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
     private readonly StepRules _rules;
@@ -20,11 +23,13 @@ internal sealed class ScheduledPlan
     // By the first of related resources: an action is under way that the schedule does not contain.
     private readonly bool[] _isOvertaken;
 
-    // The same: nothing is known yet of one of them.
-    private readonly bool[] _isUnclear;
+    // The same: how many of their copies have yet to be probed.
+    private readonly int[] _unprobed;
     private ClusterSchedule? _schedule;
     private Situation _situation;
-    private NodeSet _awaited;
+    private bool _awaitsProbes;
+    private bool _hasBacklog;
+    private bool _hasProgressed;
 
     public ScheduledPlan(in Situation situation, Plan plan)
     {
@@ -33,7 +38,7 @@ internal sealed class ScheduledPlan
         _promotions = new PromotionOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
-        (_isOvertaken, _isUnclear) = (new bool[_model.Related.Length], new bool[_model.Related.Length]);
+        (_isOvertaken, _unprobed) = (new bool[_model.Related.Length], new int[_model.Related.Length]);
         Invariant.That(plan.Targets.Length == _model.Groups.Length);
     }
 
@@ -48,13 +53,16 @@ internal sealed class ScheduledPlan
         // Of a member that has not reported nothing can be planned, and without quorum nothing may be.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
-        (_situation, _awaited) = (situation, LastTargets.Awaited(situation));
+        (_situation, _awaitsProbes) = (situation, LastTargets.AreProvisional(situation));
         _rules.Take(situation);
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
         if (_schedule?.Input.IsSameAs(input) != true) _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
-        _steps.Reopen();
+        _steps.Reopen(QueueOf);
         FindOvertaken();
+        Array.Clear(_unprobed);
+        for (var i = 0; i < _unprobed.Length; i++)
+            _unprobed[_model.Related[i]] += (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
         foreach (var group in _model.Groups)
             if (group.CloneOptions is null && Schedule.ActiveOn(group.Members[0].Index) is { IsEmpty: false } places)
                 _plan.Targets[group.Index] = places.Lowest;
@@ -70,6 +78,21 @@ internal sealed class ScheduledPlan
     /// <summary>Where the schedule has yet to complete that action.</summary>
     public NodeSet NodesAwaiting(AgentAction action, int resource) => _steps.NodesAwaiting(action, resource);
 
+    /// <summary>The steps of the group that are due, with those that wait beyond the window of their node.</summary>
+    public IEnumerable<PlannedAction> DueFor(ResourceGroup group) => _plan.Actions
+        .FindAll(each => each.Resource >= group.Members[0].Index && each.Resource <= group.Members[^1].Index)
+        .Concat(_hasBacklog ? group.Members.SelectMany(each => _steps.QueuedFor(each.Index)) : []);
+
+    /// <summary>
+    /// Whether a long schedule has advanced since the last call. It takes many tokens, and a new plan in each of them
+    /// would make its cost grow with the square of its length.
+    /// </summary>
+    public bool IsAdvancing()
+    {
+        (var hasProgressed, _hasProgressed) = (_hasProgressed, false);
+        return hasProgressed && _steps.Count > ManySteps && _situation.Orphans.Count == 0;
+    }
+
     /// <summary>
     /// Goes on after a change of one resource on one node. False if that is not what was planned, or all is done: then
     /// a new plan is needed.
@@ -78,10 +101,14 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(_situation.Reported.Contains(node));
         if (!TryFollow(resource, node, before, now)) return false;
-        if (MayFreeSteps(resource, before.State, now.State)) AddNext();
+        _hasProgressed = true;
+        if (before.State == ResourceState.Unknown) _unprobed[_model.Related[resource]]--;
+        // Orphans hold steps back that are due here, so a window could be full of those.
+        if (MayFreeSteps(resource, before.State, now.State)) AddNext(isWindowed: _situation.Orphans.Count == 0);
         else _plan.Actions.RemoveAll(_isUnderWay);
-        foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
-        Invariant.That(_situation.Members.Contains(node));
+        // Another group learns something only if its step has become free, and now waits for a lost node.
+        if (_plan.NotKnownOff.IsEmpty) Explain(_model.GroupOf(resource));
+        else foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
         return true;
     }
 
@@ -105,7 +132,7 @@ internal sealed class ScheduledPlan
     private bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         if (IsHeld(resource) || !_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
-        if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
+        if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
         // The node may be full for the other instances now, or have room again.
@@ -154,19 +181,39 @@ internal sealed class ScheduledPlan
             || _model.KeptApart[resource].Count > 0 || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
     }
 
-    private void AddNext()
+    /// <summary>
+    /// Thousands of starts can be due, of which a node takes <c>node-action-limit</c>. To judge them all after each
+    /// report would cost the square of their number. So only a window of each node's queue is judged, which is widened
+    /// until the steps that must wait leave enough for that limit.
+    /// </summary>
+    private void AddNext(bool isWindowed = false)
     {
-        _plan.Actions.Clear();
-        Array.Clear(_isUnclear);
-        for (var i = 0; i < _isUnclear.Length; i++)
-            _isUnclear[_model.Related[i]] |= _situation.Table.In(i, ResourceState.Unknown).Overlaps(_situation.Members);
-        _steps.AddNext(_plan.Actions);
-        Invariant.That(!_steps.AreDone || _plan.Actions.Count == 0);
-        LiveMigration.Complete(_plan.Actions, _situation, _steps);
-        _rules.BeginBatch();
-        _plan.Actions.RemoveAll(_mustWait);
-        _model.Restarts.Delay(_plan.Actions, _model, _situation);
-        _promotions.Delay(_situation, awaitsProbes: !_awaited.IsEmpty);
+        var limit = _situation.Configuration.Properties.NodeActionLimit;
+        for (long spare = isWindowed ? 4 : int.MaxValue;;)
+        {
+            _plan.Actions.Clear();
+            _hasBacklog = _steps.AddNext(_plan.Actions, limit + spare);
+            var offered = _hasBacklog ? _plan.Actions.Count(each => !_isUnderWay(each)) : 0;
+            LiveMigration.Complete(_plan.Actions, _situation, _steps);
+            _rules.BeginBatch();
+            _plan.Actions.RemoveAll(_mustWait);
+            if (_steps.HaveStops) _model.Restarts.Delay(_plan.Actions, _model, _situation);
+            _promotions.Delay(_situation, awaitsOthers: _awaitsProbes || _hasBacklog);
+            if (offered - _plan.Actions.Count < spare) return;
+            spare = 2L * (offered - _plan.Actions.Count);
+        }
+    }
+
+    /// <summary>Zero for a step that has its own limit or urgency, or that another one has to know of.</summary>
+    private int QueueOf(PlannedAction step)
+    {
+        var (group, isStop) = (_model.GroupOf(step.Resource), step.Action == AgentAction.Stop);
+        if (Schedule.Steps.Length <= ManySteps || group.CloneOptions is not null) return 0;
+        if (isStop ? _model.Restarts.Concerns(group) : step.Action != AgentAction.Start) return 0;
+        foreach (var member in group.Members)
+            if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
+                return 0;
+        return 1 + 2 * step.Node.Index + (isStop ? 1 : 0);
     }
 
     private bool MayOrder(in PlannedAction step)
@@ -174,11 +221,12 @@ internal sealed class ScheduledPlan
         var related = _model.Related[step.Resource];
         Invariant.That(related <= step.Resource);
         if (_isOvertaken[related] || PlacementLock.Delays(_model.GroupOf(step.Resource), _situation)) return false;
-        if (step.Action == AgentAction.Start && !_awaited.IsEmpty
+        if (step.Action == AgentAction.Start && _awaitsProbes
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
-        // What is well is not stopped for the sake of a resource that may prove to run.
+        // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
+        // then have been stopped for nothing, so they wait for the probe.
         var isWell = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        return !(isWell && _isUnclear[related]) && _rules.MayOrder(step);
+        return !(isWell && _unprobed[related] > 0) && _rules.MayOrder(step);
     }
 
     private void Explain(ResourceGroup group)
@@ -242,8 +290,7 @@ internal sealed class ScheduledPlan
     /// <summary>What keeps the resource from being as the schedule wants it.</summary>
     private Obstacle ObstacleOf(int resource)
     {
-        Invariant.That(resource >= 0 && resource < _isUnclear.Length);
-        // One of them has to do it.
+        // One member must be left to fence the others.
         Invariant.That(_situation.Members.IsEmpty || !_plan.Fence.Contains(_situation.Members));
         var table = _situation.Table;
         var unknown = table.In(resource, ResourceState.Unknown) & _situation.Members;

@@ -11,31 +11,60 @@ internal sealed class StepsAhead(SchedulerModel model)
 {
     // By action and resource: where such a step is still to be done.
     private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.Related.Length];
+
+    // By resource: its last step, or -1. Each names the one before.
+    private readonly int[] _lastOf = new int[model.Related.Length];
+
+    // The open steps that wait for no other, in ascending order. The first queue is never cut short.
+    private readonly List<List<int>> _queues = [];
+    private readonly List<int> _next = [];
+    private readonly Stack<int> _finished = new();
     private Step[] _steps = [];
-    private int _count;
+    private int _stops;
+
+    /// <summary>How many are still to be done.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Something is yet to be stopped or demoted.</summary>
+    public bool HaveStops => _stops > 0;
 
     /// <summary>Takes the steps of another schedule. <see cref="Reopen"/> begins with them.</summary>
-    public void Take(ScheduledStep[] steps) =>
+    public void Take(ScheduledStep[] steps)
+    {
         _steps = Array.ConvertAll(steps, each => new Step(each.Resource, each.Node, each.Action, each.After));
+        Array.Fill(_lastOf, -1);
+        for (var i = 0; i < steps.Length; i++)
+        {
+            foreach (var first in steps[i].After) (_steps[first].Successors ??= []).Add(i);
+            if (steps[i].Resource is >= 0 and var own) (_steps[i].Previous, _lastOf[own]) = (_lastOf[own], i);
+        }
+    }
 
     /// <summary>Every step is still to be done.</summary>
-    public void Reopen()
+    /// <param name="queueOf">Steps that only the same limit can hold back share a number above zero.</param>
+    public void Reopen(Func<PlannedAction, int> queueOf)
     {
         Array.Clear(_open);
-        _count = 0;
+        _queues.ForEach(queue => queue.Clear());
+        (Count, _stops) = (0, 0);
         foreach (ref var step in _steps.AsSpan())
         {
-            step.Waits = step.After.Length > 0;
+            step.Awaited = step.After.Length;
+            step.Queue = step.Resource < 0 || step.Action == AgentAction.Monitor ? -1 : queueOf(step.Planned);
+            while (_queues.Count <= step.Queue) _queues.Add([]);
             if (step.Resource < 0 || IsOpen(step)) continue;
             _open[(int)step.Action, step.Resource] += step.Node;
-            _count++;
+            Tally(step.Action, 1);
         }
 
-        Invariant.That(_count <= _steps.Length);
+        for (var i = 0; i < _steps.Length; i++)
+            if (_steps[i].After.Length == 0)
+                OnFree(i);
+        FreeSuccessors();
     }
 
     /// <summary>Everything is as the scheduler wanted it.</summary>
-    public bool AreDone => _count == 0;
+    public bool AreDone => Count == 0;
 
     public bool Contain(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
 
@@ -61,25 +90,44 @@ internal sealed class StepsAhead(SchedulerModel model)
     {
         if ((before.FailCount, before.Ban) != (now.FailCount, now.Ban) || now.IsOutdated) return false;
         if (Lead(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
-        Invariant.That(_count > 0);
         if (now.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
-        _count--;
-        Invariant.That(_count >= 0);
+        Tally(action, -1);
+        for (var i = _lastOf[resource]; i >= 0; i = _steps[i].Previous)
+        {
+            if ((_steps[i].Action, _steps[i].Node, _steps[i].Awaited) != (action, node, 0)) continue;
+            if (_steps[i].Queue >= 0) _queues[_steps[i].Queue].Remove(i);
+            _finished.Push(i);
+        }
+
+        FreeSuccessors();
         return true;
     }
 
-    /// <summary>Adds the steps that wait for no other. What is to be learnt of a resource its node finds out.</summary>
-    public void AddNext(List<PlannedAction> next)
+    /// <summary>Adds the steps that wait for no other. A node probes by itself, so no probe is among them.</summary>
+    /// <param name="window">How many are taken from each queue but the first.</param>
+    /// <returns>Whether any were left out.</returns>
+    public bool AddNext(List<PlannedAction> next, long window)
     {
-        Invariant.That(next.Count == 0); // What was ordered before is pending, and not planned again.
-        foreach (ref var step in _steps.AsSpan())
+        var hasMore = false;
+        _next.Clear();
+        for (var queue = 0; queue < _queues.Count; queue++)
         {
-            // No step that is done opens again, so a step that was free stays free.
-            if (step.Waits) step.Waits = IsAnyAhead(step.After);
-            if (!step.Waits && step.Action != AgentAction.Monitor && IsOpen(step))
-                next.Add(new PlannedAction(step.Resource, step.Node, step.Action));
+            for (var i = 0; i < _queues[queue].Count && (queue == 0 || i < window); i++) _next.Add(_queues[queue][i]);
+            hasMore |= queue > 0 && _queues[queue].Count > window;
         }
+
+        _next.Sort();
+        foreach (var index in _next) next.Add(_steps[index].Planned);
+        return hasMore;
+    }
+
+    /// <summary>Those of a resource that a window may leave out.</summary>
+    public IEnumerable<PlannedAction> QueuedFor(int resource)
+    {
+        for (var i = _lastOf[resource]; i >= 0; i = _steps[i].Previous)
+            if (_steps[i] is { Awaited: 0, Queue: > 0 } step && IsOpen(step))
+                yield return step.Planned;
     }
 
     /// <summary>
@@ -102,13 +150,25 @@ internal sealed class StepsAhead(SchedulerModel model)
         }
     }
 
-    private bool IsAnyAhead(int[] steps)
+    private void OnFree(int index)
     {
-        Invariant.That(steps.Length > 0);
-        foreach (var index in steps)
-            if (_steps[index].Waits || IsOpen(_steps[index]))
-                return true;
-        return false;
+        if (!IsOpen(_steps[index])) _finished.Push(index);
+        else if (_steps[index].Queue is >= 0 and var own) _queues[own].Insert(~_queues[own].BinarySearch(index), index);
+    }
+
+    private void FreeSuccessors()
+    {
+        while (_finished.TryPop(out var index))
+            foreach (var then in _steps[index].Successors ?? [])
+                if (--_steps[then].Awaited == 0)
+                    OnFree(then);
+    }
+
+    private void Tally(AgentAction action, int change)
+    {
+        Count += change;
+        if (action is AgentAction.Stop or AgentAction.Demote) _stops += change;
+        Invariant.That(_stops >= 0 && _stops <= Count, _stops, Count);
     }
 
     private bool IsOpen(in Step step) => step.Resource >= 0 && Contain(step.Action, step.Resource, step.Node);
@@ -131,8 +191,16 @@ internal sealed class StepsAhead(SchedulerModel model)
     /// <param name="Resource">-1 where nothing is to be done.</param>
     private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)
     {
-        /// <summary>Whether it waits for another step, as of the last look.</summary>
-        public bool Waits { get; set; }
+        public readonly PlannedAction Planned => new(Resource, Node, Action);
+
+        /// <summary>How many of the steps before it are open, or wait themselves.</summary>
+        public int Awaited { get; set; }
+
+        public List<int>? Successors { get; set; }
+
+        public int Previous { get; set; }
+
+        public int Queue { get; set; }
 
         /// <summary>Whether it waited for a step other than a probe when the plan was made.</summary>
         public bool FollowsChange { get; set; }

@@ -24,6 +24,9 @@ internal sealed class RestartOrder
         order => (configuration.FindGroupWith(order.First),
             order.FirstAction == "start" ? AgentAction.Start : AgentAction.Promote));
 
+    /// <summary>Whether a stop of the group may delay a start.</summary>
+    public bool Concerns(ResourceGroup group) => _needs.Contains(group.Index);
+
     /// <summary>Removes the starts and promotions that must wait from the actions that could be ordered now.</summary>
     public void Delay(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
     {

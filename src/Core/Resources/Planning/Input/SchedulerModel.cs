@@ -30,8 +30,7 @@ internal sealed class SchedulerModel
         (Cluster, Groups) = (configuration, [.. configuration.Groups]);
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
         Definitions = [.. Groups.Select(group => With(Define(group), ResourceOptions.Group, group))];
-        (Related, Families) = (Relate(each => each.IsPromotable), Relate(_ => true));
-        FamilyMembers = Enumerable.Range(0, Families.Length).ToLookup(each => Families[each]);
+        Related = Relate();
         PrimariesOf = (
             from each in configuration.Colocations
             let primary = Groups[configuration.FindGroupWith(each.Primary)]
@@ -72,11 +71,6 @@ internal sealed class SchedulerModel
 
     /// <summary>By the first of related resources: their groups.</summary>
     public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
-
-    /// <summary>As <see cref="Related"/>, with all instances of a unique clone. No step waits beyond these.</summary>
-    public int[] Families { get; }
-
-    public ILookup<int, int> FamilyMembers { get; }
 
     /// <summary>By group: the clones whose promoted role it follows.</summary>
     public ILookup<int, ResourceGroup> PrimariesOf { get; }
@@ -275,13 +269,12 @@ internal sealed class SchedulerModel
     private static string Text(bool value) => value ? "true" : "false";
 
     /// <summary>A union-find in which the lowest resource stands for its set.</summary>
-    /// <param name="joinsSiblings">Whether the instances of that unique clone are in one set.</param>
-    private int[] Relate(Predicate<ResourceGroup> joinsSiblings)
+    private int[] Relate()
     {
         var related = new int[Cluster.Resources.Count];
         foreach (var group in Groups)
             foreach (var member in group.Members)
-                related[member.Index] = group is { Instance.Number: > 0 } && joinsSiblings(group)
+                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
                     ? related[group.Members[0].Index - 1]
                     : group.Members[0].Index;
         foreach (var each in Cluster.Colocations) Join(RootOf(each.Dependent), RootOf(each.Primary));

@@ -19,6 +19,7 @@ public sealed class ResourceTable
     private readonly NodeSet[] _banned;
     private readonly NodeSet[] _invalid;
     private readonly NodeSet[] _demanding;
+    private readonly int[] _copiesIn = new int[States];
 
     public ResourceTable(ClusterConfiguration configuration)
     {
@@ -33,6 +34,9 @@ public sealed class ResourceTable
 
     /// <summary>The nodes on which the resource is in that state.</summary>
     public NodeSet In(int resource, ResourceState state) => _inState[resource * States + (int)state];
+
+    /// <summary>Whether any node has reported a resource in that state.</summary>
+    internal bool HasAny(ResourceState state) => _copiesIn[(int)state] > 0;
 
     /// <summary>
     /// The nodes that it may not be started on: a ban, or as many failures as <c>migration-threshold</c>.
@@ -95,6 +99,7 @@ public sealed class ResourceTable
             if (statuses is not null)
                 Array.Clear(statuses);
         Array.Clear(_inState);
+        Array.Clear(_copiesIn);
         Array.Clear(_changing);
         Array.Clear(_banned);
         Array.Clear(_invalid);
@@ -107,6 +112,8 @@ public sealed class ResourceTable
         var statuses = _byNode[node.Index] ??= new ResourceStatus[_resources.Count];
         var (before, demand) = (statuses[resource].State, statuses[resource].Demands);
         Invariant.That(before == ResourceState.Unknown || In(resource, before).Contains(node));
+        if (In(resource, before).Contains(node)) _copiesIn[(int)before]--;
+        _copiesIn[(int)status.State]++;
         _inState[resource * States + (int)before] -= node;
         _inState[resource * States + (int)status.State] += node;
         _changing[resource] = With(_changing[resource], node, status.State.IsChanging());
