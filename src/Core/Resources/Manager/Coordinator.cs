@@ -227,6 +227,13 @@ internal sealed class Coordinator
         if (!_decisions.IsBeingLogged) Replan(effects);
     }
 
+    public void OnLifetimeDue(LifetimeDue due, Effects effects)
+    {
+        if (!_decisions.TryExpire(due, Reports.AreComplete, effects)) return;
+        Spread(effects);
+        Replan(effects);
+    }
+
     public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
     {
         if (!_view.IsReportFor(from, wanted.View)) return;
@@ -384,7 +391,7 @@ internal sealed class Coordinator
     }
 
     /// <summary>Only when all have reported, the newest operator state is known.</summary>
-    public void Spread(Effects effects)
+    private void Spread(Effects effects)
     {
         Invariant.That(Reports.AreComplete);
         if (_decisions.Spread(effects)) _askAgain.Arm(effects);

@@ -209,16 +209,27 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case SelfFenceDue lost when !IsLeaving && !Maintenance.Contains(_view.Self):
                 _quorumLoss.OnDue(lost, effects);
                 break;
-            case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
-            case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
-            case MemberStays or RollCallOver when _coordinator.Grants.Locked.Step(input):
-            case ElectorateEstablished or WitnessReached when _view.TryUpdateQuorum(input.Event):
-            case TicketLeasesChanged leases when _coordinator.TakeLeases(leases):
-            case DateDue due when _coordinator.Dates.OnDue(due, effects):
-                _coordinator.Replan(effects);
+            case ShutdownLockExpired expired:
+                if (_coordinator.Locks.OnExpired(expired)) _coordinator.Replan(effects);
+                break;
+            case ConditionLasted lasted:
+                if (_coordinator.Sick?.OnLasted(lasted) == true) _coordinator.Replan(effects);
+                break;
+            case MemberStays or RollCallOver:
+                if (_coordinator.Grants.Locked.Step(input)) _coordinator.Replan(effects);
+                break;
+            case ElectorateEstablished or WitnessReached:
+                if (_view.TryUpdateQuorum(input.Event)) _coordinator.Replan(effects);
+                break;
+            case TicketLeasesChanged leases:
+                if (_coordinator.TakeLeases(leases)) _coordinator.Replan(effects);
+                break;
+            case DateDue due:
+                if (_coordinator.Dates.OnDue(due, effects)) _coordinator.Replan(effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided.WithRemotes(), effects);
+                _survival.Step(input, effects);
                 break;
             case FencingChanged changed:
                 _coordinator.OnFencingChanged(input.Now, changed, effects);
@@ -233,14 +244,67 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case ActionsRevoked or OrphanReport or ConfinedNodes:
                 _reports.Step(input, effects);
                 break;
-            case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
-            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven or RollCall:
-            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or AwaitSettled or LeaveRequired:
-            case QuorumEnding or StopCluster or DepartureKnown or DetachDue or DeparturesOverdue:
-                StepOperator(input, effects);
+            case OperatorCommand or OrderGiven or AwaitSettled or StopCluster:
+            case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue:
+                _commands.Step(input, effects);
                 break;
-            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest or GetConfiguredCib:
-                StepQuestions(input, effects);
+            case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
+                if (request.Action == OperatorAction.Leave) _leaveOrders.OnRequest(input.From, request, effects);
+                else _coordinator.OnOperatorRequest(input.From, request, effects);
+                break;
+            case LockedOut locked:
+                _leaveOrders.OnLockedOut(input.From, locked, effects);
+                break;
+            case DepartureKnown or DetachDue or DeparturesOverdue:
+                _coordinator.Grants.OnTimer(input.Event, effects);
+                break;
+            case QuorumEnding ending:
+                _leaveOrders.OnQuorumEnding(input.From, ending, effects);
+                break;
+            case LeaveRequired:
+                _leaveOrders.LeaveUnasked(effects);
+                break;
+            case RollCall call:
+                _leaveOrders.OnRollCall(input.From, call, effects);
+                break;
+            case LeaveDecided decided:
+                _leaveOrders.OnDecided(decided, effects);
+                break;
+            case LifetimeDue due:
+                _coordinator.OnLifetimeDue(due, effects);
+                break;
+            case DecisionsLogged logged:
+                _coordinator.OnLogged(logged, effects);
+                break;
+            case OperatorStateChosen chosen:
+                _decisions.OnChosen(input.From, chosen, effects);
+                break;
+            case OperatorStateKept kept:
+                if (_decisions.OnKept(input.From, kept)) _coordinator.Requests.ConfirmKept(effects);
+                break;
+            case ClusterSettledWanted wanted:
+                _coordinator.OnSettledWanted(input.From, wanted, effects);
+                break;
+            case HistoryWanted:
+                _coordinator.History ??= new ResourceHistory();
+                break;
+            case HistoryDue due:
+                _coordinator.History?.OnDue(due, effects);
+                break;
+            case GetStatus or PreviewRequest or GetConfiguredCib:
+                _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
+                break;
+            case ClusterPictureWanted:
+                _picture.OnWanted(effects);
+                break;
+            case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
+                _survival.Step(input, effects);
+                break;
+            case SurvivalWanted wanted:
+                _survey.OnWanted(input.Now, input.From, wanted, effects);
+                break;
+            case SurveyDue:
+                _survey.OnDue(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed, effects);
@@ -259,35 +323,15 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             default:
                 _coordinator.Departure.Take(input);
-                break;
-        }
-
-        AfterStep(input, effects);
-    }
-
-    private void StepSurvival(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
-            case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue or QuorumDecided:
-                _survival.Step(input, effects);
-                break;
-            case SurvivalWanted wanted:
-                _survey.OnWanted(input.Now, input.From, wanted, effects);
-                break;
-            case SurveyDue:
-                _survey.OnDue(effects);
-                break;
-            default:
                 _readiness.Step(input, effects);
                 break;
         }
+
+        AfterStep(input.Now, effects);
     }
 
-    private void AfterStep(in Input input, Effects effects)
+    private void AfterStep(Instant now, Effects effects)
     {
-        var now = input.Now;
-        StepSurvival(input, effects);
         if (IsLeaving
             && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveOrders.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
@@ -327,73 +371,5 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         // Properties such as no-quorum-policy say what the same view may do now.
         if (_view is { IsOutdated: false, Decided: { } decided }) OnQuorumDecided(decided, effects);
         Invariant.That(!KnowsAll);
-    }
-
-    private void StepQuestions(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
-            case HistoryWanted:
-                _coordinator.History ??= new ResourceHistory();
-                break;
-            case HistoryDue due:
-                _coordinator.History?.OnDue(due, effects);
-                break;
-            case HostedRequest request:
-                _status.OnRequest(input.Now, request, effects);
-                break;
-            default:
-                Invariant.That(input.Event is ClusterPictureWanted);
-                _picture.OnWanted(effects);
-                break;
-        }
-    }
-
-    private void StepOperator(in Input input, Effects effects)
-    {
-        switch (input.Event)
-        {
-            case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
-                if (request.Action == OperatorAction.Leave) _leaveOrders.OnRequest(input.From, request, effects);
-                else _coordinator.OnOperatorRequest(input.From, request, effects);
-                break;
-            case LockedOut locked:
-                _leaveOrders.OnLockedOut(input.From, locked, effects);
-                break;
-            case DepartureKnown or DetachDue or DeparturesOverdue:
-                _coordinator.Grants.OnTimer(input.Event, effects);
-                break;
-            case QuorumEnding ending:
-                _leaveOrders.OnQuorumEnding(input.From, ending, effects);
-                break;
-            case LeaveRequired:
-                _leaveOrders.LeaveUnasked(effects);
-                break;
-            case RollCall call:
-                _leaveOrders.OnRollCall(input.From, call, effects);
-                break;
-            case LeaveDecided decided:
-                _leaveOrders.OnDecided(decided, effects);
-                break;
-            case LifetimeDue due when _decisions.TryExpire(due, _coordinator.Reports.AreComplete, effects):
-                _coordinator.Spread(effects);
-                _coordinator.Replan(effects);
-                break;
-            case DecisionsLogged logged:
-                _coordinator.OnLogged(logged, effects);
-                break;
-            case OperatorStateChosen chosen:
-                _decisions.OnChosen(input.From, chosen, effects);
-                break;
-            case OperatorStateKept kept when _decisions.OnKept(input.From, kept):
-                _coordinator.Requests.ConfirmKept(effects);
-                break;
-            case ClusterSettledWanted wanted:
-                _coordinator.OnSettledWanted(input.From, wanted, effects);
-                break;
-            default:
-                _commands.Step(input, effects);
-                break;
-        }
     }
 }

@@ -17,13 +17,27 @@ internal static class SituationAttributes
     private const string Detached = "ocf-detached";
     private const long None = long.MinValue;
 
+    /// <summary>The numbers of the cluster as a whole, in their order.</summary>
+    private static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
+    [
+        (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, Nodes(it, bits))),
+        (it => Of(it.KnownOff), (it, bits) => it with { KnownOff = Nodes(it, bits) }),
+        (it => Of(it.Seen), (it, bits) => it with { Seen = Nodes(it, bits) }),
+        (it => Of(it.Standby), (it, bits) => it with { Standby = Nodes(it, bits) }),
+        (it => Of(it.Locked), (it, bits) => it with { Locked = Nodes(it, bits) }),
+        (it => Of(it.Unsteady), (it, bits) => it with { Unsteady = Nodes(it, bits) }),
+        (it => Of(it.Flapping), (it, bits) => it with { Flapping = Nodes(it, bits) }),
+        (it => Of(it.Maintenance), (it, bits) => it with { Maintenance = Nodes(it, bits) }),
+        (it => Of(it.Leaving), (it, bits) => it with { Leaving = Nodes(it, bits) }),
+        (it => Of(it.MayMigrate), (it, flag) => it with { MayMigrate = flag != 0 }),
+        (it => (long)it.Currency, (it, number) => it with { Currency = (StateCurrency)number }),
+        (it => Of(it.Remembered), (it, bits) => it with { Remembered = Nodes(it, bits) }),
+    ];
+
     public static AttributeBlock Write(Situation now)
     {
         var (configuration, table, values) = (now.Configuration, Foresight.Settled(now), new List<(string, string)>());
-        Add(
-            Cluster, Of(now.Members), Of(now.KnownOff), Of(now.Seen), Of(now.Standby), Of(now.Locked), Of(now.Unsteady),
-            Of(now.Flapping), Of(now.Maintenance), Of(now.Leaving), Of(now.MayMigrate), (long)now.Currency,
-            Of(now.Remembered));
+        Add(Cluster, [.. Fields.Select(each => each.Get(now))]);
         foreach (var (i, group) in configuration.Groups.Index())
             Add(
                 NameOf(group), Of(now.IsWanted[i]), Of(now.IsManaged[i]), Of(now.Preferred[i]), Of(now.Banned[i]),
@@ -61,10 +75,8 @@ internal static class SituationAttributes
     {
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
-        if (Find(Cluster) is not [var members, var off, var seen, var standby, var locked, var unsteady, var flapping,
-            var maintenance, var leaving, var mayMigrate, var currency, .. var later])
-            throw new InvariantViolation($"the description lacks '{Cluster}'");
-        var idle = ClusterDescription.Idle(configuration, Nodes(members));
+        var idle = ClusterDescription.Idle(configuration, NodeSet.Empty);
+        foreach (var (each, number) in Fields.Zip(Find(Cluster) ?? [])) idle = each.With(idle, number);
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
         foreach (var node in idle.Members)
         foreach (var (i, resource) in configuration.Resources.Index())
@@ -81,17 +93,13 @@ internal static class SituationAttributes
                 ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers]).ToList();
         return idle with
         {
-            KnownOff = Nodes(off), Seen = Nodes(seen), Standby = Nodes(standby), Locked = Nodes(locked),
-            Unsteady = Nodes(unsteady), Flapping = Nodes(flapping), Maintenance = Nodes(maintenance),
-            Leaving = Nodes(leaving), MayMigrate = mayMigrate != 0, Currency = (StateCurrency)currency,
-            Remembered = Nodes(later.FirstOrDefault()),
-            Detached = ReadDetached(configuration, Nodes(Find(Detached)?[0] ?? 0), Find),
+            Detached = ReadDetached(configuration, Nodes(idle, Find(Detached)?[0] ?? 0), Find),
             IsWanted = groups.ConvertAll(each => each[0] != 0),
             EnabledMembers =
                 [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
             IsManaged = groups.ConvertAll(each => each[1] != 0),
             Preferred = groups.ConvertAll(each => NodeOf(each[2])),
-            Banned = groups.ConvertAll(each => Nodes(each[3])),
+            Banned = groups.ConvertAll(each => Nodes(idle, each[3])),
             LastTargets = groups.ConvertAll(each => NodeOf(each[4])),
             Locks =
             [
@@ -106,8 +114,6 @@ internal static class SituationAttributes
         long[]? Find(string name) => values.TryGetValue(name, out var text)
             ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
             : null;
-
-        NodeSet Nodes(long bits) => new NodeSet(unchecked((ulong)bits)) & configuration.AllNodes;
 
         IReadOnlyList<(string Name, string Value)> Facts(string prefix) =>
         [
@@ -134,6 +140,9 @@ internal static class SituationAttributes
     private static string FactsOf(NodeId node) => $"ocf-attribute-{node.Index}-";
 
     private static long Of(NodeSet nodes) => unchecked((long)nodes.Bits);
+
+    private static NodeSet Nodes(Situation of, long bits) =>
+        new NodeSet(unchecked((ulong)bits)) & of.Configuration.AllNodes;
 
     private static long Of(bool flag) => flag ? 1 : 0;
 

@@ -81,21 +81,14 @@ internal sealed class ConfigurationForesight(
         known.Take(said);
         var added = next.AllNodes - _present.AllNodes;
         Invariant.That(!added.Overlaps(now.Members));
-        return now with
+        return Foresight.Under(decisions, now with { Configuration = next, Table = table }) with
         {
-            Configuration = next,
-            Table = table,
             Members = now.Members & next.AllNodes,
             Reported = now.Reported & next.AllNodes,
             // A node that is new runs nothing yet.
             KnownOff = now.KnownOff & next.AllNodes | added,
             Condemned = now.Condemned & next.AllNodes,
             Leaving = now.Leaving & next.AllNodes,
-            IsWanted = [.. next.Groups.Select(decisions.IsWanted)],
-            EnabledMembers = [.. next.Groups.Select(decisions.EnabledMembers)],
-            IsManaged = [.. next.Groups.Select(decisions.IsManaged)],
-            Preferred = [.. next.Groups.Select(decisions.PreferredNode)],
-            Banned = [.. next.Groups.Select(each => decisions.WordOn(each.Id).Banned)],
             Pending = new PendingAction?[next.Resources.Count * next.Nodes.Count],
             LastTargets = [.. next.Groups.Select(LastTargetOf)],
             MayRun = [.. next.Resources.Select(MayRun)],

@@ -34,22 +34,29 @@ internal static class Foresight
             bans?[resource] = NodeSet.Empty;
         }
 
-        return Play(now with
+        return Play(Under(decided, now) with
         {
-            Standby = decided.Emptied,
-            Locked = decided.Locked,
             Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
                 ? [.. now.Locks.Where(each => !groups[each.Group].Has(subject))]
                 : now.Locks,
             Leaving = command.Action == OperatorAction.Leave ? now.Leaving + node : now.Leaving,
-            Maintenance = decided.Maintenance,
+            FailedBefore = bans,
+        }, table);
+    }
+
+    /// <summary>The situation with those commands in force.</summary>
+    public static Situation Under(OperatorState decided, in Situation now)
+    {
+        var groups = now.Configuration.Groups;
+        return now with
+        {
+            Standby = decided.Emptied, Locked = decided.Locked, Maintenance = decided.Maintenance,
             IsWanted = [.. groups.Select(decided.IsWanted)],
             EnabledMembers = [.. groups.Select(decided.EnabledMembers)],
-            FailedBefore = bans,
             IsManaged = [.. groups.Select(decided.IsManaged)],
             Preferred = [.. groups.Select(decided.PreferredNode)],
             Banned = [.. groups.Select(each => decided.WordOn(each.Id).Banned)],
-        }, table);
+        };
     }
 
     /// <summary>The same for a ticket that is granted, put in standby or revoked.</summary>
