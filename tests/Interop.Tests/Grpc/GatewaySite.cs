@@ -34,7 +34,7 @@ internal sealed class GatewaySite : IDisposable
     /// <summary>Runs the command of the unit, as its user.</summary>
     public TestProcess Start(int timeoutSeconds = 600)
     {
-        var unit = File.ReadAllText($"{Installed.Tree}/samples/ocf-grpc.service").Replace("\\\n", "");
+        var unit = File.ReadAllText($"{Installed.Tree}/packaging/systemd/ocf-grpc.service").Replace("\\\n", "");
         var gateway = Server.Start($"""
             {Regex.Match(unit, "Environment=(.*)").Groups[1]} OPTIONS='--client-timeout {timeoutSeconds}'
             exec nice -n -10 setpriv --reuid ocf-grpc --regid ocf-grpc --clear-groups \

@@ -1,5 +1,5 @@
 #!/bin/sh
-# systemd.sh OCF DOTNET: systemd runs in a virtual machine. The node is the service of samples/ocf.service.
+# systemd.sh OCF DOTNET: systemd runs in a virtual machine. The node runs by packaging/systemd/ocf.service.
 # Its resources are another service, a service that does not exist, and a daemon that an OCF agent starts.
 set -eu
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin DOTNET_ROOT="$2" DOTNET_TieredPGO=0
@@ -46,7 +46,8 @@ END
     unit down.target "Conflicts=$all" "After=$all"
     printf '%s\n' 'pid file=/run/rsync.pid' > /run/rsync.conf
     for target in sysinit basic network-online resource-agents-deps; do unit $target.target; done
-    sed "s,/usr/local/bin/ocf,$program,; s,/etc/ocf/,/run/," "${0%/*}/../../../samples/ocf.service" > /run/units/ocf.service
+    sed "s,/usr/local/bin/ocf,$program,; s,/etc/ocf/,/run/," "${0%/*}/../../../packaging/systemd/ocf.service" \
+        > /run/units/ocf.service
     mkdir /run/units/ocf.service.d
     printf '%s\n' '[Service]' TimeoutStartSec=5min StandardError=append:/run/log "Environment=DOTNET_ROOT=$DOTNET_ROOT" \
         > /run/units/ocf.service.d/trial.conf
