@@ -5,15 +5,15 @@ namespace Ocf.Tests;
 /// <summary>A folder with a plug-in of the tests.</summary>
 public sealed class SamplePlugins : IDisposable
 {
-    /// <summary>That of <c>tests/Unanimous</c>: a partition may act only while it is whole.</summary>
+    /// <summary>That of <c>tests/Fixtures/Unanimous</c>: a partition may act only while it is whole.</summary>
     public SamplePlugins()
         : this("Unanimous", "quorum", "unanimous")
     {
     }
 
-    /// <param name="project">The folder in <c>tests</c> that the plug-in is built in.</param>
+    /// <param name="project">The folder in <c>tests/Fixtures</c> that the plug-in is built in.</param>
     public SamplePlugins(string project, string role, string name) =>
-        Install(role, name, Path.Combine(Tests(), project, "bin/plugins", role, $"{name}.dll"));
+        Install(role, name, Path.Combine(Fixtures(), project, "bin/plugins", role, $"{name}.dll"));
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("ocf-plugins").FullName;
 
@@ -28,6 +28,6 @@ public sealed class SamplePlugins : IDisposable
 
     public void Dispose() => Directory.Delete(Folder, recursive: true);
 
-    private static string Tests([CallerFilePath] string here = "") =>
-        Path.Combine(Path.GetDirectoryName(here) ?? "", "..");
+    private static string Fixtures([CallerFilePath] string here = "") =>
+        Path.Combine(Path.GetDirectoryName(here) ?? "", "..", "Fixtures");
 }

@@ -3,7 +3,7 @@ namespace Ocf.Tests;
 /// <summary>Adding a complete component makes new files, and changes nothing that exists (paper 4.1).</summary>
 public sealed class SampleComponentTests
 {
-    private const string Folder = "tests/ViewCount/";
+    private const string Folder = "tests/Fixtures/ViewCount/";
 
     /// <summary>The component is complete, and runs in both worlds: see the tests that name it.</summary>
     [Fact]

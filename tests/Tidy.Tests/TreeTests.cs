@@ -10,6 +10,7 @@ public sealed partial class TreeTests
     {
         ["tests/Core.Tests/Harness"] = "the smallest world in which whole nodes run",
         ["tests/Core.Tests/Paper"] = "one class for each section of the paper",
+        ["tests/Fixtures"] = "plug-ins and an agent that tests load",
         ["tests/Interop.Tests"] = "the packages, with clients in other languages and programs of other projects",
         ["tests/Mutation.Tests/Exploration"] = "reverted fixes, and the searches that have to find them",
         ["tests/Mutation.Tests/Swarm"] = "mutants made by hand, and the swarm that has to find them",

@@ -2,14 +2,14 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RA8: the .NET agent of <c>tests/RoleFile</c> is held to the contract of all agents.</summary>
+/// <summary>RA8: the .NET agent of <c>tests/Fixtures/RoleFile</c> is held to the contract of all agents.</summary>
 [Slow]
 public sealed class ManagedAgentTests : IDisposable
 {
     private static readonly AgentName Name = new("sample", "RoleFile");
 
     private readonly TemporaryFolder _folder = new();
-    private readonly AgentBench _bench = new(Beside.Me("../../RoleFile/bin/ocf"));
+    private readonly AgentBench _bench = new(Beside.Me("../../Fixtures/RoleFile/bin/ocf"));
 
     public void Dispose()
     {
@@ -59,7 +59,7 @@ public sealed class ManagedAgentTests : IDisposable
     {
         using var agent = new OcfProgram(
             "/usr/bin/env", new DirectoryInfo("/"), "OCF_RA_VERSION_MAJOR=2",
-            Beside.Me("../../RoleFile/bin/ocf/resource.d/sample/RoleFile"), "monitor");
+            Beside.Me("../../Fixtures/RoleFile/bin/ocf/resource.d/sample/RoleFile"), "monitor");
         Assert.Equal(5, await agent.EndAsync(60));
         Assert.Contains("the manager follows RA API 2.0", agent.Error);
     }

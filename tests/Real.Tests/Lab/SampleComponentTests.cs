@@ -1,9 +1,9 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// The component of <c>tests/ViewCount</c> has all that belongs to one: messages and a record, a promise and its
-/// checker, metric, facts, workload, verb, status and story. One scenario runs it in both worlds, as a plug-in of the
-/// program that is deployed.
+/// The component of <c>tests/Fixtures/ViewCount</c> has all that belongs to one: messages and a record, a promise and
+/// its checker, metric, facts, workload, verb, status and story. One scenario runs it in both worlds, as a plug-in of
+/// the program that is deployed.
 /// </summary>
 [ReleaseOnly]
 public sealed class SampleComponentTests(ITestOutputHelper output)

@@ -6,8 +6,8 @@ using Ocf.ViewCount;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// The component of <c>tests/ViewCount</c> joins from outside the product, with all that belongs to one; its promise is
-/// proved by a planted bug.
+/// The component of <c>tests/Fixtures/ViewCount</c> joins from outside the product, with all that belongs to one; its
+/// promise is proved by a planted bug.
 /// </summary>
 public sealed class ViewCountTests
 {
