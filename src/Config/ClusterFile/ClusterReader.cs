@@ -111,7 +111,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
                 .. groups.Select(each => each.Instance?.Owner.Id).OfType<string>(),
             ]);
-        var constraints = new ConstraintsReader(values, groups, sets, names, resources.Admitted);
+        var constraints = new ConstraintsReader(values, new GroupIndex(groups), sets, names, resources.Admitted);
         constraints.Read(cluster.Take("constraints"));
         return (groups, constraints);
     }

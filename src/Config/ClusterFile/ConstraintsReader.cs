@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="admitted">The locations that the resources have themselves.</param>
 internal sealed class ConstraintsReader(
-    ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets, NodeNames nodes,
+    ValueReader values, GroupIndex groups, ResourceSets sets, NodeNames nodes,
     IReadOnlyList<LocationConstraint> admitted)
 {
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
@@ -48,7 +48,7 @@ internal sealed class ConstraintsReader(
             constraint.Finish();
         }
 
-        RefuseCircles();
+        RefuseCycles();
     }
 
     private void ReadTicket(MappingReader constraint, YamlNode node)
@@ -96,7 +96,7 @@ internal sealed class ConstraintsReader(
                     text.Place,
                     Codes.Contradiction,
                     $"'{primary.Id}' cannot depend on its own place; name another resource");
-            var isDefault = influence == true && groups.Any(group => group.IsCritical(dependent.Id));
+            var isDefault = influence == true && groups.IsCritical(dependent.Id);
             _colocations.Add(new ColocationConstraint(
                 $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
                 attribute, isDefault ? null : influence, []));
@@ -150,8 +150,8 @@ internal sealed class ConstraintsReader(
         if (firsts.Count == 0) return;
         foreach (var then in _subjects.ReadRelated(text, parts[1], Actions))
         {
-            var group = groups.FirstOrDefault(each => each.Id == then.Id);
-            if (firsts.Exists(first => group?.Has(first) ?? first == then.Id))
+            var group = groups.Find(then.Id);
+            if (firsts.Exists(first => first == then.Id || groups.With(first).Contains(group)))
             {
                 _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
                 continue;
@@ -182,33 +182,13 @@ internal sealed class ConstraintsReader(
 
     private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
 
-    /// <summary>Resources that wait for each other in a circle would never start, not even with an 'or'.</summary>
-    private void RefuseCircles()
+    /// <summary>Resources that wait for each other in a cycle would never start, not even with an 'or'.</summary>
+    private void RefuseCycles()
     {
-        foreach (var (order, place) in _orders.Zip(_places))
-        {
-            if (!IsBinding(order) || !order.Firsts.Any(first => Reaches(order.Then, first))) continue;
-            values.Diagnostics.Error(
-                place,
-                Codes.Contradiction,
-                $"the order '{order.Id}' is part of a cycle, so none of its resources could start; remove one order");
-            return;
-        }
+        if (OrderCycles.FindFirst(_orders) is not (>= 0 and var at)) return;
+        values.Diagnostics.Error(
+            _places[at],
+            Codes.Contradiction,
+            $"the order '{_orders[at].Id}' is part of a cycle, so none of its resources could start; remove one order");
     }
-
-    private bool Reaches(string from, string to)
-    {
-        var reached = new SortedSet<string>(StringComparer.Ordinal) { from };
-        for (var before = 0; before < reached.Count;)
-        {
-            before = reached.Count;
-            reached.UnionWith(
-                [.. _orders.Where(each => IsBinding(each) && reached.Overlaps(each.Firsts)).Select(each => each.Then)]);
-        }
-
-        return reached.Contains(to);
-    }
-
-    private static bool IsBinding(OrderConstraint order) =>
-        order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" };
 }

@@ -5,8 +5,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>Reads a location: <c>vip if pingd lt 1</c> by a rule, or <c>promoted db on alice</c> for a node.</summary>
-internal sealed class LocationReader(
-    ValueReader values, IReadOnlyList<ResourceGroup> groups, SubjectReader subjects, NodeNames nodes)
+internal sealed class LocationReader(ValueReader values, GroupIndex groups, SubjectReader subjects, NodeNames nodes)
 {
     public static LocationConstraint On(Subject subject, string node, int score, string discovery) =>
         new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, []);
@@ -64,7 +63,7 @@ internal sealed class LocationReader(
             : rule is not null && !FixedFacts.Decide(rule)
             ? $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
                 + "for '#uname' and '#kind' only, or write 'A on NODE'"
-            : read.Find(each => groups.All(group => group.Id != each.Resources[0])) is { } part
+            : read.Find(each => groups.Find(each.Resources[0]) is null) is { } part
             ? $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'"
             : first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity
             ? $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "

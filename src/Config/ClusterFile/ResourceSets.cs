@@ -48,17 +48,19 @@ internal sealed class ResourceSets(ValueReader values)
     /// <param name="ids">Of all resources and groups.</param>
     public void ReadTags(YamlNode? node, IReadOnlyList<string> ids)
     {
+        var known = ids.ToHashSet();
         foreach (var (tag, members) in values.Mapping(node, "'tags'")?.Mapping.Entries ?? [])
         foreach (var item in TryDeclare(tag) ? values.List(members, $"tag '{tag.Value}'") : [])
         {
             if (values.Scalar(item, "a resource") is not { Value: var id }) continue;
-            if (ids.Contains(id)) _sets[tag.Value].Members.Add(id);
+            if (known.Contains(id)) _sets[tag.Value].Members.Add(id);
             else
                 values.Diagnostics.Error(
-                    item.Place, Codes.UnknownResource, $"unknown resource '{id}'.{Suggestion.For(id, ids)}");
+                    item.Place, Codes.UnknownResource,
+                    $"unknown resource '{id}'.{values.Diagnostics.Suggest(id, ids)}");
         }
 
-        foreach (var (name, set) in _sets.Where(each => ids.Contains(each.Key)))
+        foreach (var (name, set) in _sets.Where(each => known.Contains(each.Key)))
             values.Diagnostics.Error(set.Place, Codes.DuplicateName, $"'{name}' is the id of a resource already");
     }
 

@@ -94,8 +94,10 @@ internal sealed class ResourcesReader(
 
     private void AddInstances(UniqueClone clone, Place place)
     {
-        var admitted = _admitted.FindAll(each => each.Resources[0] == clone.Id);
-        _admitted.RemoveAll(admitted.Contains);
+        // The scores of the clone are the last that were read.
+        var first = _admitted.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
+        var admitted = _admitted[first..];
+        _admitted.RemoveRange(first, admitted.Count);
         foreach (var instance in UniqueCloneText.Instances(clone))
         {
             _groups.Add(instance);

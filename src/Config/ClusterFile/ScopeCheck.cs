@@ -23,12 +23,20 @@ internal static class ScopeCheck
                 + Suggestion.For(id, [.. cluster.Resources.Select(each => each.Id)]);
         foreach (var node in cluster.AllNodes)
         foreach (var level in cluster.LevelsOf(node))
-        foreach (var resource in cluster.Resources)
+        foreach (var resource in cluster.Resources.ExceptBy(level.Devices.SelectMany(CoveredBy), each => each.Index))
         {
-            var isLimited = resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable;
-            if (isLimited && !level.Devices.Any(device => device.Covers(resource)))
+            if (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
                 yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
                     + $"run on: each level of 'fencing-topology' needs {NeedOf(resource)}";
+        }
+
+        // A device may list thousands of resources, and would search that list for each.
+        IEnumerable<int> CoveredBy(FencingDevice device)
+        {
+            var (listed, unlimited) = (device.Resources.ToHashSet(), device with { Resources = [] });
+            return from each in cluster.Resources
+                   where (listed.Count == 0 || listed.Contains(each.Id)) && unlimited.Covers(each)
+                   select each.Index;
         }
     }
 

@@ -1,14 +1,12 @@
-using Ocf.Resources;
-
 namespace Ocf.Scenarios;
 
 /// <summary>Reads the words with which a constraint names its resources.</summary>
-internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets)
+internal sealed class SubjectReader(ValueReader values, GroupIndex groups, ResourceSets sets)
 {
     /// <summary>One subject, or those of a tag or template.</summary>
     public List<Subject> Read(YamlScalar text, string[] words, string[] known) =>
     [
-        .. sets.Resolve(words.LastOrDefault("")).SelectMany(InstancesOrItself).Distinct()
+        .. sets.Resolve(words.LastOrDefault("")).SelectMany(groups.InstancesOrItself).Distinct()
             .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
     ];
 
@@ -19,11 +17,12 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
     public List<Subject> ReadRelated(YamlScalar text, string[] words, string[] known)
     {
         var related = new List<Subject>();
+        var named = sets.Resolve(words.LastOrDefault("")).ToHashSet();
         foreach (var subject in Read(text, words, known))
         {
-            var instance = groups.First(each => each.Has(subject.Id)).Instance;
+            var instance = groups.With(subject.Id).First().Instance;
             if (!subject.NeedsRoles || instance is not { Owner.Id: var clone }) related.Add(subject);
-            else if (!sets.Resolve(words[^1]).Contains(clone))
+            else if (!named.Contains(clone))
                 Misread(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
             else if (instance.Number == 0) related.Add(subject with { Whole = clone });
         }
@@ -32,13 +31,11 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
     }
 
     /// <summary>The globally unique clone or bundle that the word names as a whole; null if there is none.</summary>
-    public string? CloneIn(string word) => sets.Resolve(word).FirstOrDefault(id => InstancesOrItself(id).Count() > 1);
+    public string? CloneIn(string word) =>
+        sets.Resolve(word).FirstOrDefault(id => groups.InstancesOrItself(id).Count() > 1);
 
     public void Misread(YamlScalar text, string cure) =>
         values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
-
-    private IEnumerable<string> InstancesOrItself(string id) =>
-        groups.Where(each => each.Instance?.Owner.Id == id).Select(each => each.Id).DefaultIfEmpty(id);
 
     /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
     private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)
@@ -56,16 +53,15 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
             return null;
         }
 
-        var group = groups.FirstOrDefault(each => each.Id == words[^1])
-            ?? groups.FirstOrDefault(each => each.CloneOptions is null && each.Members.Any(one => one.Id == words[^1]));
+        var group = groups.Find(words[^1]) ?? groups.With(words[^1]).FirstOrDefault(each => each.CloneOptions is null);
         if (group is null)
         {
-            var inside = groups.FirstOrDefault(each => each.Members.Any(one => one.Id == words[^1]));
+            var inside = groups.With(words[^1]).FirstOrDefault();
             values.Diagnostics.Error(
                 text.Place,
                 Codes.UnknownResource,
                 inside is null
-                    ? $"unknown resource '{words[^1]}'.{Suggestion.For(words[^1], groups.Select(each => each.Id))}"
+                    ? $"unknown resource '{words[^1]}'.{values.Diagnostics.Suggest(words[^1], groups.Ids)}"
                     : $"'{words[^1]}' is a part of the clone '{inside.Id}'; name the clone");
             return null;
         }

@@ -119,13 +119,28 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
             Error(given, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
-        var slowest = bindings.MaxBy(each => each.StopTime(cluster));
+        // A resource stops no sooner than its dependents, so of a chain only the head is measured.
+        var slowest = Unreached(Unreached(bindings).Reverse()).Reverse().MaxBy(each => each.StopTime(cluster));
         var least = ticket.RestartGrace(cluster.Timing) + (slowest?.StopTime(cluster) ?? TimeSpan.Zero);
         if (ticket.AcquireAfter < least)
             Error(given.Find("acquire-after") ?? given, Codes.Contradiction,
                 $"another site could start before {(slowest is null ? "this one" : $"'{slowest.Resource.Id}'")} has "
                 + $"stopped; set 'acquire-after' to at least {TimeText.Write(least)} at all sites, or shorten the "
                 + "timeouts of the resources");
+    }
+
+    /// <summary>Those that are no dependents of an earlier one.</summary>
+    private IEnumerable<TicketBinding> Unreached(IEnumerable<TicketBinding> bindings)
+    {
+        var (reached, open) = (new HashSet<string>(), new Stack<Resource>());
+        foreach (var binding in bindings)
+        {
+            if (!reached.Add(binding.Resource.Id)) continue;
+            yield return binding;
+            for (open.Push(binding.Resource); open.TryPop(out var next);)
+                foreach (var id in Dependencies.Of(next, cluster).Dependents.Where(reached.Add))
+                    open.Push(cluster.Resources[cluster.FindResource(id)]);
+        }
     }
 
     private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);

@@ -37,12 +37,7 @@ internal static class ZoneCheck
             diagnostics.Error(
                 (file.Find("quorum") ?? file).Place, Codes.Contradiction,
                 $"{option} counts nodes and ignores zones; remove it, or each 'zone'");
-        foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
-        {
-            var id = group.Instance?.Owner.Id ?? group.Id;
-            if (FaultsOf(group, cluster, zones).FirstOrDefault() is { } fault)
-                diagnostics.Error(PlaceOfScope(id, file), Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
-        }
+        if (cluster.Groups.Any(each => each.IsScoped)) CheckScopes(cluster, zones, file, diagnostics);
     }
 
     public static string? CountsNodes(QuorumOptions quorum) => quorum switch
@@ -52,6 +47,23 @@ internal static class ZoneCheck
         { Device.Algorithm: DeviceAlgorithm.Lms } => "'algorithm: lms'",
         _ => null,
     };
+
+    private static void CheckScopes(
+        ClusterConfiguration cluster, IReadOnlyList<string> zones, YamlMapping file, Diagnostics diagnostics)
+    {
+        var ofConstraints = FaultsOfConstraints(cluster).ToLookup(each => IdInFile(each.Group), each => each.Fault);
+        var written = file.ItemsOf("resources").OfType<YamlMapping>().ToLookup(each => each.TextOf("id"));
+        foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
+        {
+            var id = IdInFile(group);
+            if (FaultsOf(group, cluster, zones).Concat(ofConstraints[id]).FirstOrDefault() is not { } fault) continue;
+            var resource = written[id].FirstOrDefault();
+            var scope = (resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file;
+            diagnostics.Error(scope.Place, Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
+        }
+
+        static string IdInFile(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
+    }
 
     /// <summary>A node whose key was forgotten would weigh as much as a whole zone.</summary>
     private static string? FaultOf(NodeEntry node, IReadOnlyList<string> zones)
@@ -80,13 +92,22 @@ internal static class ZoneCheck
             if (cluster.WatchdogOf(node) is { } watchdog)
                 yield return $"cannot be obeyed, because '{watchdog.Id}' resets {cluster.NameOf(node)} when it is cut "
                     + "off from the cluster; fence that zone by power or storage, or use a location constraint";
-        var instances = group.SiblingsIn(cluster.Groups).DefaultIfEmpty(group).ToList();
-        foreach (var each in cluster.Tickets.Where(each => instances.Exists(one => one.Has(each.Resource))))
-            yield return $"would keep it running after the ticket {each.Ticket} is revoked; remove one of the two";
+    }
+
+    /// <summary>Each is a fault only if its group has a scope.</summary>
+    private static IEnumerable<(ResourceGroup Group, string Fault)> FaultsOfConstraints(ClusterConfiguration cluster)
+    {
+        foreach (var each in cluster.Tickets)
+            yield return (
+                GroupWith(each.Resource),
+                $"would keep it running after the ticket {each.Ticket} is revoked; remove one of the two");
         foreach (var (dependent, needed) in Needs(cluster))
-            if (instances.Exists(one => one.Has(dependent))
-                && cluster.Groups[cluster.FindGroupWith(needed)].QuorumScope != zone)
-                yield return $"would keep it running without '{needed}', which it needs; give both the same scope";
+            if (GroupWith(needed).QuorumScope != GroupWith(dependent).QuorumScope)
+                yield return (
+                    GroupWith(dependent),
+                    $"would keep it running without '{needed}', which it needs; give both the same scope");
+
+        ResourceGroup GroupWith(string id) => cluster.Groups[cluster.FindGroupWith(id)];
     }
 
     private static IEnumerable<(string Dependent, string Needed)> Needs(ClusterConfiguration cluster) =>
@@ -99,10 +120,4 @@ internal static class ZoneCheck
     ];
 
     private static bool Stops(string action) => action is "stop" or "demote";
-
-    private static Place PlaceOfScope(string id, YamlMapping file)
-    {
-        var resource = file.ItemsOf("resources").OfType<YamlMapping>().FirstOrDefault(each => each.TextOf("id") == id);
-        return ((resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file).Place;
-    }
 }

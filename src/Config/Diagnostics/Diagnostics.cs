@@ -18,6 +18,9 @@ internal sealed class Diagnostics(SourceText source)
 
     public void Warning(Place place, string code, string message) => Add(place, Severity.Warning, code, message);
 
+    /// <summary>A search of thousands of ids is wasted on a diagnostic that will not be kept.</summary>
+    public string Suggest(string id, IEnumerable<string> ids) => _all.Count < MaxKept ? Suggestion.For(id, ids) : "";
+
     /// <summary>
     /// In the order of the file. Warnings only if there is no error: many a warning follows from a key that was
     /// misspelt.

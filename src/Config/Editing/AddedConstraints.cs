@@ -24,7 +24,8 @@ public static class AddedConstraints
                 }),
             ];
             var read = new ConstraintsReader(
-                values, cluster.Groups, new ResourceSets(values), new NodeNames(nodes, values.Diagnostics), []);
+                values, new GroupIndex(cluster.Groups), new ResourceSets(values),
+                new NodeNames(nodes, values.Diagnostics), []);
             read.Read((root as YamlMapping)?.Find("constraints"));
             return cluster with
             {

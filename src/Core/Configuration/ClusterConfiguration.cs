@@ -44,7 +44,12 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<ColocationConstraint> Colocations { get; init; } = [];
 
     /// <summary>Preferences by one rule each, or for one node. Plain scores of nodes are in their group.</summary>
-    public IReadOnlyList<LocationConstraint> Locations { get; init; } = [];
+    public IReadOnlyList<LocationConstraint> Locations
+    {
+        get;
+        init => (field, DiscoveryById) = (value, value.Where(each => each.Discovery != LocationConstraint.Always)
+            .ToLookup(each => each.Resources[0]));
+    } = [];
 
     /// <summary>What may run only while this cluster holds a ticket.</summary>
     public IReadOnlyList<TicketConstraint> Tickets { get; init; } = [];
@@ -90,6 +95,8 @@ public sealed record ClusterConfiguration(
     /// <summary>Each report and each order names a resource, and there may be thousands.</summary>
     private SortedDictionary<string, Place> PlacesById { get; init; } = PlacesOf(Groups);
 
+    private ILookup<string, LocationConstraint>? DiscoveryById { get; init; }
+
     public NodeId? FindNode(string name)
     {
         for (var i = 0; i < Nodes.Count; i++)
@@ -117,8 +124,7 @@ public sealed record ClusterConfiguration(
     public int FindGroupWith(string id) => PlaceOf(id).GroupWith;
 
     /// <summary>The instances of the globally unique clone or bundle with that id; else none.</summary>
-    public IReadOnlyList<ResourceGroup> InstancesOf(string id) =>
-        [.. Groups.Where(group => group.Instance?.Owner.Id == id)];
+    public IReadOnlyList<ResourceGroup> InstancesOf(string id) => PlaceOf(id).Instances;
 
     /// <summary>
     /// The nodes that never look for the group (<c>resource-discovery</c>). None of them may start the group, because
@@ -127,15 +133,12 @@ public sealed record ClusterConfiguration(
     public NodeSet UnprobedBy(ResourceGroup group)
     {
         var (never, exclusive) = (NodeSet.Empty, NodeSet.Empty);
-        foreach (var each in Locations)
+        foreach (var each in DiscoveryById?[group.Id] ?? [])
+        foreach (var node in AllNodes)
         {
-            if (each.Discovery == LocationConstraint.Always || each.Resources[0] != group.Id) continue;
-            foreach (var node in AllNodes)
-            {
-                if (!FixedFacts.Fit(each, Nodes[node.Index])) continue;
-                if (each.Discovery == LocationConstraint.Never) never += node;
-                if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
-            }
+            if (!FixedFacts.Fit(each, Nodes[node.Index])) continue;
+            if (each.Discovery == LocationConstraint.Never) never += node;
+            if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
         }
 
         return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);
@@ -195,6 +198,8 @@ public sealed record ClusterConfiguration(
         for (var i = groups.Count - 1; i >= 0; i--)
         {
             places[groups[i].Id] = Known(groups[i].Id) with { Group = i, GroupWith = i };
+            if (groups[i].Instance?.Owner.Id is { } clone)
+                places[clone] = Known(clone) with { Instances = [groups[i], .. Known(clone).Instances] };
             foreach (var member in groups[i].Members.Reverse())
                 places[member.Id] = Known(member.Id) with { Resource = --resource, GroupWith = i };
         }
@@ -207,9 +212,9 @@ public sealed record ClusterConfiguration(
     private Place PlaceOf(string id) => PlacesById.GetValueOrDefault(id, Place.None);
 
     /// <summary>The indexes that an id stands for, or -1.</summary>
-    private sealed record Place(int Resource, int Group, int GroupWith)
+    private sealed record Place(int Resource, int Group, int GroupWith, IReadOnlyList<ResourceGroup> Instances)
     {
-        public static Place None { get; } = new(-1, -1, -1);
+        public static Place None { get; } = new(-1, -1, -1, []);
     }
 }
 

@@ -1,0 +1,34 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Finds the groups of a file that is being read, and so may have an id twice.</summary>
+internal sealed class GroupIndex(IReadOnlyList<ResourceGroup> groups)
+{
+    private readonly ILookup<string, ResourceGroup> _byId = groups
+        .SelectMany(group => IdsOf(group).Select(id => (id, group))).ToLookup(each => each.id, each => each.group);
+
+    private readonly ILookup<string?, string> _instances =
+        groups.ToLookup(group => group.Instance?.Owner.Id, group => group.Id);
+
+    private readonly HashSet<string> _critical =
+    [
+        .. groups.SelectMany(
+            group => group.Members.Where(each => each.IsCritical).SelectMany(each => new[] { each.Id, group.Id })),
+    ];
+
+    public IEnumerable<string> Ids { get; } = groups.Select(group => group.Id);
+
+    public ResourceGroup? Find(string id) => _byId[id].FirstOrDefault(group => group.Id == id);
+
+    /// <summary>The groups with that id or that member, in the order of the file.</summary>
+    public IEnumerable<ResourceGroup> With(string id) => _byId[id];
+
+    public IEnumerable<string> InstancesOrItself(string id) => _instances[id].DefaultIfEmpty(id);
+
+    /// <summary>Whether that group or member has a say in the place of what it runs with.</summary>
+    public bool IsCritical(string id) => _critical.Contains(id);
+
+    private static IEnumerable<string> IdsOf(ResourceGroup group) =>
+        group.Members.Select(member => member.Id).Where(id => id != group.Id).Append(group.Id);
+}
