@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Ocf.Client;
 using Ocf.Resources;
 
@@ -8,20 +9,24 @@ internal static class HealthRoutes
 {
     private const string Running = "running", Promoted = "promoted", Unpromoted = "unpromoted";
 
+    /// <summary>An earlier release sends all resources, which no check should have to search.</summary>
+    private static readonly ConditionalWeakTable<ClusterStatus, ILookup<string, ResourceSummary>> Indexes = [];
+
     public static void Map(Routes routes, IClusterObserver observer)
     {
         Check("/health", (snapshot, _) => HasQuorum(snapshot.Status)
             ? (200, $"{snapshot.Status.Details.Node} has quorum")
             : (503, $"{snapshot.Status.Details.Node} has no quorum"));
         foreach (var role in new[] { Running, Promoted, Unpromoted })
-            Check($"/{role}/*", (snapshot, path) => Judge(snapshot, role, path.Split('/', 3)[2]));
+            Check($"/{role}/*", (snapshot, id) => Judge(snapshot, role, id));
 
         void Check(string route, Func<Snapshot, string, (int, string)> judge) => routes.Map(route, async context =>
         {
-            var snapshot = await observer.GetAsync(context.RequestAborted);
+            var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var named] ? named : "";
+            var snapshot = await observer.GetHealthAsync(id, context.RequestAborted);
             var (code, line) = !snapshot.IsAnswering ? (503, snapshot.Problem)
                 : snapshot.MayBeOutdated() ? (503, "other members do not hear this node, and may have replaced it")
-                : judge(snapshot, context.Request.Path.Value ?? "");
+                : judge(snapshot, id);
             await context.AnswerAsync(code, line);
         }, RouteKind.HealthCheck);
     }
@@ -30,10 +35,10 @@ internal static class HealthRoutes
     private static bool HasQuorum(ClusterStatus status) => status.Details is { IsQuorate: true, HasLeft: false };
 
     /// <summary>Each instance of a unique clone or bundle is a group of its own, and one is enough.</summary>
-    private static (int, string) Judge(Snapshot snapshot, string role, string id)
+    internal static (int, string) Judge(Snapshot snapshot, string role, string id)
     {
         var status = snapshot.Status;
-        var named = status.Resources.Where(each => each.IsPartOf(id) || each.InClone?.Id == id).ToList();
+        var named = Indexes.GetValue(status, IndexOf)[id].ToList();
         if (named is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
         if (role != Running && !status.IsOfEarlierRelease && !named.Exists(each => each.InClone?.IsPromotable == true))
             return (404, $"{id} is not promotable; use /running/{id}");
@@ -43,6 +48,13 @@ internal static class HealthRoutes
         return obstacles.Contains(null) ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
     }
 
+    private static ILookup<string, ResourceSummary> IndexOf(ClusterStatus status) => (
+        from resource in status.Resources
+        let ofClone = resource.InClone is { } clone ? SnapshotReader.SpellingsOf(clone.Id) : []
+        from id in ofClone.Union([resource.Id, resource.Group])
+        where resource.IsPartOf(id) || resource.InClone?.Id == id
+        select (id, resource)).ToLookup(each => each.id, each => each.resource);
+
     /// <summary>A node that was fenced but lives rejoins with the instances that were replaced meanwhile.</summary>
     private static string? Conflict(Snapshot snapshot, IEnumerable<ResourceSummary> members)
     {
@@ -51,8 +63,7 @@ internal static class HealthRoutes
         {
             var isSingle = member.InClone is null or { IsUnique: true };
             var limit = isSingle ? 1 : clones.FirstOrDefault(each => each.Group == member.Group)?.Promoted;
-            var rivals = member.Instances
-                .Where(each => isSingle ? each.State.IsRunning() : each.State == ResourceState.Promoted).ToList();
+            var rivals = member.Rivals.ToList();
             if (rivals.Count > 1 && rivals.Count > limit && rivals.Exists(IsLocal))
                 return $"{member.Id} is {(isSingle ? Running : Promoted)} on too many nodes, including";
         }

@@ -14,6 +14,9 @@ internal interface IClusterObserver
     /// </summary>
     Task<Snapshot> GetAsync(CancellationToken cancellation);
 
+    /// <summary>The same, but it may have no more than a health check of that id needs; empty for the node.</summary>
+    Task<Snapshot> GetHealthAsync(string id, CancellationToken cancellation) => GetAsync(cancellation);
+
     /// <summary>
     /// The changes after that number, and then each new one. One gap stands for those that are no longer kept, with the
     /// number of the last of them. A number from the future gives a gap and all that are kept.

@@ -25,6 +25,9 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>The snapshot includes the changes up to this one, and perhaps later ones.</summary>
     public long Sequence { get; init; }
 
+    /// <summary>The ids for whose health checks it was read; null if it has all resources.</summary>
+    public IReadOnlySet<string>? Only { get; init; }
+
     /// <summary>The links from this node to each other one.</summary>
     public IReadOnlyList<PeerEvidence> Peers { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Client;
 using Ocf.Kernel;
 using Ocf.Monitoring;
@@ -10,6 +11,7 @@ namespace Ocf.Monitor;
 internal static class SnapshotReader
 {
     private const int MaxAttempts = 2;
+    private const string CloneEnding = "-clone";
 
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
@@ -21,12 +23,12 @@ internal static class SnapshotReader
         {
             // Only these two wait for other nodes. The rest is asked afterwards, so that it is of the same moment.
             var asked = cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, cancellation);
-            var survival = AskAsync<SurvivalTold>(new GetSurvival(SurvivalTimeout));
+            var survival = AskAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
             await Task.WhenAll(asked, survival);
             var status = await asked;
-            var peers = AskAsync<LivenessTold>(new GetLiveness());
-            var quorum = AskAsync<QuorumReport>(new GetQuorum());
-            var inventory = AskAsync<InventoryPart>(new GetInventory());
+            var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorum = AskAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            var inventory = AskAsync<InventoryPart>(cluster, new GetInventory(), cancellation);
             await Task.WhenAll(peers, quorum, inventory);
             ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
@@ -43,19 +45,56 @@ internal static class SnapshotReader
                 Counters = NodeCounters.Of(status.Details),
             };
         }
+    }
 
-        async Task<(IReadOnlyList<T> Parts, ulong? View)> AskAsync<T>(ClientRequest request)
-            where T : ClientAnswer
+    /// <summary>What the health checks of these ids need, or of all if null.</summary>
+    public static async Task<Snapshot> ReadHealthAsync(
+        Cluster cluster, IReadOnlySet<string>? ids, CancellationToken cancellation)
+    {
+        // The empty id names nothing, whereas an empty list would ask for everything.
+        string[] only = ids is null ? [] : [.. ids.SelectMany(SpellingsOf).Where(CanBeId).Union([""])];
+        var request = new GetStatus(true, GetStatus.InteractiveTimeout, "", only);
+        for (var attempt = 1; ; attempt++)
         {
-            try
+            var status = await ClusterStatus.GetAsync(cluster, request, cancellation);
+            // The inventory grows with the cluster, and is needed only to tell whether rivals are too many.
+            var inventory = status.Resources.Any(each => each.Rivals.Count() > 1)
+                ? await AskAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
+                : ([], null);
+            var peers = AskAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorum = AskAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            await Task.WhenAll(peers, quorum);
+            ulong?[] views = [(await quorum).View, inventory.View];
+            if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
+            return new Snapshot(status, cluster.Time.GetUtcNow())
             {
-                var (parts, standing) = await cluster.CallAsync<T>(request, cancellation);
-                return (parts, standing.View);
-            }
-            catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
-            {
-                return ([], null); // A remote node, or an earlier release.
-            }
+                Only = ids,
+                Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
+                Quorum = (await quorum).Parts is [var report] ? report : null,
+                Inventory = inventory.Parts is [var first, ..] ? first.Inventory : null,
+            };
+        }
+
+        static bool CanBeId(string id) => id.Length <= WireBounds.Id && Ascii.IsValid(id);
+    }
+
+    /// <summary>A check may name a clone with or without the ending that Pacemaker gives it.</summary>
+    public static string[] SpellingsOf(string id) => id.EndsWith(CloneEnding, StringComparison.Ordinal)
+        ? [id, id + CloneEnding, id[..^CloneEnding.Length]]
+        : [id, id + CloneEnding];
+
+    private static async Task<(IReadOnlyList<T> Parts, ulong? View)> AskAsync<T>(
+        Cluster cluster, ClientRequest request, CancellationToken cancellation)
+        where T : ClientAnswer
+    {
+        try
+        {
+            var (parts, standing) = await cluster.CallAsync<T>(request, cancellation);
+            return (parts, standing.View);
+        }
+        catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
+        {
+            return ([], null); // A remote node, or an earlier release.
         }
     }
 

@@ -50,6 +50,8 @@ internal sealed class LoopbackCluster : IDisposable
     /// <summary>For a test that waits elsewhere.</summary>
     public bool HasRealClock { get; init; }
 
+    public string? AgentRoot { get; init; }
+
     /// <summary>The log of all nodes.</summary>
     public MemoryStream Log { get; } = new();
 
@@ -64,6 +66,7 @@ internal sealed class LoopbackCluster : IDisposable
         {
             Time = HasRealClock ? TimeProvider.System : _time,
         };
+        if (AgentRoot is not null) place = place with { AgentRoot = AgentRoot };
         var configuration = change?.Invoke(_configuration) ?? _configuration;
         var log = new NodeLog(Stream.Synchronized(Log), LogFormat.Text, $"n{node}");
         var started = new RealNode(configuration, new NodeId((byte)node), place, new NodeEvents(configuration, log));

@@ -10,6 +10,7 @@ using Ocf.Monitor;
 using Ocf.Monitoring;
 using Ocf.Real;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
@@ -134,6 +135,39 @@ public sealed class ObserverTests : IDisposable
             string.Join(", ", results));
     }
 
+    [Fact, Slow]
+    public async Task A_health_check_reads_only_what_it_names_and_answers_as_the_whole_status_would()
+    {
+        using var cluster = StartResourcesOfEachKind();
+        string[] names = ["single", "twice", "pair", "b", "db", "both", "web", "ip", "ip-1", "box", "app-0", "é", ""];
+        string[] ids = [.. names, .. names.Select(name => $"{name}-clone"), new('x', 64)];
+        for (var node = 0; node < 2; node++)
+        {
+            await using var monitor = new RunningObserver(ServeReaders(cluster[node], $"{node}.sock"));
+            var whole = await monitor.UntilAsync(now => now.Status.IsAtRest && now.Status["db"].Rivals.Any()
+                && now.Status.Resources.All(each => each.RunsOn.Count() >= (each.Id is "db" or "web" ? 2 : 1)));
+            var local = (await monitor.Observer.GetHealthAsync("web", default)).Status;
+            Assert.Equal([$"n{node}"], Assert.Single(local.Resources).RunsOn); // No other member was asked.
+            Assert.Contains("too many", HealthRoutes.Judge(whole, "running", "twice").Item2);
+            Assert.Equal(200, HealthRoutes.Judge(whole, "promoted", "both").Item1);
+            var client = new Cluster(_folder.At($"{node}.sock"));
+            foreach (var id in ids)
+            {
+                var part = await SnapshotReader.ReadHealthAsync(client, new HashSet<string> { id }, default);
+                Assert.InRange(part.Status.Resources.Count, 0, 2);
+                Assert.Equal(Answers(whole, id), Answers(part, id));
+            }
+
+            string[] tooMany = [.. Enumerable.Range(0, CheckedIds.Capacity).Select(i => $"unknown{i}"), "app-1"];
+            foreach (var together in new[] { ids, tooMany })
+                await Task.WhenAll(together.Select(async id =>
+                    Assert.Equal(Answers(whole, id), Answers(await monitor.Observer.GetHealthAsync(id, default), id))));
+        }
+
+        static IEnumerable<(int, string)> Answers(Snapshot snapshot, string id) =>
+            new[] { "running", "promoted", "unpromoted" }.Select(role => HealthRoutes.Judge(snapshot, role, id));
+    }
+
     [Fact]
     public async Task A_frozen_or_crashed_node_is_reported_and_its_last_snapshot_is_stale()
     {
@@ -220,10 +254,53 @@ public sealed class ObserverTests : IDisposable
         }
     }
 
-    /// <returns>A socket of that node on which every client has only the right to read.</returns>
-    private string ServeReaders(RealNode node)
+    /// <summary>Both nodes find <c>twice</c> running and <c>both</c> promoted, and leave them so.</summary>
+    private LoopbackCluster StartResourcesOfEachKind()
     {
-        var (path, end) = (_folder.At("reader.sock"), _end.Token);
+        Executable.Write(_folder.At("resource.d/t/File"), $"""
+            #!/bin/sh
+            file={_folder.At("state")}-$OCF_RESOURCE_INSTANCE-$OCF_RESKEY_CRM_meta_on_node
+            case $1:$OCF_RESOURCE_INSTANCE in
+                monitor:twice) ;;
+                monitor:both*) exit 8 ;;
+                monitor:*) exit $(cat $file || echo 7) ;;
+                start:*) echo 0 > $file ;;
+                promote:*) echo 8 > $file ;;
+            esac
+            """);
+        var read = ClusterFileReader.Read("""
+            name: c
+            key-file: k
+            nodes: {n0: {address: 10.0.0.1}, n1: {address: 10.0.0.2}}
+            resources:
+              - {id: single, agent: &file "ocf:t:File"}
+              - {id: twice, agent: *file, meta: {multiple-active: block}}
+              - {id: pair, group: [{id: a, agent: *file}, {id: b, agent: *file}]}
+              - {id: db, agent: *file, clone: {promotable: true}}
+              - {id: both, agent: *file, clone: {promotable: true, promoted-max: 2}}
+              - {id: web, agent: *file, clone: {}}
+              - {id: ip, agent: *file, clone: {globally-unique: true}}
+              - {id: box-clone, bundle: {replicas: 2}, group: [{id: app, agent: *file}]}
+            constraints:
+              - {location: promoted db on n1, score: 100}
+              - {location: promoted both on n0, score: 100}
+              - {location: promoted both on n1, score: 100}
+            """u8, "");
+        var file = Assert.IsType<ClusterFile>(read.Value).Cluster;
+        var cluster = new LoopbackCluster(2, IPAddress.Loopback) { HasRealClock = true, AgentRoot = _folder.At("") };
+        for (var node = 0; node < 2; node++)
+            cluster.Start(node, change: usual => usual with
+            {
+                Groups = file.Groups, Locations = file.Locations,
+                Timing = usual.Timing with { Token = TimeSpan.FromSeconds(10) },
+            });
+        return cluster;
+    }
+
+    /// <returns>A socket of that node on which every client has only the right to read.</returns>
+    private string ServeReaders(RealNode node, string name = "reader.sock")
+    {
+        var (path, end) = (_folder.At(name), _end.Token);
         _ = AcceptAsync();
         return path;
 

@@ -45,8 +45,12 @@ public sealed class StatusBuilder
 
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
-        [.. _cluster.Groups.SelectMany(Summarize)],
-        request.IsDetailed ? Details(request.Explain, now) : null);
+        [.. GroupsWith(request.Only).SelectMany(group => Summarize(group, explains: request.Only.Count == 0))],
+        !request.IsDetailed ? null : request.Only.Count == 0 ? Details(request.Explain, now) : Standing());
+
+    private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids) => ids.Count == 0 ? _cluster.Groups
+        : ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index).Union(ids.Select(_cluster.FindGroupWith))
+            .Where(index => index >= 0).Order().Select(index => _cluster.Groups[index]);
 
     private NodeSummary Summarize(NodeId node) => new(
         _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
@@ -54,10 +58,10 @@ public sealed class StatusBuilder
         IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
         IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
 
-    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group)
+    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool explains)
     {
         var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
-        var obstacle = isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
+        var obstacle = explains && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
         var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", false, options.IsPromotable)
             : group.Instance is { Owner: var owner }
                 ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
@@ -93,6 +97,13 @@ public sealed class StatusBuilder
             status.FailedAt);
     }
 
+    private StatusDetails Standing() => StatusDetails.Empty with
+    {
+        Cluster = _cluster.Name, Node = _cluster.NameOf(Self), Version = _host.Machine.Version, View = _view,
+        IsQuorate = Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
+        HasLeft = _manager is ResourceManager { HasLeft: true },
+    };
+
     private StatusDetails Details(string explained, Instant now)
     {
         var (name, fencer) = (_cluster.NameOf(Self), Stack.Of<IFencing>());
@@ -101,21 +112,21 @@ public sealed class StatusBuilder
         var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var differences = Stack.Of<IConfigurationComparison>().Differences;
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
-        return new StatusDetails(
-            _cluster.Name, name, _host.Machine.Version, _cluster.Agreed.Number, _view,
-            IsQuorate: Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
-            _manager.IsCoordinator, _manager.IsStable, _manager is ResourceManager { HasLeft: true },
-            [.. pending, .. FenceHistory.Of(Stack).Reverse()],
-            [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
-            [.. Bans(), .. PromotionBans(attributes)],
-            [.. Moves()],
-            [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
-            [.. Stack.Status.Select(Summarize)],
-            _host.Machine.Missing,
-            [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused],
-            [.. _host.Machine.Concerns, .. UnsupportedCalls(attributes)],
-            [.. FindWaits().Take(WaitSummary.MaxListed)],
-            _host.Machine.LastChange.At, _host.Machine.LastChange.By);
+        return Standing() with
+        {
+            Revision = _cluster.Agreed.Number, IsCoordinator = _manager.IsCoordinator, IsStable = _manager.IsStable,
+            Fencing = [.. pending, .. FenceHistory.Of(Stack).Reverse()],
+            Devices = [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
+            Bans = [.. Bans(), .. PromotionBans(attributes)],
+            Moves = [.. Moves()],
+            Places = [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
+            Components = [.. Stack.Status.Select(Summarize)],
+            Missing = _host.Machine.Missing,
+            Mismatches = [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused],
+            Concerns = [.. _host.Machine.Concerns, .. UnsupportedCalls(attributes)],
+            Waits = [.. FindWaits().Take(WaitSummary.MaxListed)],
+            ChangedAt = _host.Machine.LastChange.At, ChangedBy = _host.Machine.LastChange.By,
+        };
     }
 
     private IEnumerable<WaitSummary> FindWaits()

@@ -26,6 +26,14 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
             return;
         }
 
+        if (request is GetStatus { Only.Count: > 0 } some
+            && new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(some, now) is var local
+            && !local.Resources.Any(each => each.Rivals.Any()))
+        {
+            Send(request, local.Split(), effects);
+            return;
+        }
+
         var timeout = request is not GetStatus { Timeout: var wanted } ? PreviewRequest.Timeout
             : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
             : wanted < MaxTimeout ? wanted : MaxTimeout;
@@ -57,6 +65,11 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
         var parts = request is GetStatus status
             ? new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported).Read(status, now).Split()
             : ((PreviewRequest)request).Answer(view.Configuration);
+        Send(request, parts, effects);
+    }
+
+    private static void Send(HostedRequest request, IReadOnlyList<ClientAnswer> parts, Effects effects)
+    {
         for (var i = 0; i < parts.Count; i++) effects.Answer(request.Call, parts[i], isLast: i == parts.Count - 1);
     }
 }

@@ -12,11 +12,17 @@ namespace Ocf.Resources;
 /// <param name="IsDetailed">Asks for the <see cref="StatusDetails"/> too.</param>
 /// <param name="Timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
 /// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
+/// <param name="Only">
+/// Unless empty, asks only for the groups, unique clones and bundles with these ids or members. They come without
+/// obstacles, the details have only the node, its version, view and quorum, and other members are asked only if one of
+/// them is promoted on this node, or runs here and is no anonymous clone. An earlier release sends the whole status.
+/// </param>
 [Wire(7, 20), Since(2)]
 public sealed partial record GetStatus(
     [Since(3)] bool IsDetailed,
     [Since(3)] TimeSpan Timeout,
-    [Since(3), Max(WireBounds.Id)] string Explain = "") : HostedRequest
+    [Since(3), Max(WireBounds.Id)] string Explain,
+    [Since(4), Max(1000, WireBounds.Id)] IReadOnlyList<string> Only) : HostedRequest
 {
     /// <summary>The timeout for a person, who prefers a partial status to a long wait.</summary>
     public static readonly TimeSpan InteractiveTimeout = TimeSpan.FromSeconds(1);
@@ -25,6 +31,18 @@ public sealed partial record GetStatus(
     public GetStatus() : this(false, TimeSpan.Zero)
     {
     }
+
+    /// <summary>With the fields of protocol level 3.</summary>
+    public GetStatus(bool IsDetailed, TimeSpan Timeout, string Explain) : this(IsDetailed, Timeout, Explain, [])
+    {
+    }
+
+    public GetStatus(bool IsDetailed, TimeSpan Timeout) : this(IsDetailed, Timeout, "")
+    {
+    }
+
+    public void Deconstruct(out bool IsDetailed, out TimeSpan Timeout, out string Explain) =>
+        (IsDetailed, Timeout, Explain, _) = this;
 }
 
 /// <summary>The status of the cluster, or a part of it.</summary>
@@ -156,6 +174,10 @@ public sealed partial record ResourceSummary(
 
     /// <summary>The names of the nodes on which the resource runs, in any role.</summary>
     public IEnumerable<string> RunsOn => Instances.Where(each => each.State.IsRunning()).Select(each => each.Node);
+
+    /// <summary>The instances of which there can be too many: of an anonymous clone, only the promoted ones.</summary>
+    internal IEnumerable<InstanceSummary> Rivals => Instances.Where(
+        each => InClone is { IsUnique: false } ? each.State == ResourceState.Promoted : each.State.IsRunning());
 
     /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
     public bool IsPartOf(string id) =>

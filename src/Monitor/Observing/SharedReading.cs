@@ -1,0 +1,87 @@
+using Ocf.Client;
+
+namespace Ocf.Monitor;
+
+/// <summary>Reads snapshots only on demand and one at a time, and shares each among all callers.</summary>
+internal sealed class SharedReading(
+    Func<CancellationToken, Task<Snapshot>> read, ChangeFeed feed, ChangeCollector collector, TimeSpan limit,
+    TimeProvider time)
+{
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(1);
+
+    /// <summary>Between two readings, however many changes there are.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock _gate = new();
+    private Task<Reading>? _reading;
+    private volatile Reading _lastGood = new(Snapshot.None, time.GetTimestamp());
+
+    /// <param name="suffices">Whether a snapshot has what the caller needs.</param>
+    public async Task<Snapshot> GetAsync(Func<Snapshot, bool> suffices, CancellationToken cancellation)
+    {
+        // A reading that is under way may have begun before a change that the caller knows.
+        var wanted = feed.LastSequence;
+        while (true)
+        {
+            if (collector.Problem is not "" and var problem) return Stale(problem);
+            var (snapshot, at) = await Share(IsWanted).WaitAsync(cancellation);
+            if (!snapshot.IsAnswering) return Stale(snapshot.Problem);
+            if (IsWanted(snapshot)) return snapshot with { Age = time.GetElapsedTime(at) };
+        }
+
+        bool IsWanted(Snapshot snapshot) => snapshot.Sequence >= wanted && suffices(snapshot);
+    }
+
+    /// <summary>The end of an action on another node is no change in this feed, so it is looked for sooner.</summary>
+    private static TimeSpan LifetimeOf(ClusterStatus status, TimeSpan took) =>
+        status.IsAtRest ? MaxAge : new TimeSpan(Math.Clamp(5 * took.Ticks, Pause.Ticks, MaxAge.Ticks));
+
+    private Snapshot Stale(string problem)
+    {
+        var (snapshot, at) = _lastGood;
+        return snapshot with { Problem = problem, Age = time.GetElapsedTime(at) };
+    }
+
+    private Task<Reading> Share(Func<Snapshot, bool> isWanted)
+    {
+        lock (_gate)
+        {
+            if (_reading is { IsCompleted: false }) return _reading;
+            var pause = TimeSpan.Zero;
+            if (_reading is { IsCompletedSuccessfully: true, Result: var last })
+            {
+                var age = time.GetElapsedTime(last.At);
+                if (age < last.Lifetime && isWanted(last.Snapshot)) return _reading;
+                if (age < Pause) pause = Pause - age;
+            }
+
+            return _reading = Task.Run(() => ReadAsync(pause));
+        }
+    }
+
+    private async Task<Reading> ReadAsync(TimeSpan pause)
+    {
+        await Task.Delay(pause, time);
+        var (sequence, began) = (feed.LastSequence, time.GetTimestamp());
+        using var timeout = new CancellationTokenSource(limit, time);
+        try
+        {
+            var snapshot = await read(timeout.Token);
+            return _lastGood = new Reading(snapshot with { Sequence = sequence }, time.GetTimestamp())
+            {
+                Lifetime = LifetimeOf(snapshot.Status, time.GetElapsedTime(began)),
+            };
+        }
+        catch (Exception fault) when (fault is IOException or RequestRefusedException or OperationCanceledException)
+        {
+            var problem = fault is OperationCanceledException ? collector.TimeoutProblem : fault.Message;
+            return new Reading(Snapshot.None with { Problem = problem, Sequence = sequence }, time.GetTimestamp());
+        }
+    }
+
+    /// <param name="At">The timestamp of the node's last answer.</param>
+    private sealed record Reading(Snapshot Snapshot, long At)
+    {
+        public TimeSpan Lifetime { get; init; } = MaxAge;
+    }
+}
