@@ -6,6 +6,7 @@ namespace Ocf.Generator;
 /// <param name="Since">The protocol level since which it exists.</param>
 /// <param name="IsChecked">It says itself whether it is well-formed.</param>
 /// <param name="Retired">Numbers that fields once had.</param>
+/// <param name="ReleasedAt">The protocol levels at which it was released with fewer fields.</param>
 internal sealed record Declaration(
     string Namespace,
     string Name,
@@ -15,7 +16,8 @@ internal sealed record Declaration(
     int Since,
     bool IsChecked,
     IReadOnlyList<Field> Fields,
-    IReadOnlyList<int> Retired);
+    IReadOnlyList<int> Retired,
+    IReadOnlyList<int> ReleasedAt);
 
 /// <summary>How many values a field has.</summary>
 internal enum Count

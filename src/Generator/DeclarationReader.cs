@@ -43,8 +43,15 @@ internal sealed class DeclarationReader
             SinceOf(_type),
             _type.AllInterfaces.Any(each => each.Name == "IWireChecked"),
             fields,
-            retired);
+            retired,
+            [.. ReleasedLevels()]);
     }
+
+    private IEnumerable<int> ReleasedLevels() =>
+        from attribute in AttributesOf(_type, "ReleasedAtAttribute")
+        from levels in attribute.ConstructorArguments
+        from level in levels.Values
+        select Convert.ToInt32(level.Value, Culture);
 
     private int? TagOf(IReadOnlyList<TypedConstant> wire)
     {

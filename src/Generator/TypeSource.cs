@@ -25,6 +25,7 @@ internal static class TypeSource
         code.Line();
         DecoderSource.Add(code, type);
         EqualitySource.Add(code, type);
+        OverloadSource.Add(code, type);
         return code.Line("}").ToString();
     }
 }

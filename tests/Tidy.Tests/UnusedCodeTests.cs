@@ -18,6 +18,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",
         ["Ocf.Kernel.IPacked<TSelf>"] = "generated encoders call it",
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
+        ["Ocf.Kernel.ReleasedAtAttribute.Levels"] = "the generator reads it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
         ["Ocf.Monitor.Html.AppendFormatted("] = "interpolated strings call it",
         ["Ocf.Pacemaker.ImportedCluster.Read("] = "the overload without SBD is released",

@@ -16,7 +16,7 @@ namespace Ocf.Events;
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Bytes">What the event carries in the place of a text.</param>
 /// <param name="Reference">The <see cref="EventTold.Id"/> of an event that this one refers to; zero for none.</param>
-[Wire(26, 16), Since(2)]
+[Wire(26, 16), Since(2), ReleasedAt(2)]
 public sealed partial record PublishEvent(
     [Max(Topics.MaxName)] string Topic,
     [Max(StateLimits.Value)] string Text,
@@ -31,20 +31,6 @@ public sealed partial record PublishEvent(
     ulong Reference = 0,
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public PublishEvent(
-        string Topic, string Text, string Subject, string Publisher, int Priority, TimeSpan? Retention, string Once,
-        TimeSpan Patience, ulong? Generation, Payload? Bytes, ulong Reference)
-        : this(Topic, Text, Subject, Publisher, Priority, Retention, Once, Patience, Generation, Bytes, Reference, null)
-    {
-    }
-
-    public void Deconstruct(
-        out string Topic, out string Text, out string Subject, out string Publisher, out int Priority,
-        out TimeSpan? Retention, out string Once, out TimeSpan Patience, out ulong? Generation, out Payload? Bytes,
-        out ulong Reference) =>
-        (Topic, Text, Subject, Publisher, Priority, Retention, Once, Patience, Generation, Bytes, Reference, _) = this;
-
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
@@ -54,7 +40,7 @@ public sealed partial record PublishEvent(
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
-[Wire(26, 17), Since(2)]
+[Wire(26, 17), Since(2), ReleasedAt(2)]
 public sealed partial record UseTopic(
     [Max(Topics.MaxName)] string Topic,
     TopicAct Act,
@@ -65,18 +51,6 @@ public sealed partial record UseTopic(
     ulong? Generation = null,
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public UseTopic(
-        string Topic, TopicAct Act, string Cursor, ulong? Number, string Once, TimeSpan Patience, ulong? Generation)
-        : this(Topic, Act, Cursor, Number, Once, Patience, Generation, null)
-    {
-    }
-
-    public void Deconstruct(
-        out string Topic, out TopicAct Act, out string Cursor, out ulong? Number, out string Once,
-        out TimeSpan Patience, out ulong? Generation) =>
-        (Topic, Act, Cursor, Number, Once, Patience, Generation, _) = this;
-
     public override ClientAccess Needs =>
         Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink
         || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)

@@ -8,21 +8,10 @@ namespace Ocf.Hosting;
 /// </summary>
 /// <param name="Action">What is done with the instances on the nodes <paramref name="Subjects"/>.</param>
 /// <param name="Transition">Absent for a change that was not planned, such as the loss of a node.</param>
-[Wire, Since(2)]
+[Wire, Since(2), ReleasedAt(2)]
 public readonly partial record struct PeerNews(
     bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted,
-    [Since(3)] CloneTransition? Transition)
-{
-    /// <summary>With the fields of protocol level 2.</summary>
-    public PeerNews(bool IsBefore, AgentAction Action, NodeSet Subjects, NodeSet Active, NodeSet Promoted)
-        : this(IsBefore, Action, Subjects, Active, Promoted, null)
-    {
-    }
-
-    public void Deconstruct(
-        out bool IsBefore, out AgentAction Action, out NodeSet Subjects, out NodeSet Active, out NodeSet Promoted) =>
-        (IsBefore, Action, Subjects, Active, Promoted, _) = this;
-}
+    [Since(3)] CloneTransition? Transition);
 
 /// <summary>
 /// The instances of a clone before a transition, and all actions of that transition. From these an agent tells a

@@ -13,7 +13,7 @@ namespace Ocf.Kernel;
 /// The numbers of the generations that it descends from, the parent last; zero is the first one. Empty after a restore.
 /// </param>
 /// <param name="Date">Of the recovery, in seconds since 1970.</param>
-[Wire, Since(ClusterGeneration.Level)]
+[Wire, Since(ClusterGeneration.Level), ReleasedAt(3)]
 public sealed partial record ClusterGeneration(
     ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role,
     [Since(ClusterIdentity.Level), Max(ClusterGeneration.MaxAncestors)] IReadOnlyList<ulong> Ancestors,
@@ -23,16 +23,6 @@ public sealed partial record ClusterGeneration(
 
     /// <summary>An older ancestor counts as unrelated.</summary>
     internal const int MaxAncestors = 16;
-
-    /// <summary>With the fields of protocol level 3.</summary>
-    public ClusterGeneration(ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role)
-        : this(Number, Parent, Founders, Lost, Role, [])
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Number, out ulong Parent, out NodeSet Founders, out NodeSet Lost, out GenerationRole Role) =>
-        (Number, Parent, Founders, Lost, Role, _, _) = this;
 
     /// <summary>Two survivors have got the same command, each by its own clock. The higher number counts.</summary>
     internal bool IsTwinOf(ClusterGeneration? other) =>

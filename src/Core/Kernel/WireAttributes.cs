@@ -31,6 +31,16 @@ public sealed class SinceAttribute(int level) : Attribute
 }
 
 /// <summary>
+/// The protocol levels at which a public type was released with fewer fields. The constructor and the
+/// <c>Deconstruct</c> of each are generated, so that programs written against those releases keep working.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Struct, Inherited = false)]
+internal sealed class ReleasedAtAttribute(params int[] levels) : Attribute
+{
+    public IReadOnlyList<int> Levels => levels;
+}
+
+/// <summary>
 /// The number of a field that the type once had, or of a type that a family once had: never used again.
 /// </summary>
 [AttributeUsage(

@@ -5,18 +5,10 @@ namespace Ocf.Groups;
 /// <summary>Asks a node with another configuration for a change that the sender does not know.</summary>
 /// <param name="After">The last change that the sender knows.</param>
 /// <param name="Digest">Of the text of that change; zero if the sender does not have the text.</param>
-[Wire(12, 0), Since(2)]
+[Wire(12, 0), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public ChangeWanted(ulong After)
-        : this(After, 0)
-    {
-    }
-
     internal override int PeerLevel => 2;
-
-    public void Deconstruct(out ulong After) => After = this.After;
 }
 
 /// <summary>A configuration that members have agreed on.</summary>

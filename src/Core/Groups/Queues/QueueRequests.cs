@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
-[Wire(27, 16), Since(2)]
+[Wire(27, 16), Since(2), ReleasedAt(2)]
 public sealed partial record PutInQueue(
     [Max(SessionLimits.Name)] string Queue,
     [Max(StateLimits.Value)] string Text,
@@ -16,16 +16,6 @@ public sealed partial record PutInQueue(
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
     public const int LowestPriority = 3;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public PutInQueue(string Queue, string Text, int Priority, string Once, TimeSpan Patience)
-        : this(Queue, Text, Priority, Once, Patience, null)
-    {
-    }
-
-    public void Deconstruct(
-        out string Queue, out string Text, out int Priority, out string Once, out TimeSpan Patience) =>
-        (Queue, Text, Priority, Once, Patience, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Use;
 }

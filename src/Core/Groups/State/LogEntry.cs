@@ -27,26 +27,7 @@ public readonly partial record struct LogPoint(ulong Term, ulong Position) : ICo
 /// The protocol level of the view that added it. Every member applies it by the rules of that level, however late.
 /// </param>
 /// <param name="Cluster">Offered by a leader that knows no identity. The first one in the log counts.</param>
-[Wire]
+[Wire, ReleasedAt(2, 3)]
 public sealed partial record LogEntry(
     LogPoint At, ProgramCall? Caller, StateCommand Command, [Since(3), Max(int.MaxValue)] int Level = 2,
-    [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null)
-{
-    /// <summary>With the fields of protocol level 3.</summary>
-    public LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command, int Level)
-        : this(At, Caller, Command, Level, null)
-    {
-    }
-
-    public void Deconstruct(out LogPoint At, out ProgramCall? Caller, out StateCommand Command, out int Level) =>
-        (At, Caller, Command, Level, _) = this;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command)
-        : this(At, Caller, Command, 2)
-    {
-    }
-
-    public void Deconstruct(out LogPoint At, out ProgramCall? Caller, out StateCommand Command) =>
-        (At, Caller, Command, _, _) = this;
-}
+    [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null);

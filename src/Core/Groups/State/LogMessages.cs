@@ -9,20 +9,11 @@ namespace Ocf.Groups;
 /// <param name="Applied">The last point that it knows to be agreed on.</param>
 /// <param name="IsBehind">See <see cref="BehindRecord"/>.</param>
 /// <param name="ForgotBefore">See <see cref="BehindRecord"/>.</param>
-[Wire(10, 0), Since(2)]
+[Wire(10, 0), Since(2), ReleasedAt(2)]
 public sealed partial record LogReport(
     ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind, [Since(3)] ulong ForgotBefore = 0) : Message
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public LogReport(ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind)
-        : this(View, Last, Applied, IsBehind, 0)
-    {
-    }
-
     public override Channel Channel => Channel.Repeated;
-
-    public void Deconstruct(out ViewId View, out LogPoint Last, out LogPoint Applied, out bool IsBehind) =>
-        (View, Last, Applied, IsBehind, _) = this;
 
     internal override bool IsPlausible => Applied.Position <= Last.Position && Last.Position < LogPoint.Limit;
 }

@@ -17,7 +17,7 @@ namespace Ocf.Groups;
 /// With a session: <c>client-sessions</c> at the node of the client. Members apply a new configuration at different
 /// places of the log, and must still expire the same sessions.
 /// </param>
-[Wire]
+[Wire, ReleasedAt(2)]
 public sealed partial record StateCommand(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateAction> Actions,
@@ -28,19 +28,6 @@ public sealed partial record StateCommand(
     [Since(3), Max(ClusterProperties.MaxClientSessions)] int MaxSessions = 0)
 {
     public const int MaxOnce = 64;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public StateCommand(
-        IReadOnlyList<StateCondition> Conditions, IReadOnlyList<StateAction> Actions, string Once, StateAuthor? Author,
-        string QuorumOf)
-        : this(Conditions, Actions, Once, Author, QuorumOf, null, 0)
-    {
-    }
-
-    public void Deconstruct(
-        out IReadOnlyList<StateCondition> Conditions, out IReadOnlyList<StateAction> Actions, out string Once,
-        out StateAuthor? Author, out string QuorumOf) =>
-        (Conditions, Actions, Once, Author, QuorumOf, _, _) = this;
 
     /// <summary>Changes nothing.</summary>
     public static StateCommand Nothing { get; } = new([], []);

@@ -29,19 +29,11 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// <param name="ForgotBefore">
 /// The term in which it joined on an empty disk, or zero. A log that reaches that term has all that it has forgotten.
 /// </param>
-[Wire(10, 35), Since(2)]
+[Wire(10, 35), Since(2), ReleasedAt(2)]
 public sealed partial record BehindRecord(bool IsBehind, [Since(BehindRecord.TermLevel)] ulong ForgotBefore = 0)
     : Record
 {
     internal const int TermLevel = 3;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public BehindRecord(bool IsBehind)
-        : this(IsBehind, 0)
-    {
-    }
-
-    public void Deconstruct(out bool IsBehind) => IsBehind = this.IsBehind;
 }
 
 /// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>

@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// <param name="Conditions">What must be so, or nothing is written.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
-[Wire(10, 16), Since(2)]
+[Wire(10, 16), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeState(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
@@ -15,18 +15,6 @@ public sealed partial record ChangeState(
     [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public ChangeState(
-        IReadOnlyList<StateCondition> Conditions, IReadOnlyList<StateWrite> Writes, string Once, TimeSpan Patience)
-        : this(Conditions, Writes, Once, Patience, null)
-    {
-    }
-
-    public void Deconstruct(
-        out IReadOnlyList<StateCondition> Conditions, out IReadOnlyList<StateWrite> Writes, out string Once,
-        out TimeSpan Patience) =>
-        (Conditions, Writes, Once, Patience, _) = this;
 
     /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
     public StateAuthor? Author { get; init; }

@@ -37,7 +37,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// <param name="Digest">See <see cref="StateMachine.Digest"/>.</param>
 /// <param name="Bytes">About how many bytes its pieces take.</param>
 /// <param name="Callers">By node: the last request of its newest life that the state knows.</param>
-[Wire]
+[Wire, ReleasedAt(3)]
 public sealed partial record SnapshotHead(
     LogPoint At,
     [Fixed64] ulong Digest,
@@ -47,20 +47,10 @@ public sealed partial record SnapshotHead(
     [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null)
 {
     public const int MaxPieces = 8192;
-
-    /// <summary>With the fields of protocol level 3.</summary>
-    public SnapshotHead(LogPoint At, ulong Digest, int Pieces, int Bytes, IReadOnlyList<ProgramCall> Callers)
-        : this(At, Digest, Pieces, Bytes, Callers, null)
-    {
-    }
-
-    public void Deconstruct(
-        out LogPoint At, out ulong Digest, out int Pieces, out int Bytes, out IReadOnlyList<ProgramCall> Callers) =>
-        (At, Digest, Pieces, Bytes, Callers, _) = this;
 }
 
 /// <summary>Some of the state, in the order of the keys.</summary>
-[Wire]
+[Wire, ReleasedAt(2)]
 public sealed partial record StatePiece(
     [Max(StatePiece.MaxParts)] IReadOnlyList<StateEntry> Entries,
     [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results,
@@ -70,15 +60,6 @@ public sealed partial record StatePiece(
     public const int Length = 4 << 10;
 
     public const int MaxParts = 1024;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public StatePiece(IReadOnlyList<StateEntry> Entries, IReadOnlyList<KeptResult> Results)
-        : this(Entries, Results, null)
-    {
-    }
-
-    public void Deconstruct(out IReadOnlyList<StateEntry> Entries, out IReadOnlyList<KeptResult> Results) =>
-        (Entries, Results, _) = this;
 }
 
 /// <summary>The result of a command that its program may repeat.</summary>

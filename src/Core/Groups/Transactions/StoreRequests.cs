@@ -36,7 +36,7 @@ public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string
 /// The branch is alone and was sent before. A store that may have forgotten its key does nothing, and answers
 /// <see cref="BranchState.Unreachable"/>.
 /// </param>
-[Wire(20, 18), Since(2)]
+[Wire(20, 18), Since(2), ReleasedAt(2)]
 public sealed partial record PrepareBranch(
     [Max(TransactionLimits.Branch)] string Branch,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreRead> Reads,
@@ -45,18 +45,6 @@ public sealed partial record PrepareBranch(
     [Max(StateCommand.MaxOnce)] string Once = "",
     [Since(3)] bool IsRetry = false) : ClientRequest
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public PrepareBranch(
-        string Branch, IReadOnlyList<StoreRead> Reads, IReadOnlyList<StoreWrite> Writes, bool IsAlone, string Once)
-        : this(Branch, Reads, Writes, IsAlone, Once, false)
-    {
-    }
-
-    public void Deconstruct(
-        out string Branch, out IReadOnlyList<StoreRead> Reads, out IReadOnlyList<StoreWrite> Writes, out bool IsAlone,
-        out string Once) =>
-        (Branch, Reads, Writes, IsAlone, Once, _) = this;
-
     public override ClientAccess Needs => ClientAccess.Use;
 }
 

@@ -17,7 +17,7 @@ namespace Ocf.Nodes;
 /// <param name="Address">
 /// Where that store is. A view may need its vote when the cluster file already names another witness.
 /// </param>
-[Wire, Since(Electorate.Level)]
+[Wire, Since(Electorate.Level), ReleasedAt(3)]
 public sealed partial record Electorate(
     NodeSet Voters,
     [Max(NodeSet.Capacity, int.MaxValue / NodeSet.Capacity)] IReadOnlyList<int> Votes,
@@ -33,23 +33,10 @@ public sealed partial record Electorate(
     internal const int AddressLevel = 4;
     internal const int MaxNameBytes = 64;
 
-    /// <summary>With the fields of protocol level 3.</summary>
-    public Electorate(
-        NodeSet Voters, IReadOnlyList<int> Votes, IReadOnlyList<NodeSet> Zones, string PlugIn, NodeSet TieBreaker,
-        bool Shrinks, WitnessScope Witness, ulong Identity)
-        : this(Voters, Votes, Zones, PlugIn, TieBreaker, Shrinks, Witness, Identity, "")
-    {
-    }
-
     /// <summary>It has no rule but the majority, and stands for whatever votes a view is judged by.</summary>
     internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
     private bool BreaksTies => PlugIn != "" || !TieBreaker.IsEmpty || Witness != WitnessScope.None;
-
-    public void Deconstruct(
-        out NodeSet Voters, out IReadOnlyList<int> Votes, out IReadOnlyList<NodeSet> Zones, out string PlugIn,
-        out NodeSet TieBreaker, out bool Shrinks, out WitnessScope Witness, out ulong Identity) =>
-        (Voters, Votes, Zones, PlugIn, TieBreaker, Shrinks, Witness, Identity, _) = this;
 
     /// <summary>What the file asks for in a view of these members, before any shrinking or enrolment.</summary>
     internal static Electorate Of(ClusterConfiguration cluster, NodeSet members)

@@ -24,7 +24,7 @@ namespace Ocf.Nodes;
 /// <param name="Watchdog">
 /// Stands for the kind and the timeout of the sender's watchdog. Zero without one, and below protocol level 4.
 /// </param>
-[Wire(1, 0)]
+[Wire(1, 0), ReleasedAt(2, 3)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
     [Fixed64] ulong Configuration,
@@ -44,43 +44,6 @@ public sealed partial record Heartbeat(
     [Since(ClusterIdentity.Level)] HistoryReport? History = null,
     [Since(ClusterIdentity.Level)] ulong Watchdog = 0) : Message
 {
-    /// <summary>With the fields of protocol level 3.</summary>
-    public Heartbeat(
-        ulong Incarnation, ulong Configuration, NodeSet Hears, ulong Beacon, int Oldest, int Newest, int Level,
-        ulong Round, NodeSet Doubts, NodeSet Refuses, bool HasSlowProcessor, Echo? Echo, NodeSet Narrow,
-        bool HasStalled, ClusterGeneration? Generation)
-        : this(
-            Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, Generation, null, 0)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Incarnation, out ulong Configuration, out NodeSet Hears, out ulong Beacon, out int Oldest,
-        out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
-        out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled,
-        out ClusterGeneration? Generation) =>
-        (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, Generation, _, _) = this;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public Heartbeat(
-        ulong Incarnation, ulong Configuration, NodeSet Hears, ulong Beacon, int Oldest, int Newest, int Level,
-        ulong Round, NodeSet Doubts, NodeSet Refuses, bool HasSlowProcessor, Echo? Echo, NodeSet Narrow,
-        bool HasStalled)
-        : this(
-            Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, null)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Incarnation, out ulong Configuration, out NodeSet Hears, out ulong Beacon, out int Oldest,
-        out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
-        out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled) =>
-        (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
-            Echo, Narrow, HasStalled, _, _, _) = this;
-
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
 

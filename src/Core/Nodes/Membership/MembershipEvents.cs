@@ -53,7 +53,7 @@ public sealed partial record Propose(
 /// <param name="PairEndedAfter">
 /// This node has installed a view by other votes that had both nodes of a pair, and directly followed that view.
 /// </param>
-[Wire(3, 1)]
+[Wire(3, 1), ReleasedAt(2, 3)]
 public sealed partial record Accept(
     ulong Epoch,
     ulong Incarnation,
@@ -70,32 +70,6 @@ public sealed partial record Accept(
     [Since(PairTransition.ProofLevel)] ulong LastPairView = 0,
     [Since(PairTransition.ProofLevel)] ulong PairEndedAfter = 0) : Message
 {
-    /// <summary>With the fields of protocol level 3.</summary>
-    public Accept(
-        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
-        ulong Before, NodeSet Required, ElectorateReport? Electorates)
-        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, null)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
-        out bool IsNew, out int Level, out ulong Before, out NodeSet Required, out ElectorateReport? Electorates) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, _, _, _, _) = this;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public Accept(
-        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
-        ulong Before)
-        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, default)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
-        out bool IsNew, out int Level, out ulong Before) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _, _, _) = this;
-
     internal override bool IsPlausible => Born <= Epoch && LastSeen.All(Incarnations.IsPlausible);
 }
 
@@ -130,24 +104,14 @@ public sealed partial record Install(View View) : Message
 /// </summary>
 /// <param name="IsNew">It may have forgotten older promises still.</param>
 /// <param name="HasMetCluster">It was in a view with a node that has a vote, so it never founds a cluster.</param>
-[Wire(3, 32)]
+[Wire(3, 32), ReleasedAt(3)]
 public sealed partial record PromiseRecord(
     ulong Epoch,
     NodeId Founder,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     bool IsNew = false,
     [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool HasMetCluster = false) : Record, IViewHistory
-{
-    /// <summary>With the fields of protocol level 3.</summary>
-    public PromiseRecord(ulong Epoch, NodeId Founder, IReadOnlyList<ulong> LastSeen, bool IsNew)
-        : this(Epoch, Founder, LastSeen, IsNew, null)
-    {
-    }
-
-    public void Deconstruct(out ulong Epoch, out NodeId Founder, out IReadOnlyList<ulong> LastSeen, out bool IsNew) =>
-        (Epoch, Founder, LastSeen, IsNew, _, _) = this;
-}
+    [Since(ClusterIdentity.Level)] bool HasMetCluster = false) : Record, IViewHistory;
 
 /// <summary>
 /// The newest protocol level that this node promised to speak; it never sinks. Programs that speak level 1 only do not

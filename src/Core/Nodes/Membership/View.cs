@@ -70,7 +70,7 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// <param name="Electorates">Absent if no member has ever had a rule beyond the majority or <c>two-node</c>.</param>
 /// <param name="WentBack">The newcomers whose stores lack a promise that another member remembers.</param>
 /// <param name="OnlyJoins">All members are new, and an absent node may have the data: it has no quorum.</param>
-[Wire]
+[Wire, ReleasedAt(2, 3)]
 public sealed partial record View(
     ViewId Id,
     [Max(NodeSet.Capacity)] IReadOnlyList<Member> Members,
@@ -86,33 +86,6 @@ public sealed partial record View(
 {
     // An array, because membership walks the members with each change of a heartbeat.
     private readonly Member[] _members = Members as Member[] ?? [.. Members];
-
-    /// <summary>With the fields of protocol level 3.</summary>
-    public View(
-        ViewId Id, IReadOnlyList<Member> Members, IReadOnlyList<ulong> LastSeen, int Level, ulong After,
-        NodeSet Remotes, ulong Votes, NodeSet Required, ViewElectorates? Electorates)
-        : this(Id, Members, LastSeen, Level, After, Remotes, Votes, Required, Electorates, default)
-    {
-    }
-
-    public void Deconstruct(
-        out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
-        out ulong After, out NodeSet Remotes, out ulong Votes, out NodeSet Required,
-        out ViewElectorates? Electorates) =>
-        (Id, Members, LastSeen, Level, After, Remotes, Votes, Required, Electorates, _, _) = this;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public View(
-        ViewId Id, IReadOnlyList<Member> Members, IReadOnlyList<ulong> LastSeen, int Level, ulong After,
-        NodeSet Remotes, ulong Votes)
-        : this(Id, Members, LastSeen, Level, After, Remotes, Votes, default)
-    {
-    }
-
-    public void Deconstruct(
-        out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
-        out ulong After, out NodeSet Remotes, out ulong Votes) =>
-        (Id, Members, LastSeen, Level, After, Remotes, Votes, _, _, _, _) = this;
 
     public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
 

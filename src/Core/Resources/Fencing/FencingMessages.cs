@@ -31,19 +31,12 @@ public sealed partial record FenceExecuted(
 }
 
 /// <summary>What a node knows of nodes that are off, told to all members of a new view and after each change.</summary>
-[Wire(5, 2)]
+[Wire(5, 2), ReleasedAt(2)]
 public sealed partial record OffNotice(
     ViewId View,
     [Max(NodeSet.Capacity)] IReadOnlyList<OffFact> Facts,
     [Since(InstanceState.Level), Max(NodeSet.Capacity)] IReadOnlyList<DetachFact> Detachments) : Message
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public OffNotice(ViewId View, IReadOnlyList<OffFact> Facts) : this(View, Facts, [])
-    {
-    }
-
-    public void Deconstruct(out ViewId View, out IReadOnlyList<OffFact> Facts) => (View, Facts, _) = this;
-
     public override Channel Channel => Channel.Reliable;
 }
 

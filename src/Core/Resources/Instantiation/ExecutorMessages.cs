@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Peer">Of a live migration: the node at its other end.</param>
 /// <param name="Settings">The hash of the configuration by which it was planned; zero before level 3.</param>
-[Wire(6, 0)]
+[Wire(6, 0), ReleasedAt(2)]
 public sealed partial record RunAction(
     ViewId View,
     long ActionId,
@@ -21,17 +21,6 @@ public sealed partial record RunAction(
     [Since(Reconfigured.InViewLevel)] ulong Settings = 0) : Message
 {
     private const int ActionBits = 24;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public RunAction(ViewId View, long ActionId, string Resource, AgentAction Action, PeerNews? News, NodeId? Peer)
-        : this(View, ActionId, Resource, Action, News, Peer, 0)
-    {
-    }
-
-    public void Deconstruct(
-        out ViewId View, out long ActionId, out string Resource, out AgentAction Action, out PeerNews? News,
-        out NodeId? Peer) =>
-        (View, ActionId, Resource, Action, News, Peer, _) = this;
 
     public override Channel Channel => Channel.Repeated;
 
@@ -80,7 +69,7 @@ public sealed partial record ResourceReport(
 /// nodes take up a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
 /// </param>
 /// <param name="Orphans">How many orphans the sender has reported just before.</param>
-[Wire(7, 7)]
+[Wire(7, 7), ReleasedAt(2)]
 public sealed partial record NodeReport(
     ViewId View,
     [Max(NodeReport.MaxResources)] int First,
@@ -92,16 +81,6 @@ public sealed partial record NodeReport(
     public const int MaxStatuses = 120;
 
     public const int MaxResources = 1 << 20;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public NodeReport(ViewId View, int First, IReadOnlyList<NamedStatus> Statuses, ulong Settings)
-        : this(View, First, Statuses, Settings, 0)
-    {
-    }
-
-    public void Deconstruct(
-        out ViewId View, out int First, out IReadOnlyList<NamedStatus> Statuses, out ulong Settings) =>
-        (View, First, Statuses, Settings, _) = this;
 
     public override Channel Channel => Channel.Reliable;
 

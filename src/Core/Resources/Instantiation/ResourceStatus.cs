@@ -81,7 +81,7 @@ public enum ResourceBan
 /// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
 /// <param name="MayBeFenced">A fence device does not say whether the instance still has its storage.</param>
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
-[Wire]
+[Wire, ReleasedAt(2)]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
     [Max(int.MaxValue)] int FailCount,
@@ -100,19 +100,6 @@ public readonly partial record struct ResourceStatus(
 
     /// <summary>Begins the reason of a resource that runs, but not as it should.</summary>
     public const string Degraded = "degraded: ";
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public ResourceStatus(
-        ResourceState State, int FailCount, ResourceBan Ban, long ActionId, string Reason, OnFail Demands,
-        bool IsDegraded, FailedAction? Failed)
-        : this(State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, false)
-    {
-    }
-
-    public void Deconstruct(
-        out ResourceState State, out int FailCount, out ResourceBan Ban, out long ActionId, out string Reason,
-        out OnFail Demands, out bool IsDegraded, out FailedAction? Failed) =>
-        (State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, _, _, _) = this;
 
     public static ResourceStatus Unknown => new(ResourceState.Unknown, 0, ResourceBan.None, 0, "");
 

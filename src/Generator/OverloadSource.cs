@@ -1,0 +1,38 @@
+namespace Ocf.Generator;
+
+/// <summary>
+/// Writes the constructor and the <c>Deconstruct</c> that a type had in each earlier release. A new field changes the
+/// signatures of both, and programs that were compiled against that release still call the old ones.
+/// </summary>
+internal static class OverloadSource
+{
+    public static void Add(Code code, Declaration type)
+    {
+        foreach (var level in type.ReleasedAt)
+        {
+            var released = type.Fields.Where(field => field.Since <= level).ToList();
+            var parameters = released.Select(field => $"{TypeOf(field)} {field.Name}").ToList();
+            var arguments = type.Fields.Select(field => field.Since <= level ? field.Name : AbsenceOf(field));
+            code.Line().Line($"/// <summary>With the fields of protocol level {level}.</summary>")
+                .Line($"public {type.Name}({string.Join(", ", parameters)})")
+                .Line($"    : this({string.Join(", ", arguments)})").Line("{").Line("}");
+            code.Line().Line($"public void Deconstruct(out {string.Join(", out ", parameters)})").Line("{");
+            foreach (var field in released) code.Line($"{field.Name} = this.{field.Name};");
+            code.Line("}");
+        }
+    }
+
+    private static string TypeOf(Field field) => field.Count switch
+    {
+        Count.List => $"global::System.Collections.Generic.IReadOnlyList<{field.Form.Type}>",
+        Count.Optional => field.Form.Type + "?",
+        _ => field.Form.Type,
+    };
+
+    private static string AbsenceOf(Field field) => field switch
+    {
+        { Count: Count.List } => "[]",
+        { Count: Count.One, Form.Type: "string" } => "\"\"",
+        _ => field.Default ?? "default",
+    };
+}
