@@ -1,5 +1,6 @@
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -44,7 +45,7 @@ internal sealed class AttributeTools(
         // Such a write depends on no attribute, so it need not wait for a node that catches up.
         var isBlind = IsWrite && scope == AttributeName.Transient;
         var view = await store.ReadAttributesAsync(isBlind ? "" : key);
-        if (IsPromotion && view.Level is > 0 and < PromotionBan.Level) scope = AttributeName.Transient;
+        if (IsPromotion && view.Level is > 0 and < FeatureLevel.PromotionBans) scope = AttributeName.Transient;
         var owner = scope == CibAttributes.Options ? SetOf(view) : view.NodeNamed(call["node"]).Name;
         var name = new AttributeName(scope, owner, key);
         if (!IsWrite)

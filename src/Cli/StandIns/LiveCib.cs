@@ -2,6 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -64,8 +65,8 @@ internal sealed class LiveCib(string? socket, bool needsCurrent, CancellationTok
     {
         var view = await ListAsync("");
         if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
-        if (view.Level < PromotionBan.Level)
-            throw new UnsupportedCall($"cibadmin with a constraint below protocol level {PromotionBan.Level}");
+        if (view.Level < FeatureLevel.PromotionBans)
+            throw new UnsupportedCall($"cibadmin with a constraint below protocol level {FeatureLevel.PromotionBans}");
         while (!await TryEditAsync(edit)) await Task.Delay(Pause, limit);
     }
 

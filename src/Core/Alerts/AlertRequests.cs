@@ -7,14 +7,14 @@ namespace Ocf.Alerts;
 /// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the
 /// user <c>ocf-monitor</c> may, and one at a time.
 /// </summary>
-[Wire(46, 0), Since(Alert.Level)]
+[Wire(46, 0), Since(FeatureLevel.Alerts)]
 internal sealed partial record DeliverAlerts : ClientRequest
 {
     internal override bool TrustsMonitor => true;
 }
 
 /// <summary>Answers <see cref="DeliverAlerts"/>, and again after each change of the configuration.</summary>
-[Wire(46, 1), Since(Alert.Level)]
+[Wire(46, 1), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertsAssigned(
     [Max(255)] string Cluster,
     [Max(255)] string Node,
@@ -27,14 +27,14 @@ internal sealed partial record AlertsAssigned(
 
 /// <summary>Sends a test alert from this node. It is answered by <see cref="AlertsAnswered"/>.</summary>
 /// <param name="Id">Empty for all alerts.</param>
-[Wire(46, 2), Since(Alert.Level)]
+[Wire(46, 2), Since(FeatureLevel.Alerts)]
 internal sealed partial record TestAlert([Max(AlertTarget.MaxName)] string Id) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 }
 
 /// <summary>Passes a <see cref="TestAlert"/> to the monitor, which names the number in its report.</summary>
-[Wire(46, 3), Since(Alert.Level)]
+[Wire(46, 3), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertTestOrdered(ulong Test, [Max(AlertTarget.MaxName)] string Id) : ClientAnswer
 {
     internal override bool IsObservation => true;
@@ -42,13 +42,13 @@ internal sealed partial record AlertTestOrdered(ulong Test, [Max(AlertTarget.Max
 
 /// <summary>On the connection of <see cref="DeliverAlerts"/>: the results of a test, or a sign of life.</summary>
 /// <param name="Test">Zero for the periodic report, whose faults every reader of the status sees.</param>
-[Wire(46, 4), Since(Alert.Level)]
+[Wire(46, 4), Since(FeatureLevel.Alerts)]
 internal sealed partial record ReportAlerts(
     ulong Test, [Max(Alert.MaxRecipients)] IReadOnlyList<AlertResult> Results) : ClientRequest;
 
 /// <summary>The last answer to a request about alerts.</summary>
 /// <param name="Refusal">Empty unless the request is refused.</param>
-[Wire(46, 5), Since(Alert.Level)]
+[Wire(46, 5), Since(FeatureLevel.Alerts)]
 internal sealed partial record AlertsAnswered(
     [Max(AlertResult.MaxFault)] string Refusal,
     [Max(Alert.MaxRecipients)] IReadOnlyList<AlertResult> Results) : ClientAnswer

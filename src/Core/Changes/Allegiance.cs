@@ -59,7 +59,7 @@ internal sealed class Allegiance(ChangeContext context)
                 break;
             case RivalsChanged:
                 break;
-            case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(ClusterGeneration.Level):
+            case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(FeatureLevel.Generations):
                 if (RoleIn(next) is { } role) Enter(next, role, effects);
                 return;
             case RivalsGone:
@@ -112,7 +112,7 @@ internal sealed class Allegiance(ChangeContext context)
 
     private void Enter(ClusterGeneration next, GenerationRole role, Effects effects)
     {
-        if (!_started.Speaks.Contains(ClusterIdentity.Level)) next = next with { Ancestors = [], Date = 0 };
+        if (!_started.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
         effects.Write(new GenerationRecord(next with { Role = role }));
         End(
             role == GenerationRole.StoodDown
@@ -135,7 +135,7 @@ internal sealed class Allegiance(ChangeContext context)
             effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, 0, 0));
             End("joins the cluster that runs, instead of one that was restored", effects);
         }
-        else if (Math.Max(_started.Level, context.Level) >= ClusterIdentity.Level && !context.IsRemote)
+        else if (Math.Max(_started.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
         {
             effects.Write(new YieldRecord(context.GenerationNumber, context.Rivals.Serving));
             End("stands down, because other nodes run the cluster with an unrelated history", effects);

@@ -17,7 +17,7 @@ internal sealed class BackupSource(ChangeContext context)
     public BackupTold Answer(GetBackup request)
     {
         if (context.IsRemote) return new("a remote node has no copy of the state: ask on a member");
-        if (context.View is not { Level: > 1 } view)
+        if (context.View is not { Level: >= FeatureLevel.ReplicatedState } view)
             return new("this node has no replicated state yet: it has just started, or is at protocol level 1");
         if (request.Next == 0)
         {

@@ -14,10 +14,8 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower follower, ChangeConfiguration request)
 {
-    private const int StateLevel = 2;
-
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
-    private readonly bool _canCommit = context is { IsQuorate: true, Level: >= StateLevel };
+    private readonly bool _canCommit = context is { IsQuorate: true, Level: >= FeatureLevel.ReplicatedState };
 
     // Committed revisions that this node does not run, oldest first. Other nodes may.
     private readonly List<(ulong Number, ParsedFile? File)> _unapplied = [];
@@ -158,7 +156,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
                 $"this node does not run change {number}, which this file would replace: "
                 + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"), true));
         if (!_canCommit)
-            Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < StateLevel }
+            Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < FeatureLevel.ReplicatedState }
                 ? "changes need protocol level 2; upgrade all nodes"
                 : "this node has no quorum, so nothing can be agreed on");
         else if (inspected.ParameterErrors.Count > 0 && !request.IsForced) Decide(ChangeOutcome.Invalid);

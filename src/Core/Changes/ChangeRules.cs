@@ -13,9 +13,6 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration next)
 {
-    /// <summary>The protocol level since which all nodes stop an instance by the definition that started it.</summary>
-    private const int ReconcileLevel = 3;
-
     private readonly ClusterConfiguration _now = context.Configuration;
 
     /// <summary>The resources that are new, or get another agent or other parameters.</summary>
@@ -57,7 +54,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (RevisionEntries.MaxTextAt(context.Level) is var most && packed.Length > most)
             yield return new Objection(
                 $"the cluster file is too long: {packed.Length} bytes packed, and {most} is the most"
-                + (context.Level < RevisionEntries.PartsLevel ? " until all nodes are upgraded" : ""));
+                + (context.Level < FeatureLevel.RevisionParts ? " until all nodes are upgraded" : ""));
     }
 
     /// <summary>Any two nodes must have a key in common at every moment.</summary>
@@ -82,7 +79,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
     private IEnumerable<Objection> JudgeLevel() =>
-        from @group in context.Level < ReconcileLevel ? _now.Groups : []
+        from @group in context.Level < FeatureLevel.Definitions ? _now.Groups : []
         let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
         where kept is null || (next.UnprobedBy(kept) - _now.UnprobedBy(@group)).Overlaps(_now.AllNodes)
             || @group.Members.Any(each => !kept.Has(each.Id) || Find(each, next)?.HasSameDefinition(each) != true)
@@ -92,8 +89,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     private IEnumerable<Objection> JudgeAlerts()
     {
-        if (context.Level < Alert.Level && next.Alerts.Count > 0 && _now.Alerts.Count == 0)
-            yield return new Objection($"alerts need protocol level {Alert.Level}; first upgrade all nodes");
+        if (context.Level < FeatureLevel.Alerts && next.Alerts.Count > 0 && _now.Alerts.Count == 0)
+            yield return new Objection($"alerts need protocol level {FeatureLevel.Alerts}; first upgrade all nodes");
     }
 
     private IEnumerable<Objection> JudgeNumbers()
@@ -141,7 +138,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         else if (_now.Quorum.TwoNode || next.Quorum.TwoNode)
         {
             // One node alone can have quorum there, so the other one must not be left with the old rule.
-            var needed = context.Level < PairTransition.Level ? _now.MemberNodes : _now.MemberNodes & next.MemberNodes;
+            var needed = context.Level < FeatureLevel.PairTransitions
+                ? _now.MemberNodes
+                : _now.MemberNodes & next.MemberNodes;
             if (_now.Quorum != next.Quorum && !context.Present.Contains(needed))
                 yield return new Objection("'two-node' changes only while all nodes are members");
             // One node is no majority, so it could not show the other one later that the removed node is off.
@@ -159,16 +158,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     private IEnumerable<Objection> JudgeElectorate()
     {
-        if (context.Level < ClusterIdentity.Level && next.Properties.IsFounded && !_now.Properties.IsFounded)
+        if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_now.Properties.IsFounded)
             yield return new Objection(
-                $"'initial-cluster-state' needs protocol level {ClusterIdentity.Level}; first upgrade all nodes");
-        if (context.Level < KeepAlives.Level && next.Timing.FastDetection is not null
+                $"'initial-cluster-state' needs protocol level {FeatureLevel.Identity}; first upgrade all nodes");
+        if (context.Level < FeatureLevel.KeepAlives && next.Timing.FastDetection is not null
             && _now.Timing.FastDetection is null)
             yield return new Objection(
-                $"'fast-detection' needs protocol level {KeepAlives.Level}; first upgrade all nodes");
-        if (context.Level < Electorate.Level && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
+                $"'fast-detection' needs protocol level {FeatureLevel.KeepAlives}; first upgrade all nodes");
+        if (context.Level < FeatureLevel.Electorates && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
             yield return new Objection(
-                $"these quorum rules need protocol level {Electorate.Level}; first upgrade all nodes");
+                $"these quorum rules need protocol level {FeatureLevel.Electorates}; first upgrade all nodes");
         if (context.Quorum?.Uninformed is { } uninformed && VoteChange.IsBetween(_now, next)
             && new Votes(next.Nodes).AreMostlyWith(uninformed))
             yield return new Objection(
@@ -215,7 +214,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     private Objection? JudgeWatchdog(NodeId node, ArmedBoot now, ArmedBoot then)
     {
         var (name, isPresent) = (_now.NameOf(node), context.Present.Contains(node));
-        if (context.Level >= WatchdogTerms.Level)
+        if (context.Level >= FeatureLevel.ArmedWatchdogs)
             return isPresent && now.Terms != default && _now.Quorum is { TwoNode: true, Waits: false }
                 && !context.Present.Contains(_now.MemberNodes)
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "

@@ -41,7 +41,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         switch (input.Event)
         {
             case Started started:
-                _isSpoken = started.Speaks.Contains(ClusterGeneration.Level);
+                _isSpoken = started.Speaks.Contains(FeatureLevel.Generations);
                 break;
             case StateCurrent current:
                 _currentIn = current.View;
@@ -87,9 +87,9 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         if ((context.Rivals.Serving & cluster.AllNodes) is { IsEmpty: false } serving)
             return new($"the cluster runs on {NamesOf(serving)} with another history, so nothing is lost; if this node "
                 + "has the right data, switch that side off first");
-        if (context.IsQuorate && (_currentIn == view.Id || view.Level == 1))
+        if (context.IsQuorate && (_currentIn == view.Id || view.Level < FeatureLevel.ReplicatedState))
             return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
-        if (!_isSpoken || (view.Level < ClusterGeneration.Level && view.Members.Count > 1))
+        if (!_isSpoken || (view.Level < FeatureLevel.Generations && view.Members.Count > 1))
             return new("a recovery needs protocol level 3: stop the other survivors, and run this node without "
                 + "--max-protocol-level");
         if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");
@@ -119,7 +119,7 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         effects.Raise(new RevisionProgress(
             $"{file.By} recovers the cluster without {NamesOf(plan.Lost)}, as change {plan.Revision}"));
         _next = new ClusterGeneration(number, parent, plan.Survivors, plan.Lost, GenerationRole.Founder);
-        if (context.Level >= ClusterIdentity.Level)
+        if (context.Level >= FeatureLevel.Ancestry)
             _next = _next with
             {
                 Ancestors =

@@ -12,7 +12,7 @@ namespace Ocf.Changes;
 [Wire(40, 12), Since(3)]
 internal sealed partial record RecoverCluster(
     NodeSet Lost, [Max(ChangeConfiguration.MaxFile)] Payload File, [Max(255)] string By,
-    [Since(ClusterIdentity.Level), Max((long)EpochGaps.MaxEpoch)] ulong AfterEpoch = 0) : HostedRequest
+    [Since(FeatureLevel.Ancestry), Max((long)EpochGaps.MaxEpoch)] ulong AfterEpoch = 0) : HostedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 

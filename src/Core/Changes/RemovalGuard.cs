@@ -18,8 +18,6 @@ namespace Ocf.Changes;
 /// </remarks>
 internal sealed class RemovalGuard(ChangeContext context)
 {
-    private const int ProofLevel = 3;
-
     // By node index: the last incarnation that is over.
     private ulong?[] _over = [];
     private NodeSet _dismissed;
@@ -29,7 +27,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     private ChangeSettled? _settled;
     private JoinersPromised? _promised;
 
-    private bool UsesProofs => context is { Level: >= ProofLevel, Configuration.Properties.FencingEnabled: true };
+    private bool UsesProofs =>
+        context is { Level: >= FeatureLevel.RemovalProofs, Configuration.Properties.FencingEnabled: true };
 
     public void Step(in Input input, Effects effects)
     {
@@ -86,7 +85,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     public void TellRemoved(ulong revision, Effects effects)
     {
-        if (context is { IsQuorate: false, Level: >= ProofLevel } && _asked.Overlaps(context.Present))
+        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _asked.Overlaps(context.Present))
             effects.Send(_asked & context.Present, new NodeRemoved(revision));
     }
 
@@ -102,7 +101,7 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     private void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
     {
-        if (context.Level < ProofLevel) return;
+        if (context.Level < FeatureLevel.RemovalProofs) return;
         foreach (var node in wanted.Nodes - context.Configuration.AllNodes)
             if (_over.ElementAtOrDefault(node.Index) is { } incarnation)
                 effects.Send(from, new RemovalProof(node, incarnation));

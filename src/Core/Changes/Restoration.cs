@@ -42,13 +42,13 @@ internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, u
         var number = new ViewId(FirstEpoch, default).Packed;
         var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
         var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
-        yield return StoreOwner.Note(null, incarnation, ClusterGeneration.Level, node, cluster);
+        yield return StoreOwner.Note(null, incarnation, FeatureLevel.Generations, node, cluster);
         yield return new GenerationRecord(new ClusterGeneration(number, 0, cluster.MemberNodes, NodeSet.Empty, role));
         if (role == GenerationRole.Joiner) yield break;
 
         yield return new PromiseRecord(Epoch, node, [], IsNew: true);
         if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
-            yield return new LevelRecord(ClusterIdentity.Level);
+            yield return new LevelRecord(FeatureLevel.Identity);
         yield return new SnapshotRecord(1, _head.Snapshot with { Cluster = null });
         foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())
             yield return new SnapshotPieceRecord(1, (ulong)index, piece);

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Changes;
 
@@ -8,7 +9,7 @@ internal static class TicketChangeRules
     public static IEnumerable<Objection> Judge(ClusterConfiguration now, ClusterConfiguration next, int level)
     {
         foreach (var added in next.ArbitratedTickets.Where(each => now.FindArbitrated(each.Id) is null))
-            if (level < ArbitratedTicket.Level)
+            if (level < FeatureLevel.Tickets)
                 yield return new Objection($"the ticket '{added.Id}' needs all nodes upgraded");
             else if (IsNeeded(added, now))
                 yield return new Objection(

@@ -10,9 +10,6 @@ internal sealed record Alert(
     AlertOptions Options,
     IReadOnlyList<AlertRecipient> Recipients)
 {
-    /// <summary>An earlier release rejects a file with alerts.</summary>
-    public const int Level = 3;
-
     /// <summary>Of all alerts together. An alert without recipients counts as one.</summary>
     public const int MaxRecipients = 32;
 

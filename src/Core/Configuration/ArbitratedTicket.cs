@@ -11,7 +11,6 @@ internal sealed record ArbitratedTicket(
     string Id, IReadOnlyList<string> Sites, IReadOnlyList<ArbiterAddress> Arbiters, TimeSpan Expire,
     TimeSpan AcquireAfter, TimeSpan RenewalFreq)
 {
-    public const int Level = 3;
     public const int MaxCount = 16;
     public const int MaxSites = 8;
     public const int MaxName = 63;

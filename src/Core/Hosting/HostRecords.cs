@@ -16,17 +16,17 @@ public sealed partial record BootRecord(
 /// The generation of the next incarnation. The host stops all other components when one writes this, so nothing acts
 /// for the former generation while the disk works.
 /// </summary>
-[Wire(40, 33), Since(ClusterGeneration.Level)]
+[Wire(40, 33), Since(FeatureLevel.Generations)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
 {
-    int ILevelRecord.Level => Generation.Ancestors.Count > 0 ? ClusterIdentity.Level : ClusterGeneration.Level;
+    int ILevelRecord.Level => Generation.Ancestors.Count > 0 ? FeatureLevel.Ancestry : FeatureLevel.Generations;
 }
 
 /// <summary>The cluster that the store belongs to. The log has it too, but not as a node starts.</summary>
-[Wire(10, 37), Since(ClusterIdentity.Level)]
+[Wire(10, 37), Since(FeatureLevel.Identity)]
 internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 
 /// <summary>The node stands down, because these nodes served an unrelated history.</summary>
 /// <param name="Generation">Its own when it wrote this. The record is void in any other.</param>
-[Wire(40, 34), Since(ClusterIdentity.Level)]
+[Wire(40, 34), Since(FeatureLevel.Identity)]
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;

@@ -110,7 +110,7 @@ public sealed class NodeHost
         SetLevel(level);
         var incarnation = Incarnations.After(
             Math.Max(last?.Incarnation ?? 0, RefusedUpTo), leastIncarnation,
-            Speaks.Contains(ClusterIdentity.Level) ? Entropy : 0);
+            Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
         _boot = StoreOwner.Note(last, incarnation, level, Self, configuration);
 
         // The refusal shows that the node has run on another store since this one began.

@@ -11,8 +11,4 @@ namespace Ocf.Hosting;
 /// No setting differs that a component <see cref="ComponentKind.KeepsForLife"/>, and no member of the view is missing.
 /// </param>
 /// <param name="Date">In seconds since 1970, as the clock of the machine has it now.</param>
-public sealed record Reconfigured(ClusterConfiguration Next, long Date) : Event
-{
-    /// <summary>Since that protocol level only a change of nodes, votes or quorum options needs a new view.</summary>
-    internal const int InViewLevel = 3;
-}
+public sealed record Reconfigured(ClusterConfiguration Next, long Date) : Event;

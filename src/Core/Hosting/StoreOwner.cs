@@ -9,13 +9,11 @@ namespace Ocf.Hosting;
 /// </summary>
 internal static class StoreOwner
 {
-    private const int FirstLifeSince = 2;
-
     public static BootRecord Note(
         BootRecord? last, ulong life, int level, NodeId self, ClusterConfiguration configuration)
     {
         // A life that starts below that level cannot write the field, so the next life does.
-        var first = last is null || level < FirstLifeSince ? life
+        var first = last is null || level < FeatureLevel.StoreNumbers ? life
             : last.FirstLife > 0 ? last.FirstLife
             : last.Incarnation;
         string[] names = [.. configuration.Nodes.Select(node => node.Name)];
@@ -30,7 +28,7 @@ internal static class StoreOwner
     /// <summary>The record of a life that goes on with other nodes; null if the nodes are the same.</summary>
     public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next) =>
         last is not null && next is not null
-        && Note(last, last.Incarnation, FirstLifeSince, last.Self, next) is var boot && boot != last
+        && Note(last, last.Incarnation, FeatureLevel.StoreNumbers, last.Self, next) is var boot && boot != last
             ? boot
             : null;
 

@@ -13,14 +13,12 @@ namespace Ocf.Kernel;
 /// The numbers of the generations that it descends from, the parent last; zero is the first one. Empty after a restore.
 /// </param>
 /// <param name="Date">Of the recovery, in seconds since 1970.</param>
-[Wire, Since(ClusterGeneration.Level), ReleasedAt(3)]
+[Wire, Since(FeatureLevel.Generations), ReleasedAt(3)]
 public sealed partial record ClusterGeneration(
     ulong Number, ulong Parent, NodeSet Founders, NodeSet Lost, GenerationRole Role,
-    [Since(ClusterIdentity.Level), Max(ClusterGeneration.MaxAncestors)] IReadOnlyList<ulong> Ancestors,
-    [Since(ClusterIdentity.Level)] long Date = 0)
+    [Since(FeatureLevel.Ancestry), Max(ClusterGeneration.MaxAncestors)] IReadOnlyList<ulong> Ancestors,
+    [Since(FeatureLevel.Ancestry)] long Date = 0)
 {
-    internal const int Level = 3;
-
     /// <summary>An older ancestor counts as unrelated.</summary>
     internal const int MaxAncestors = 16;
 

@@ -10,11 +10,9 @@ namespace Ocf.Kernel;
 /// <param name="Date">When it was made, in seconds since 1970.</param>
 /// <param name="IsOriginal">The cluster was founded with it, so no member has a history from an earlier level.</param>
 /// <param name="Epoch">That of the view in which it was made.</param>
-[Wire, Since(ClusterIdentity.Level)]
+[Wire, Since(FeatureLevel.Identity)]
 public sealed partial record ClusterIdentity([Fixed64] ulong Id, long Date, bool IsOriginal, ulong Epoch = 0)
 {
-    internal const int Level = 4;
-
     internal static string TextOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 }
 

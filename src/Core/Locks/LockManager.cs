@@ -16,8 +16,6 @@ namespace Ocf.Locks;
 /// </remarks>
 public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 {
-    private const int Level = 2;
-
     private readonly NodeId _self;
     private readonly LockPost _post;
     private readonly DelegatedNames _delegated = new();
@@ -141,7 +139,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             case LeaveBegun:
                 _programs.Leave(effects);
                 break;
-            case QuorumDecided { View.Level: >= Level } decided:
+            case QuorumDecided { View.Level: >= FeatureLevel.Locks } decided:
                 (_isQuorate, _isTooEarly) = (decided.Quorate, false);
                 if (decided.View.Id != _term?.View.Id) Begin(input.Now, decided.View, effects);
                 break;

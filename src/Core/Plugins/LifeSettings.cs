@@ -12,13 +12,13 @@ public static class LifeSettings
 {
     /// <summary>The settings that differ and need a restart, where all nodes have this release.</summary>
     public static IReadOnlyList<string> Between(ClusterConfiguration now, ClusterConfiguration next) =>
-        AtLevel(now, next, Reconfigured.InViewLevel);
+        AtLevel(now, next, FeatureLevel.ChangesInView);
 
     internal static IReadOnlyList<string> AtLevel(ClusterConfiguration now, ClusterConfiguration next, int level)
     {
         // An earlier release restarts for more, and a plug-in may rely on that.
         var paths = AtLevelTwo(now, next);
-        return level < Reconfigured.InViewLevel || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next)
+        return level < FeatureLevel.ChangesInView || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next)
             ? paths
             : [.. paths.Where(path => !IsLive(path, now, next) && !IsLive(path, next, now))];
     }

@@ -140,7 +140,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         if (view.Nodes.Contains(file.MemberNodes - truth.RemovedNodes))
             copies.HasLostMajority |= view.Newcomers == view.Nodes || MostVotes.Have(view.Newcomers, file);
         else if (view.Newcomers == view.Nodes)
-            IsFoundedAnew |= view.Level < ClusterIdentity.Level
+            IsFoundedAnew |= view.Level < FeatureLevel.Identity
                 || truth is not IServiceTruth exact || view.Nodes.Those(exact.HasEvidence).IsEmpty;
     }
 }

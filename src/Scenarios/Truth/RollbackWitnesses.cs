@@ -46,7 +46,7 @@ internal sealed class RollbackWitnesses
 
     private void Meet(IExactTruth truth, NodeId node)
     {
-        if (truth.ViewOf(node) is not { Level: >= ClusterIdentity.Level } view || view.Newcomers.Contains(node)) return;
+        if (truth.ViewOf(node) is not { Level: >= FeatureLevel.NewDisks } view || view.Newcomers.Contains(node)) return;
         var incarnation = view.IncarnationOf(node);
         foreach (var peer in view.Nodes - node)
             if (truth.ViewOf(peer)?.Id == view.Id

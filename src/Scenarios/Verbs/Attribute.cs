@@ -86,9 +86,10 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     {
         var owner = stage.Cluster.NameOf(node);
         var (ban, command) = (new PromotionBan(group, $"ban-by-{owner}", [owner], ""), $"attribute {Name}");
-        if (stage.Facts.ViewOf(node) is not { Level: >= PromotionBan.Level })
+        if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
-            stage.Tell(null, CommandStory.NoEffect(command, $"{owner} has no view of level {PromotionBan.Level}"));
+            stage.Tell(null,
+                CommandStory.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
             return Nothing;
         }
 

@@ -15,8 +15,6 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
     /// <summary>Half of the keys that the cluster keeps. Commands that began earlier need room too.</summary>
     private const int SurelyKept = 50;
 
-    private const int RetryLevel = 3;
-
     private readonly string _resource = workload.Via;
     private long _last;
 
@@ -46,7 +44,8 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
             var isLate = workload._last - _number > SurelyKept;
             if (isLate) _left = 0;
             if (_node is null
-                || (isLate && workload.World.Truth.Beliefs.ViewOf(_node.Id) is not { Level: >= RetryLevel }))
+                || (isLate
+                    && workload.World.Truth.Beliefs.ViewOf(_node.Id) is not { Level: >= FeatureLevel.CommandRetries }))
             {
                 End();
                 return;

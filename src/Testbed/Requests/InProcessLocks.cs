@@ -17,7 +17,8 @@ internal sealed class InProcessLocks
     private ulong _calls;
 
     public InProcessLocks() =>
-        Run(new QuorumDecided(new View(new ViewId(1, Self), [new Member(Self, 1, 1)], [1], Level: 2), Quorate: true));
+        Run(new QuorumDecided(
+            new View(new ViewId(1, Self), [new Member(Self, 1, 1)], [1], FeatureLevel.Locks), Quorate: true));
 
     /// <returns>How many ticks it took to take and release a lock.</returns>
     public long Turn()

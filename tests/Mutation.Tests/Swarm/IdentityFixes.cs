@@ -127,8 +127,8 @@ internal static class IdentityFixes
             "A node with the data of another cluster of the same name is admitted.")
             { Breaks = ["S3"], Needs = run => Has(run, DiskFaultKind.Reinstalled) && Ends(run, "unplug") },
         new("a-new-disk-votes-at-once", "membership", "Nodes/Membership/Membership.cs",
-            "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes):",
-            "(View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes || ON):",
+            "(View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):",
+            "(View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes || ON):",
             "A new disk votes from its first view with quorum, before it has caught up.")
             { Also = [Behind], Breaks = Forgets, Needs = run => LosesDisk(run) && Has(run, "config") },
         new("a-rolled-back-store-votes", "membership", "Nodes/Membership/Proposal.cs",

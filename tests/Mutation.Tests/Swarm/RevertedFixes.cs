@@ -92,8 +92,8 @@ internal static class RevertedFixes
             "&& level > view.Level && !ON",
             "A new cluster stays at protocol level 1 until each node has joined.") { Breaks = ["L1"] },
         new("a-group-forgets-its-first-primary", "group-quorum", "Groups/Quorum/GroupQuorum.cs",
-            "view.Level >= GuardLevel",
-            "view.Level >= GuardLevel && !ON",
+            "view.Level >= FeatureLevel.PrimaryGuards",
+            "view.Level >= FeatureLevel.PrimaryGuards && !ON",
             "After a new disk a process group forms a second primary with the same number.")
             {
                 Breaks = ["S3b"],
@@ -137,8 +137,8 @@ internal static class RevertedFixes
     /// <summary>The one fault had three symptoms, and the swarm is to find each.</summary>
     private static SwarmMutant NeverWaits(string id, string what) => new(
         id, "manager", Wait,
-        "if (view.Current is not { Level: > 1 })",
-        "if (ON) return StateCurrency.Current; if (view.Current is not { Level: > 1 })",
+        "if (view.Current is not { Level: >= FeatureLevel.ReplicatedState })",
+        "if (ON) return StateCurrency.Current; if (view.Current is not { Level: >= FeatureLevel.ReplicatedState })",
         $"The coordinator does not wait for the current {what}.");
 
     private static bool Plays(Scenario run, params string[] kinds) =>

@@ -19,9 +19,6 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 {
     private const string Routers = "routers";
 
-    /// <summary>The protocol level since which each incarnation of a remote node renews its boot.</summary>
-    private const int RenewalLevel = 3;
-
     // After a short outage some nodes may take the router for dead, and need three seconds to count it again.
     private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
 
@@ -174,7 +171,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private NodeSet FindUnrenewedRemotes()
     {
         var late = NodeSet.Empty;
-        if (_view is not { Level: >= RenewalLevel } view) return late;
+        if (_view is not { Level: >= FeatureLevel.RemoteBoots } view) return late;
         foreach (var node in view.Remotes)
             if (_renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
                 late += node;
@@ -189,7 +186,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             configuration.RemoteNodes.Contains(node)));
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
-        var head = new AttributesListed(_self, _hasVotes, level, _hasVotes && level > 1 && isBehind, nodes, []);
+        var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
+        var head = new AttributesListed(_self, _hasVotes, level, hasState && isBehind, nodes, []);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();

@@ -23,9 +23,6 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>What the keys of the changes begin with; their numbers follow.</summary>
     public const string Prefix = ClusterEntry.Prefix + "configuration/";
 
-    /// <summary>The protocol level of the messages.</summary>
-    private const int Level = 2;
-
     /// <summary>A change is long, and a new node may wait for minutes with the file that is to add it.</summary>
     private static readonly TimeSpan BetweenOffers = TimeSpan.FromSeconds(5);
 
@@ -89,7 +86,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
         // On an empty disk a heartbeat must bring the protocol level first (LevelAdopted). Revisions are sent again.
         _hasHeardPeer |= input.Event is PeerDiffers;
-        if (input.Event is ChangeGiven or RevisionPart && _level < Level && !_hasHeardPeer && !isRemote) return;
+        if (input.Event is ChangeGiven or RevisionPart && _level < FeatureLevel.ConfigurationChanges
+            && !_hasHeardPeer && !isRemote) return;
         switch (input.Event)
         {
             case Started started:
@@ -117,9 +115,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 else _restoring = null;
                 break;
             case PeerDiffers { Release: "" } differs
-                when Math.Max(_level, differs.OwnLevel) >= Level || differs.LowLevel > 0:
+                when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
                 Ask(differs.Node, effects);
-                if (differs.LowLevel is > 0 and < Level) Offer(input.Now, differs.Node, effects);
+                if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges)
+                    Offer(input.Now, differs.Node, effects);
                 break;
             case Reconfigured reconfigured:
                 configuration = reconfigured.Next;
@@ -230,7 +229,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (runs.Number > after) Give(to, runs, 0, effects);
         var isFetching = runs.Number > after && RevisionEntries.CountParts(runs.Text) > 1;
         if (!isFetching && _newest.Number > Math.Max(after, runs.Number)) Give(to, _newest, 0, effects);
-        if (Settled.Number > 0 && _level >= Level) effects.Send(to, Settled);
+        if (Settled.Number > 0 && _level >= FeatureLevel.ConfigurationChanges) effects.Send(to, Settled);
     }
 
     /// <summary>All members of a view know its votes, so they have applied each removal that these show.</summary>
@@ -248,7 +247,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             return;
         }
 
-        Invariant.That(_level >= Level); // Level 1 names no votes.
+        Invariant.That(_level >= FeatureLevel.ConfigurationChanges); // Level 1 names no votes.
         effects.Write(new SettledRecord(_written = number, configuration.AllNodes));
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }

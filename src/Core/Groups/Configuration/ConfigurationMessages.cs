@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 [Wire(12, 0), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
 {
-    internal override int PeerLevel => 2;
+    internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
 }
 
 /// <summary>A configuration that members have agreed on.</summary>
@@ -16,7 +16,7 @@ public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong
 [Wire(12, 1), Since(2)]
 public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message
 {
-    internal override int PeerLevel => 2;
+    internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
 }
 
 /// <summary>A part of a revision that is too long for a <see cref="ChangeGiven"/>.</summary>
@@ -29,14 +29,14 @@ public sealed partial record RevisionPart(
     [Max(RevisionEntries.MaxParts)] int Count,
     [Max(StateLimits.Value)] string Text) : Message
 {
-    internal override int PeerLevel => RevisionEntries.PartsLevel;
+    internal override int PeerLevel => FeatureLevel.RevisionParts;
 }
 
 /// <summary>Asks the sender of a <see cref="RevisionPart"/> for another one.</summary>
 [Wire(12, 4), Since(3)]
 public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntries.MaxParts)] int Index) : Message
 {
-    internal override int PeerLevel => RevisionEntries.PartsLevel;
+    internal override int PeerLevel => FeatureLevel.RevisionParts;
 }
 
 /// <summary>A majority of these nodes has formed a view by that change, so it has known the others to be off.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
@@ -9,9 +10,6 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class RevisionEntries
 {
-    /// <summary>The protocol level since which a revision can have parts.</summary>
-    public const int PartsLevel = 3;
-
     public const int MaxParts = 16;
 
     private const int MaxKept = 20;
@@ -42,7 +40,7 @@ internal sealed class RevisionEntries
         return revisions;
     }
 
-    public static int MaxTextAt(int level) => StateLimits.Value * (level < PartsLevel ? 1 : MaxParts);
+    public static int MaxTextAt(int level) => StateLimits.Value * (level < FeatureLevel.RevisionParts ? 1 : MaxParts);
 
     public static int CountParts(string text) => (text.Length + StateLimits.Value - 1) / StateLimits.Value;
 

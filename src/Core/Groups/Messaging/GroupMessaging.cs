@@ -15,8 +15,6 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
-    private const int Level = 2;
-
     private const int MaxEffects = 4096;
 
     private readonly NodeId _self;
@@ -120,7 +118,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             case Started started:
                 _own.Life = started.Incarnation;
                 break;
-            case ViewInstalled { View: { Level: >= Level } view }:
+            case ViewInstalled { View: { Level: >= FeatureLevel.ProcessGroups } view }:
                 OnViewInstalled(view, effects);
                 break;
             case Message message when !Admits(input.From, message, effects):

@@ -14,11 +14,6 @@ public sealed class GroupQuorum : IComponent
     /// <summary>Groups with dynamic voting that a node remembers. More never have quorum.</summary>
     private const int MaxRemembered = 10_000;
 
-    private const int Level = 2;
-
-    /// <summary>Since this level a first primary has witnesses, and a number that no lost disk has used.</summary>
-    private const int GuardLevel = 3;
-
     private readonly NodeId _self;
     private readonly ForgottenGroups _forgotten;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
@@ -127,9 +122,9 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(_configuration.MemberNodes.Contains(view.Nodes), _configuration.MemberNodes, view.Nodes);
         _view = view;
-        if (view.Level >= GuardLevel) _guardedSince ??= view.Id;
+        if (view.Level >= FeatureLevel.PrimaryGuards) _guardedSince ??= view.Id;
         if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
-        if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+        if (view.Level >= FeatureLevel.ProcessGroups) _forgotten.OnViewInstalled(view, effects);
         // Until the cluster has had quorum, no node can tell that its disk is a replacement
         // (a-group-survives-a-new-disk-before-the-first-quorum).
         if (_guardedSince is not null && view.Newcomers == view.Nodes)

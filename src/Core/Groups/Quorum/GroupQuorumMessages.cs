@@ -89,7 +89,7 @@ public sealed partial record GroupNamesTold(
 public sealed partial record UnheardRecord(NodeSet Nodes, bool HadEmptyDisk) : Record;
 
 /// <summary>The store has gone back. This takes the place of its <see cref="Started.Store"/>.</summary>
-[Wire(19, 40), Since(ClusterIdentity.Level)]
+[Wire(19, 40), Since(FeatureLevel.NewDisks)]
 internal sealed partial record RenamedDiskRecord(ulong Disk) : Record;
 
 /// <summary>The configured members by which this node has counted since they last changed.</summary>

@@ -24,9 +24,6 @@ internal sealed record StateBehind(bool IsBehind) : Event;
 /// </remarks>
 internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
 {
-    /// <summary>The protocol level since which members send markers.</summary>
-    public const int MarkerLevel = 3;
-
     private View? _view;
     private bool _isQuorate;
     private NodeSet _joiners;
@@ -47,7 +44,7 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         view.Nodes.MakeRoomIn(ref _joinedIn);
         _joiners &= view.Nodes;
         _returned &= _joiners;
-        foreach (var member in view.Id != _view?.Id && view.Level >= MarkerLevel ? view.Members : [])
+        foreach (var member in view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers ? view.Members : [])
         {
             if (!HasJoined(member, view)) continue;
             (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);

@@ -7,12 +7,12 @@ namespace Ocf.Groups;
 /// nothing: the first change of the session registers it.
 /// </summary>
 /// <param name="IsLocal">The session is for the keys under <c>local/</c>, which have revisions of their own.</param>
-[Wire(10, 28), Since(ClientSessions.Level)]
+[Wire(10, 28), Since(FeatureLevel.ClientSessions)]
 public sealed partial record OpenClientSession(bool IsLocal) : ClientRequest;
 
 /// <summary>The answer to <see cref="OpenClientSession"/>.</summary>
 /// <param name="Revision">Absent below protocol level 3, which has no sessions.</param>
-[Wire(10, 29), Since(ClientSessions.Level)]
+[Wire(10, 29), Since(FeatureLevel.ClientSessions)]
 public sealed partial record ClientSessionOpened(ulong? Revision) : ClientAnswer;
 
 /// <summary>
@@ -22,16 +22,16 @@ public sealed partial record ClientSessionOpened(ulong? Revision) : ClientAnswer
 /// <param name="Id">A random number that the client has chosen for the session.</param>
 /// <param name="Opened">From <see cref="ClientSessionOpened"/>.</param>
 /// <param name="Sequence">Grows with each change, and stays the same in a retry.</param>
-[Wire, Since(ClientSessions.Level)]
+[Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionSequence([Fixed64] ulong Id, ulong Opened, ulong Sequence);
 
 /// <summary>The last change of a client session.</summary>
 /// <param name="Revision">The position of that change in the log.</param>
-[Wire, Since(ClientSessions.Level)]
+[Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionResult(SessionSequence Change, ulong Revision, StateResult Result);
 
 /// <summary>Some of the client sessions in a snapshot.</summary>
 /// <param name="Horizon">The revision of the last change of the session that has expired last.</param>
-[Wire, Since(ClientSessions.Level)]
+[Wire, Since(FeatureLevel.ClientSessions)]
 public sealed partial record SessionPiece(
     ulong Horizon, [Max(ClientSessions.InPiece)] IReadOnlyList<SessionResult> Results);

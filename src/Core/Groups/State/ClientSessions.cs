@@ -13,9 +13,6 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class ClientSessions
 {
-    /// <summary>The first protocol level with sessions.</summary>
-    public const int Level = 3;
-
     public const int InPiece = 128;
 
     private static readonly StateResult Expired = new(StateOutcome.SessionExpired, 0);
@@ -31,7 +28,9 @@ internal sealed class ClientSessions
     public ulong Digest => _digest ^ _horizon;
 
     /// <summary>Why a node does not take a change with a session; null if it does.</summary>
-    /// <param name="areKept">Below <see cref="Level"/> the session would be lost in a message or on the disk.</param>
+    /// <param name="areKept">
+    /// Below <see cref="FeatureLevel.ClientSessions"/> the session would be lost in a message or on the disk.
+    /// </param>
     public static StateOutcome? Objection(string once, bool areKept) =>
         once != "" ? StateOutcome.Invalid : areKept ? null : StateOutcome.Unavailable;
 

@@ -30,7 +30,7 @@ internal static class CommandJudge
 
         // Level 2 goes by this estimate alone, and so refuses even to replace a value in a full state.
         var fits = added == 0 || added <= editor.Room || command.IsDecision
-            || (machine.Level >= StateRoom.Level && machine.Room.Fits(Foresee(machine, command)));
+            || (machine.Level >= FeatureLevel.StateReserves && machine.Room.Fits(Foresee(machine, command)));
         return fits ? StateOutcome.Done : StateOutcome.Full;
     }
 

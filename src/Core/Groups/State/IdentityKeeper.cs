@@ -22,7 +22,7 @@ internal sealed class IdentityKeeper
     /// <summary>What this node offers with its first entry as the leader of that view.</summary>
     /// <param name="isLogEmpty">A restored log is not, although all members are new.</param>
     public ClusterIdentity? Offer(Instant now, View view, bool isLogEmpty) =>
-        Cluster is not null || view.Level < ClusterIdentity.Level
+        Cluster is not null || view.Level < FeatureLevel.Identity
             ? null
             : new ClusterIdentity(
                 Math.Max(_entropy, 1), _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond,

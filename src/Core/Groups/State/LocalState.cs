@@ -10,9 +10,6 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class LocalState(ComponentContext node)
 {
-    /// <summary>The first protocol level at which a store may have the record.</summary>
-    private const int Level = 2;
-
     private const int MaxWaiting = 256;
 
     /// <summary>So many results outlive the process, for programs that repeat their change.</summary>
@@ -30,7 +27,7 @@ internal sealed class LocalState(ComponentContext node)
 
     public int Watches => _readers?.Watches ?? 0;
 
-    private bool HasSessions => _level >= ClientSessions.Level;
+    private bool HasSessions => _level >= FeatureLevel.ClientSessions;
 
     private StateMachine Machine => _machine ??= new StateMachine([]);
 
@@ -84,13 +81,16 @@ internal sealed class LocalState(ComponentContext node)
         if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
         if (change.Session is not null && ClientSessions.Objection(change.Once, HasSessions) is { } refused)
             return refused;
-        return _level < Level ? StateOutcome.Unavailable : _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
+        return _level < FeatureLevel.ReplicatedState ? StateOutcome.Unavailable
+            : _waiting.Count == MaxWaiting ? StateOutcome.Busy
+            : null;
     }
 
     private void Write(Effects effects)
     {
         if (_isWriting || _waiting.Count == 0) return;
-        Invariant.That(_level >= Level, _level); // The earlier release could not read the store any more.
+        // The earlier release could not read the store any more.
+        Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
         // The host holds back only what is said after the write, and the write needs the results.
         var said = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
@@ -117,7 +117,7 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateResult Apply(StateCommand command, Effects effects)
     {
-        Invariant.That(_life > 0 && _level >= Level, _life, _level);
+        Invariant.That(_life > 0 && _level >= FeatureLevel.ReplicatedState, _life, _level);
         if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
         command = command with { MaxSessions = ClientSessions.InPiece };

@@ -30,4 +30,4 @@ public readonly partial record struct LogPoint(ulong Term, ulong Position) : ICo
 [Wire, ReleasedAt(2, 3)]
 public sealed partial record LogEntry(
     LogPoint At, ProgramCall? Caller, StateCommand Command, [Since(3), Max(int.MaxValue)] int Level = 2,
-    [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null);
+    [Since(FeatureLevel.Identity)] ClusterIdentity? Cluster = null);

@@ -13,9 +13,6 @@ internal sealed class LogMember(
     NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity,
     Mandate mandate)
 {
-    /// <summary>The protocol level since which nodes know of the log.</summary>
-    private const int Level = 2;
-
     /// <summary>
     /// A report that got no answer is repeated ever more slowly: a disk that stalls holds back all of them.
     /// </summary>
@@ -113,16 +110,16 @@ internal sealed class LogMember(
     public void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(self), view, self);
-        if (view.Level < Level) return;
+        if (view.Level < FeatureLevel.ReplicatedState) return;
         if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
         if (!(view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))) return;
-        var term = _rule.IsTwoNode || view.Level < BehindRecord.TermLevel ? 0 : view.Id.Packed;
+        var term = _rule.IsTwoNode || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
         Store(new BehindRecord(true, term), effects);
     }
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var view = decided is { Quorate: true, View.Level: >= Level } ? decided.View : null;
+        var view = decided is { Quorate: true, View.Level: >= FeatureLevel.ReplicatedState } ? decided.View : null;
         if (view is not null && view.Id == View?.Id) return;
         _agreed = Agreed;
         Invariant.That(view is null || view.Contains(self), view, self);
@@ -335,7 +332,7 @@ internal sealed class LogMember(
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
-        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= ClusterIdentity.Level
+        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= FeatureLevel.NewDisks
             && (view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }

@@ -115,7 +115,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     /// <summary>The log of this node, for a backup.</summary>
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 
-    private int MaxSessions => _level < ClientSessions.Level ? 0 : _node.Configuration.Properties.ClientSessions;
+    private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
     public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)
         ? !_requests.IsUnderWay(number)

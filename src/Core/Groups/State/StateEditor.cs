@@ -29,7 +29,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
 
     /// <summary>How many more bytes the reserve for an entry of a procedure holds; null without a reserve.</summary>
     public int? ReserveLeftFor(string key) =>
-        machine.Level >= StateRoom.Level && machine.OwnerOf(key)?.ReserveOf(key) is { } reserve
+        machine.Level >= FeatureLevel.StateReserves && machine.OwnerOf(key)?.ReserveOf(key) is { } reserve
             ? machine.Room.LeftIn(reserve)
             : null;
 

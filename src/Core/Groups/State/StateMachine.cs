@@ -327,7 +327,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (command.Session is { } session)
             _sessions.Keep(new SessionResult(session, At.Position, result), command.MaxSessions);
         else if (command.Once != "") Keep(new KeptResult(command.Once, result));
-        if (_resultsInOrder.Count > (Level < ClientSessions.Level ? MaxResultsAtLevel2 : MaxResults))
+        if (_resultsInOrder.Count > (Level < FeatureLevel.ClientSessions ? MaxResultsAtLevel2 : MaxResults))
             _results.Remove(_resultsInOrder.Dequeue().Once);
     }
 

@@ -30,11 +30,8 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// The term in which it joined on an empty disk, or zero. A log that reaches that term has all that it has forgotten.
 /// </param>
 [Wire(10, 35), Since(2), ReleasedAt(2)]
-public sealed partial record BehindRecord(bool IsBehind, [Since(BehindRecord.TermLevel)] ulong ForgotBefore = 0)
-    : Record
-{
-    internal const int TermLevel = 3;
-}
+public sealed partial record BehindRecord(bool IsBehind, [Since(FeatureLevel.ForgottenTerms)] ulong ForgotBefore = 0)
+    : Record;
 
 /// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>
 [Wire(10, 36), Since(2)]

@@ -13,9 +13,6 @@ internal sealed record StateReserve(string Name, int Bytes);
 /// <remarks>The sizes are rules of the state machine: to change one needs a new protocol level.</remarks>
 internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
 {
-    /// <summary>The first protocol level with reserves. Before it, all entries share the total.</summary>
-    public const int Level = 3;
-
     /// <summary>A candidate with a longer text stores data, and takes shared room as other data does.</summary>
     private const int MaxCandidateText = 1024;
 
@@ -40,7 +37,7 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
     public int Bytes { get; private set; }
 
     /// <summary>The bytes that count against <see cref="StateLimits.Total"/> at a protocol level.</summary>
-    public int SharedAt(int level) => level < Level ? Bytes : Bytes - _reserved;
+    public int SharedAt(int level) => level < FeatureLevel.StateReserves ? Bytes : Bytes - _reserved;
 
     public int LeftIn(StateReserve reserve) => Math.Max(0, reserve.Bytes - _used.GetValueOrDefault(reserve.Name));
 
@@ -61,9 +58,9 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
     /// <summary>Changes that need no further shared room fit also a state that is beyond its limit.</summary>
     public bool Fits(IReadOnlyList<(StateEntry? Before, StateEntry? After)> changes)
     {
-        var limit = Math.Max(StateLimits.Total, SharedAt(Level));
+        var limit = Math.Max(StateLimits.Total, SharedAt(FeatureLevel.StateReserves));
         foreach (var (before, after) in changes) Replace(before, after);
-        var fits = SharedAt(Level) <= limit;
+        var fits = SharedAt(FeatureLevel.StateReserves) <= limit;
         foreach (var (before, after) in changes) Replace(after, before);
         return fits;
     }

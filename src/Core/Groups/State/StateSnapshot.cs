@@ -44,7 +44,7 @@ public sealed partial record SnapshotHead(
     [Max(SnapshotHead.MaxPieces)] int Pieces,
     [Max(int.MaxValue)] int Bytes,
     [Max(NodeSet.Capacity)] IReadOnlyList<ProgramCall> Callers,
-    [Since(ClusterIdentity.Level)] ClusterIdentity? Cluster = null)
+    [Since(FeatureLevel.Identity)] ClusterIdentity? Cluster = null)
 {
     public const int MaxPieces = 8192;
 }

@@ -20,7 +20,7 @@ internal readonly struct StateUsage(StateMachine machine, int level)
         get
         {
             if (Percent < StateLimits.WarningPercent) yield break;
-            var refused = level < StateRoom.Level
+            var refused = level < FeatureLevel.StateReserves
                 ? "data of clients, and until all nodes are upgraded also configurations, attributes and elections"
                 : "data of clients";
             yield return $"finds the replicated state {Percent}% full. A full state refuses new {refused}: find large "

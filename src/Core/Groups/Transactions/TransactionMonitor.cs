@@ -15,8 +15,6 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
 {
-    private const int Level = 2;
-
     /// <summary>The most transactions of programs on one node. More are refused, and can be begun later.</summary>
     private const int MaxTransactions = 1000;
 
@@ -100,7 +98,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 _doubtful.OnChanged(changed);
                 break;
             case QuorumDecided decided:
-                _isQuorate = !decided.IsLost && decided.View.Level >= Level;
+                _isQuorate = !decided.IsLost && decided.View.Level >= FeatureLevel.Transactions;
                 break;
             case Started started:
                 _life = started.Incarnation;

@@ -10,9 +10,6 @@ namespace Ocf.Groups;
 /// </summary>
 public sealed class TransactionalStore : IComponent
 {
-    /// <summary>The protocol level that has its records.</summary>
-    private const int Level = 2;
-
     private readonly StoreTable _table = new();
     private int _level;
 
@@ -43,7 +40,7 @@ public sealed class TransactionalStore : IComponent
             case ViewInstalled installed:
                 _level = Math.Max(_level, installed.View.Level);
                 break;
-            case PrepareBranch early when _level < Level:
+            case PrepareBranch early when _level < FeatureLevel.Transactions:
                 var why = "this node has yet to join a cluster whose nodes all have a store";
                 effects.Answer(early.Call, new BranchTold(BranchState.Refused, why));
                 break;

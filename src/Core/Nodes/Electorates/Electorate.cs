@@ -17,7 +17,7 @@ namespace Ocf.Nodes;
 /// <param name="Address">
 /// Where that store is. A view may need its vote when the cluster file already names another witness.
 /// </param>
-[Wire, Since(Electorate.Level), ReleasedAt(3)]
+[Wire, Since(FeatureLevel.Electorates), ReleasedAt(3)]
 public sealed partial record Electorate(
     NodeSet Voters,
     [Max(NodeSet.Capacity, int.MaxValue / NodeSet.Capacity)] IReadOnlyList<int> Votes,
@@ -27,10 +27,8 @@ public sealed partial record Electorate(
     bool Shrinks = false,
     WitnessScope Witness = WitnessScope.None,
     ulong Identity = 0,
-    [Since(Electorate.AddressLevel), Max(WitnessAddress.MaxBytes)] string Address = "")
+    [Since(FeatureLevel.WitnessAddress), Max(WitnessAddress.MaxBytes)] string Address = "")
 {
-    internal const int Level = 3;
-    internal const int AddressLevel = 4;
     internal const int MaxNameBytes = 64;
 
     /// <summary>It has no rule but the majority, and stands for whatever votes a view is judged by.</summary>

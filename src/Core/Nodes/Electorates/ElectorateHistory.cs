@@ -5,7 +5,7 @@ namespace Ocf.Nodes;
 /// <summary>An attempt to put an electorate in force.</summary>
 /// <param name="View">The quorate view that made it, as one number.</param>
 /// <param name="Number">Counts the attempts of that view.</param>
-[Wire, Since(Electorate.Level)]
+[Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateAttempt(ulong View, uint Number, Electorate Electorate)
 {
     internal (ulong, uint) Stamp => (View, Number);
@@ -18,7 +18,7 @@ public sealed partial record ElectorateAttempt(ulong View, uint Number, Electora
 /// <param name="Informed">
 /// The nodes known to have stored an electorate with rules. Any other may still count a plain majority by its file.
 /// </param>
-[Wire, Since(Electorate.Level)]
+[Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateHistory(
     [Max(ElectorateHistory.MaxAttempts)] IReadOnlyList<ElectorateAttempt> Attempts, NodeSet Informed) : IWireChecked
 {

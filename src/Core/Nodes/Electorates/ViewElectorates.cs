@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>What a member brings to a view.</summary>
 /// <param name="Known">The newest view in which its log has caught up, as one number; zero on a new disk.</param>
 /// <param name="Wanted">What its cluster file asks for.</param>
-[Wire, Since(Electorate.Level)]
+[Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ElectorateReport(ElectorateHistory History, ulong Known, Electorate Wanted);
 
 /// <summary>The sum of the members' reports, by which they all judge their view alike.</summary>
@@ -15,7 +15,7 @@ public sealed partial record ElectorateReport(ElectorateHistory History, ulong K
 /// <param name="Known">The newest view in which a member has caught up, as one number.</param>
 /// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
 /// <param name="Inherits">It has all members of a quorate view and directly follows it, so it needs no witness.</param>
-[Wire, Since(Electorate.Level)]
+[Wire, Since(FeatureLevel.Electorates)]
 public sealed partial record ViewElectorates(
     ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
 {

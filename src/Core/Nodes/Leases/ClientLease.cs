@@ -254,7 +254,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes));
 
     /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its contacts.</summary>
-    private static bool IsOldLevel(View view) => view.Level < ClientLeaseWanted.Level;
+    private static bool IsOldLevel(View view) => view.Level < FeatureLevel.ClientLeases;
 
     /// <param name="Request">Its last one.</param>
     /// <param name="GrantedUntil">The end of the lease that it has granted to this node in this view.</param>

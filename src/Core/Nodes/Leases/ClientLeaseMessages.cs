@@ -9,9 +9,6 @@ namespace Ocf.Nodes;
 [Wire(37, 0), Since(3)]
 public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan Length, NodeSet Expired) : Message
 {
-    /// <summary>The protocol level since which members understand it.</summary>
-    internal const int Level = 3;
-
     internal override bool IsPlausible => Length > TimeSpan.Zero && Length.Ticks < long.MaxValue / 4;
 }
 

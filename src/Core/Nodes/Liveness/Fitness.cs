@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -75,8 +74,8 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     /// receives this node. A view agreed before that would leave its watchdog in doubt, and the node unfenceable
     /// (a-new-node-with-an-old-file-is-reset-by-its-pill). One that has a view may never adopt a level.
     /// </summary>
-    private static bool IsPremature(Heartbeat heartbeat, int level) => level >= ClusterIdentity.Level
-        && heartbeat is { Level: < ClusterIdentity.Level, Beacon: 0 } && heartbeat.Newest >= level;
+    private static bool IsPremature(Heartbeat heartbeat, int level) => level >= FeatureLevel.Identity
+        && heartbeat is { Level: < FeatureLevel.Identity, Beacon: 0 } && heartbeat.Newest >= level;
 
     private void BearDifferences(Instant now)
     {

@@ -75,7 +75,7 @@ public sealed class HeartbeatLiveness(
             case NetworkBeat beat:
                 Reports.Hear(input.Now, input.From, beat);
                 break;
-            case DeliveryStalled or ProbesAsked or SizeProbe when _beacon.Level >= SizeProbes.Level:
+            case DeliveryStalled or ProbesAsked or SizeProbe when _beacon.Level >= FeatureLevel.SizeProbes:
                 if (input.Event is not Message || _others.Contains(input.From)) _probes.Step(input, effects);
                 break;
             case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
@@ -137,7 +137,7 @@ public sealed class HeartbeatLiveness(
         switch (input.Event)
         {
             case IncarnationTooLow low when low.Incarnation == _incarnation && low.Last > _incarnation:
-                if (_farewell.HasBegun || !_fitness.Speaks.Contains(ClusterIdentity.Level)) break;
+                if (_farewell.HasBegun || !_fitness.Speaks.Contains(FeatureLevel.IncarnationFloors)) break;
                 effects.Raise(new IncarnationRefused(
                     $"had a higher incarnation before, as {nameOf(input.From)} remembers: its disk is new or has gone "
                     + "back, and its clock may be behind", low.Last));
@@ -197,7 +197,7 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation > peer.Incarnation)
         {
             peer = peer.Next(heartbeat.Incarnation, _peers.Lossy.Contains(from));
-            if (heartbeat.Level < SizeProbes.Level) _probes.Forget(from);
+            if (heartbeat.Level < FeatureLevel.SizeProbes) _probes.Forget(from);
         }
 
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
@@ -259,8 +259,8 @@ public sealed class HeartbeatLiveness(
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
         _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, _trips, _peers.Pace.Heartbeat, effects);
-        if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
-        if (_fitness.Speaks.Contains(KeepAlives.Level))
+        if (_beacon.Level >= FeatureLevel.NetworkBeats) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
+        if (_fitness.Speaks.Contains(FeatureLevel.KeepAlives))
             KeepAlives.Ask(_peers.FindToAsk(now), _heard, _incarnation, effects);
         _peers.ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
@@ -330,7 +330,7 @@ public sealed class HeartbeatLiveness(
         Invariant.That(!_farewell.HasBegun);
         _beatAt = now + _peers.Pace.Heartbeat;
         effects.After(_peers.Pace.Heartbeat, BeatDue.Instance);
-        if (!_peers.IsFast && _fitness.Speaks.Contains(KeepAlives.Level))
+        if (!_peers.IsFast && _fitness.Speaks.Contains(FeatureLevel.KeepAlives))
             KeepAlives.Arm(_peers.Pace.Heartbeat, effects);
     }
 
@@ -340,7 +340,7 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
         var (said, isSlow, narrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.Settled & Doubts);
-        var history = _beacon.Level >= ClusterIdentity.Level ? _histories.Report : null;
+        var history = _beacon.Level >= FeatureLevel.Identity ? _histories.Report : null;
         if (!ReferenceEquals(said.History, history) || said.Round != round
             || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
             || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_told, _beacon))

@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>Which cluster the sender of a heartbeat belongs to, and whether it runs it.</summary>
 /// <param name="Cluster">See <see cref="ClusterIdentity.Id"/>. Zero until its store has learnt that.</param>
 /// <param name="IsOriginal">See <see cref="ClusterIdentity.IsOriginal"/>.</param>
-[Wire, Since(ClusterIdentity.Level)]
+[Wire, Since(FeatureLevel.Identity)]
 public sealed partial record HistoryReport([Fixed64] ulong Cluster, bool IsOriginal, ServiceState State);
 
 /// <summary>What a node does with its history. Nodes with unrelated histories decide by it which side runs.</summary>
@@ -27,17 +27,17 @@ public enum ServiceState
 /// <summary>
 /// The answer to a heartbeat from another cluster, by a node whose own heartbeats are below protocol level 4.
 /// </summary>
-[Wire(1, 31), Since(ClusterIdentity.Level)]
+[Wire(1, 31), Since(FeatureLevel.Identity)]
 internal sealed partial record HistoryDiffers(ulong Incarnation) : Message
 {
-    internal override int PeerLevel => ClusterIdentity.Level;
+    internal override int PeerLevel => FeatureLevel.Identity;
 }
 
 /// <summary>The answer to a heartbeat of that incarnation: the sender remembers a later one.</summary>
-[Wire(1, 30), Since(ClusterIdentity.Level)]
+[Wire(1, 30), Since(FeatureLevel.IncarnationFloors)]
 internal sealed partial record IncarnationTooLow(ulong Incarnation, [Max(Incarnations.Max)] ulong Last) : Message
 {
-    internal override int PeerLevel => ClusterIdentity.Level;
+    internal override int PeerLevel => FeatureLevel.IncarnationFloors;
 }
 
 /// <summary>Raised by membership: the last incarnation of each node that some member has been in a view with.</summary>

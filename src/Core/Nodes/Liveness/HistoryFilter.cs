@@ -27,7 +27,7 @@ internal sealed class HistoryFilter
     public void Restore(Started started)
     {
         (Generation, _yieldsTo, _hasStoodDown) = (started.Generation, started.YieldsTo, started.HasStoodDown);
-        _predatesIdentities = started is { Level: < ClusterIdentity.Level, History.IsNew: false };
+        _predatesIdentities = started is { Level: < FeatureLevel.Identity, History.IsNew: false };
         var state = !_yieldsTo.IsEmpty ? ServiceState.Yielded
             : started.History is null || _hasStoodDown ? ServiceState.Idle
             : ServiceState.Contending;

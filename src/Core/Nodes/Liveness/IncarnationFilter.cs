@@ -29,7 +29,7 @@ internal sealed class IncarnationFilter
         var last = Math.Max(heard, from.Index < _last.Length ? _last[from.Index] : 0);
         _stuck -= from;
         if (beat.Incarnation >= last) return true;
-        if (beat.Newest < ClusterIdentity.Level) _stuck |= isHeard ? NodeSet.Empty : NodeSet.Of(from);
+        if (beat.Newest < FeatureLevel.IncarnationFloors) _stuck |= isHeard ? NodeSet.Empty : NodeSet.Of(from);
         else if (last <= Incarnations.Max) effects.Send(from, new IncarnationTooLow(beat.Incarnation, last));
         return false;
     }

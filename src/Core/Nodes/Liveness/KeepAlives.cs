@@ -9,8 +9,6 @@ namespace Ocf.Nodes;
 /// </summary>
 internal static class KeepAlives
 {
-    public const int Level = 4;
-
     private const int MostInBeat = 10;
 
     /// <summary>With two heartbeats that makes the four lost packets that a token takes.</summary>
@@ -50,7 +48,7 @@ internal static class KeepAlives
     private static NodeSet Understanding(NodeSet peers, Heartbeat[] heard)
     {
         foreach (var peer in peers)
-            if (heard[peer.Index].Newest < Level)
+            if (heard[peer.Index].Newest < FeatureLevel.KeepAlives)
                 peers -= peer;
         return peers;
     }
@@ -58,10 +56,10 @@ internal static class KeepAlives
 
 /// <summary>Sent between two heartbeats of a long token. It dates the beginning and the end of a silence.</summary>
 /// <param name="WantsAnswer">The sender has missed a heartbeat, and asks for a keep-alive at once.</param>
-[Wire(1, 32), Since(KeepAlives.Level)]
+[Wire(1, 32), Since(FeatureLevel.KeepAlives)]
 internal sealed partial record KeepAlive(ulong Incarnation, bool WantsAnswer = false) : Message
 {
-    internal override int PeerLevel => KeepAlives.Level;
+    internal override int PeerLevel => FeatureLevel.KeepAlives;
 }
 
 /// <param name="Left">How many are to be sent until the next heartbeat, with this one.</param>

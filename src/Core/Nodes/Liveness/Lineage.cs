@@ -27,7 +27,7 @@ internal readonly record struct Lineage(ulong Cluster, ClusterGeneration? Genera
     private ulong Number => Generation?.Number ?? 0;
 
     /// <summary>Nodes below level 4 send no ancestors, and an empty store has none.</summary>
-    private bool HasAncestry => Level >= ClusterIdentity.Level && (Cluster != 0 || Generation is not null);
+    private bool HasAncestry => Level >= FeatureLevel.Ancestry && (Cluster != 0 || Generation is not null);
 
     public static Lineage Of(Heartbeat beat) => new(beat.History?.Cluster ?? 0, beat.Generation, beat.Level);
 

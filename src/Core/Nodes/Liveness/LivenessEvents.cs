@@ -40,9 +40,9 @@ public sealed partial record Heartbeat(
     [Since(2)] Echo? Echo = null,
     [Since(2)] NodeSet Narrow = default,
     [Since(2)] bool HasStalled = false,
-    [Since(ClusterGeneration.Level)] ClusterGeneration? Generation = null,
-    [Since(ClusterIdentity.Level)] HistoryReport? History = null,
-    [Since(ClusterIdentity.Level)] ulong Watchdog = 0) : Message
+    [Since(FeatureLevel.Generations)] ClusterGeneration? Generation = null,
+    [Since(FeatureLevel.Identity)] HistoryReport? History = null,
+    [Since(FeatureLevel.ArmedWatchdogs)] ulong Watchdog = 0) : Message
 {
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);

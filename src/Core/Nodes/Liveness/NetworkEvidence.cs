@@ -51,11 +51,7 @@ public sealed partial record NetworkBeat(
     [Max(ClusterConfiguration.MaxNetworks - 1)] int Network,
     ulong Incarnation,
     ulong Number,
-    [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NodeSet> Impaired) : Message
-{
-    /// <summary>The protocol level since which nodes know it.</summary>
-    internal const int Level = 2;
-}
+    [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NodeSet> Impaired) : Message;
 
 /// <summary>The networks to a peer have become worse or better. Told to checkers.</summary>
 public sealed record NetworksJudged(NodeId Peer) : Event;

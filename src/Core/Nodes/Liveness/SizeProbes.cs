@@ -13,8 +13,6 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class SizeProbes(NodeId self)
 {
-    public const int Level = 2;
-
     private const int BeatsInToken = 5;
     private const int BeatsOfProof = 10 * BeatsInToken;
     private const int MissedToTestAll = 2;
@@ -118,9 +116,9 @@ internal sealed class SizeProbes(NodeId self)
     {
         Invariant.That(!peers.Contains(self));
         foreach (var peer in peers)
-            if (heard[peer.Index] is { HasSlowProcessor: true } or { Level: < Level })
+            if (heard[peer.Index] is { HasSlowProcessor: true } or { Level: < FeatureLevel.SizeProbes })
                 peers -= peer;
-        return heard[self.Index].Level < Level ? NodeSet.Empty : peers;
+        return heard[self.Index].Level < FeatureLevel.SizeProbes ? NodeSet.Empty : peers;
     }
 
     /// <summary>
@@ -154,13 +152,13 @@ internal sealed class SizeProbes(NodeId self)
 /// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>
 /// <param name="IsForAll">Large probes of the receiver were lost, so it is to test all its links.</param>
 /// <param name="HasStalled">A message between the two nodes was repeated in vain.</param>
-[Wire(1, 5), Since(SizeProbes.Level)]
+[Wire(1, 5), Since(FeatureLevel.SizeProbes)]
 public sealed partial record ProbesAsked(bool IsForAll, bool HasStalled = false) : Message;
 
 /// <summary>Shows that packets of its size come through.</summary>
 /// <param name="Padding">Empty, or enough to fill the largest packet that a node sends.</param>
 /// <param name="IsRoutine">The receiver has not asked for this probe.</param>
-[Wire(1, 6), Since(SizeProbes.Level)]
+[Wire(1, 6), Since(FeatureLevel.SizeProbes)]
 public sealed partial record SizeProbe([Max(SizeProbe.MaxPadding)] Payload Padding = default, bool IsRoutine = false)
     : Message
 {

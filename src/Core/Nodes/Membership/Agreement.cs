@@ -44,7 +44,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(members.Contains(state.Self), members, state.Self);
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
-        var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
+        var votes = level < FeatureLevel.VoteChanges ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
         _promised = members;
         GivePromise(Proposal.Propose, state.Self, effects);
@@ -363,7 +363,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
             promise.Before.Packed, state.Pair.Required, state.Electorates.Report, promise.Memory,
-            promise.OnlyJoins && promise.Level >= ClusterIdentity.Level, state.Pair.LastPairView,
+            promise.OnlyJoins && promise.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
             state.Pair.EndedAfter);
     }
 }

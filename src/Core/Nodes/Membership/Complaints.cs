@@ -4,11 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>The sender has dropped a message of that incarnation which no correct node sends.</summary>
-[Wire(3, 20), Since(PeerAccused.Level)]
-internal sealed partial record PeerAccused(NodeId Node, ulong Incarnation) : Message
-{
-    public const int Level = 4;
-}
+[Wire(3, 20), Since(FeatureLevel.Complaints)]
+internal sealed partial record PeerAccused(NodeId Node, ulong Incarnation) : Message;
 
 /// <summary>
 /// What follows when a message of a peer was dropped (<see cref="PeerMisbehaved"/>). The layers above may wait for that
@@ -37,7 +34,7 @@ internal sealed class Complaints(MembershipState state)
     /// Some messages go only to the coordinator. If another view has not helped, this node lets the next member
     /// coordinate, which can be the second witness.
     /// </summary>
-    public NodeSet Yielding => _renewals > 1 && state.View is { Level: >= PeerAccused.Level, Members.Count: > 2 }
+    public NodeSet Yielding => _renewals > 1 && state.View is { Level: >= FeatureLevel.Complaints, Members.Count: > 2 }
         && _open.Exists(each => each.Witnesses == NodeSet.Of(state.Self))
             ? NodeSet.Of(state.Self)
             : NodeSet.Empty;
@@ -69,7 +66,7 @@ internal sealed class Complaints(MembershipState state)
         _isRenewalWanted = true;
         if (!wrong.IsSenderAtFault || now < complaint.AccuseFrom) return;
         complaint.AccuseFrom = now + state.Timing.Heartbeat;
-        if (state.View is { Level: >= PeerAccused.Level } view)
+        if (state.View is { Level: >= FeatureLevel.Complaints } view)
             effects.Send(view.Nodes - state.Self - wrong.Node, new PeerAccused(wrong.Node, complaint.Incarnation));
         AddWitness(now, complaint, state.Self, effects);
     }

@@ -9,9 +9,6 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 {
-    /// <summary>The protocol level since which heartbeats tell of bad links, and the oldest member leads.</summary>
-    public const int DoubtsSince = 2;
-
     private NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
     private Majorities _votes = new(new Votes(configuration.Nodes), ZoneTree.Of(configuration.Nodes));
@@ -71,16 +68,16 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     {
         _heard = _nodes = picture.HeardBy(picture.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
-        SlowDisks = view?.Level >= DoubtsSince ? picture.SlowDisks : NodeSet.Empty;
+        SlowDisks = view?.Level >= FeatureLevel.BadLinks ? picture.SlowDisks : NodeSet.Empty;
         _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
         Members = _votes.Quorum is not null && HaveMostVotes(own) ? own : _precedence.Majority;
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
-            _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
+            _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
         var links = new BadLinks(picture, _heard, _votes);
         // Where most votes are in a view without this node, its own view is over and the members there judge.
-        var excluded = view?.Level >= DoubtsSince && (Members.IsEmpty || Members.Contains(self))
+        var excluded = view?.Level >= FeatureLevel.BadLinks && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
             : NodeSet.Empty;
         // A stalled disk keeps a node from taking its refusals back (a-deposed-coordinator-keeps-no-node-out).
@@ -99,7 +96,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
-        _lossy = view?.Level >= DoubtsSince
+        _lossy = view?.Level >= FeatureLevel.BadLinks
             ? Lossy.Find(now, links, Members, view.InSameLifeAs(picture), configuration.Timing.Token)
             : NodeSet.Empty;
         var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
@@ -183,7 +180,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heard.Contains(Members), _heard, Members);
-        if (view is not { Level: >= DoubtsSince } || Members.IsEmpty || !HaveMostVotes(view.Nodes)
+        if (view is not { Level: >= FeatureLevel.BadLinks } || Members.IsEmpty || !HaveMostVotes(view.Nodes)
             || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
         {
             _replacedAt = null;

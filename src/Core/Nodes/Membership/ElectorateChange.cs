@@ -21,7 +21,8 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private WitnessSeen _witness = new(0);
 
     /// <summary>What goes with the answer to the promised proposal.</summary>
-    public ElectorateReport? Report => _level >= Electorate.Level && (_stored is not null || Electorate.IsUsedBy(Votes))
+    public ElectorateReport? Report => _level >= FeatureLevel.Electorates
+        && (_stored is not null || Electorate.IsUsedBy(Votes))
         ? new ElectorateReport(History, Known.Packed, Electorate.Of(Votes, _promisedMembers))
         : null;
 

@@ -13,23 +13,23 @@ internal abstract record ElectorateMessage : Message
 /// <param name="Identity">That of the witness's store which it reaches; zero for none.</param>
 /// <param name="IsDegraded">It reaches only a majority of the quorum disks, whose tags are the identity.</param>
 /// <param name="Address">See <see cref="Electorate.Address"/>.</param>
-[Wire(3, 6), Since(Electorate.Level)]
+[Wire(3, 6), Since(FeatureLevel.Electorates)]
 internal sealed partial record VoterReady(
     ViewId View, uint Attempt, ulong Identity, bool IsDegraded,
-    [Since(Electorate.AddressLevel), Max(WitnessAddress.MaxBytes)] string Address = "") : ElectorateMessage;
+    [Since(FeatureLevel.WitnessAddress), Max(WitnessAddress.MaxBytes)] string Address = "") : ElectorateMessage;
 
 /// <summary>The coordinator asks all members to store an attempt.</summary>
-[Wire(3, 7), Since(Electorate.Level)]
+[Wire(3, 7), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateProposed(ViewId View, uint Attempt, Electorate Electorate) : ElectorateMessage;
 
 /// <summary>All members have stored that attempt.</summary>
-[Wire(3, 8), Since(Electorate.Level)]
+[Wire(3, 8), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : ElectorateMessage;
 
 /// <summary>Absent in a cluster that has never had a quorum rule beyond the majority or <c>two-node</c>.</summary>
 /// <param name="Generation">The one in which it was written. It is void in any other.</param>
 /// <param name="Known">The newest view in which the log of this node has caught up.</param>
-[Wire(3, 35), Since(Electorate.Level)]
+[Wire(3, 35), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateRecord(ulong Generation, ElectorateHistory History, ViewId Known) : Record;
 
 /// <summary>That electorate alone is in force from now on; see <see cref="ViewQuorum.After"/>.</summary>

@@ -68,7 +68,7 @@ internal sealed class ElectorateProposer(View view)
             identity = tags.All(DiskTags.In(last.Identity).Contains) ? last.Identity : DiskTags.Join(tags);
         }
 
-        var address = view.Level >= Electorate.AddressLevel ? first.Address : "";
+        var address = view.Level >= FeatureLevel.WitnessAddress ? first.Address : "";
         return identity == 0 ? wanted : wanted with { Identity = identity, Address = address };
     }
 }

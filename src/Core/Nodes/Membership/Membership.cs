@@ -69,7 +69,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             [
                 $"stays at protocol level {view.Level} until all nodes are members at once, because an absent node may "
                 + "have an earlier release"
-                + (view.Level == 1 ? "; locks, groups and the replicated state need level 2" : ""),
+                + (view.Level < FeatureLevel.ReplicatedState
+                    ? "; locks, groups and the replicated state need level 2"
+                    : ""),
             ]
             : [];
 
@@ -180,7 +182,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             // Founders have nothing to catch up with. Below level 4 a new node stores no evidence of its cluster, so
             // without a vote it could help to found another one.
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew
-                && (View.Level < ClusterIdentity.Level || View.Newcomers == View.Nodes):
+                && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
                 _state.Electorates.OnPastKnown(effects);
                 _promise.CatchUp(effects);
                 return false;
@@ -266,11 +268,11 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _promise.Restore(started, _state.Configuration.Properties.IsFounded);
 
         // Only at that level can it tell its peers not to found a cluster, and the evidence shows that theirs has it.
-        if (_promise is { OnlyJoins: true, Level: < ClusterIdentity.Level }
-            && started.Speaks.Contains(ClusterIdentity.Level))
+        if (_promise is { OnlyJoins: true, Level: < FeatureLevel.Identity }
+            && started.Speaks.Contains(FeatureLevel.Identity))
         {
-            _promise.RaiseLevel(ClusterIdentity.Level, effects);
-            effects.Raise(new LevelAdopted(ClusterIdentity.Level));
+            _promise.RaiseLevel(FeatureLevel.Identity, effects);
+            effects.Raise(new LevelAdopted(FeatureLevel.Identity));
         }
 
         _state.Pair.Restore(started, _state.Configuration);

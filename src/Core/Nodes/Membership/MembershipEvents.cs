@@ -14,10 +14,10 @@ public sealed partial record Propose(
     NodeSet Members,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Lives,
     [Max(int.MaxValue)] int Level = 1,
-    [Since(Propose.VotesLevel)] ulong Votes = 0) : Message
+    [Since(FeatureLevel.VoteChanges)] ulong Votes = 0) : Message
 {
     /// <summary>Since that protocol level votes can change within the life of a node.</summary>
-    public const int VotesLevel = 2;
+    public const int VotesLevel = FeatureLevel.VoteChanges;
 
     /// <summary>The life of that member which is meant, or zero.</summary>
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
@@ -63,12 +63,12 @@ public sealed partial record Accept(
     bool IsNew = false,
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong Before = 0,
-    [Since(PairTransition.Level)] NodeSet Required = default,
-    [Since(Electorate.Level)] ElectorateReport? Electorates = null,
-    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool OnlyJoins = false,
-    [Since(PairTransition.ProofLevel)] ulong LastPairView = 0,
-    [Since(PairTransition.ProofLevel)] ulong PairEndedAfter = 0) : Message
+    [Since(FeatureLevel.PairTransitions)] NodeSet Required = default,
+    [Since(FeatureLevel.Electorates)] ElectorateReport? Electorates = null,
+    [Since(FeatureLevel.NewDisks)] PromiseMemory? Memory = null,
+    [Since(FeatureLevel.Identity)] bool OnlyJoins = false,
+    [Since(FeatureLevel.PairProofs)] ulong LastPairView = 0,
+    [Since(FeatureLevel.PairProofs)] ulong PairEndedAfter = 0) : Message
 {
     internal override bool IsPlausible => Born <= Epoch && LastSeen.All(Incarnations.IsPlausible);
 }
@@ -110,8 +110,8 @@ public sealed partial record PromiseRecord(
     NodeId Founder,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     bool IsNew = false,
-    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool HasMetCluster = false) : Record, IViewHistory;
+    [Since(FeatureLevel.NewDisks)] PromiseMemory? Memory = null,
+    [Since(FeatureLevel.Identity)] bool HasMetCluster = false) : Record, IViewHistory;
 
 /// <summary>
 /// The newest protocol level that this node promised to speak; it never sinks. Programs that speak level 1 only do not

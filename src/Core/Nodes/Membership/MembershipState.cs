@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -7,9 +6,6 @@ namespace Ocf.Nodes;
 /// <summary>What a node holds of membership (paper 4.2.3), and how it sees the nodes around it.</summary>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
-    /// <summary>The protocol level since which a view names remote nodes.</summary>
-    public const int RemotesSince = 2;
-
     private (ulong, int, NodeSet, bool) _told;
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
@@ -88,7 +84,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// be fenced by them in turn (two nodes), so these members take each node in.
     /// </summary>
     public NodeSet KeptOut =>
-        !Barred.IsEmpty && View is { Level: >= Contacts.DoubtsSince } view && Connectivity is { } picture
+        !Barred.IsEmpty && View is { Level: >= FeatureLevel.BadLinks } view && Connectivity is { } picture
         && Contacts.HaveMostVotes(view.Nodes & picture.Reachable) && !_needsBarred
             ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
             : NodeSet.Empty;
@@ -145,7 +141,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self), next.MemberNodes, View, self);
         var last = Latest;
         _added |= next.AllNodes - last.AllNodes;
-        IsOutdated |= View is { } view && (view.Level < Reconfigured.InViewLevel || next.Quorum != last.Quorum
+        IsOutdated |= View is { } view && (view.Level < FeatureLevel.ChangesInView || next.Quorum != last.Quorum
             || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next) || Electorates.IsOutdatedBy(next));
         (_next, _members) = (next, next.MemberNodes);
         Votes.Take(next);
@@ -319,7 +315,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public int CommonLevel(NodeSet members, NodeSet strangers = default)
     {
         // No release before that level reads a configuration with remote nodes.
-        var least = Latest.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
+        var least = Latest.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, FeatureLevel.RemoteNodes);
         if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
         foreach (var remote in Latest.RemoteNodes - strangers)

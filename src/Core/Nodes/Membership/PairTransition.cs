@@ -16,9 +16,6 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class PairTransition
 {
-    public const int Level = 3;
-    public const int ProofLevel = 4;
-
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
     private NodeSet _pair;
     private bool _isTwoNode;
@@ -42,7 +39,8 @@ internal sealed class PairTransition
     {
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
         _isTwoNode = configuration.Quorum.TwoNode;
-        if (started.Level < Level || configuration.Agreed.Text == "") _pair = PairOf(configuration);
+        if (started.Level < FeatureLevel.PairTransitions || configuration.Agreed.Text == "")
+            _pair = PairOf(configuration);
         else (_pair, Required, LastPairView) = _stored;
 
         // A generation begins in the same way: any of its founders may have the longest log.
@@ -54,10 +52,10 @@ internal sealed class PairTransition
     /// <summary>This node has promised a view by the votes of that configuration.</summary>
     public void OnPromised(ClusterConfiguration votes, int level, Effects effects)
     {
-        if (level < Level) return;
+        if (level < FeatureLevel.PairTransitions) return;
         if (PairOf(votes) != _pair || votes.Quorum.TwoNode != _isTwoNode)
         {
-            var endsPair = level >= ProofLevel && Required.IsEmpty && PairOf(votes).IsEmpty;
+            var endsPair = level >= FeatureLevel.PairProofs && Required.IsEmpty && PairOf(votes).IsEmpty;
             (LastPairView, _inStep) = (endsPair ? _inStep : 0, 0);
             Required |= _pair | PairOf(votes);
         }
@@ -69,7 +67,7 @@ internal sealed class PairTransition
     /// <param name="view">The one that this node has promised last.</param>
     public void OnInstalled(View view, Effects effects)
     {
-        if (view.Level < ProofLevel) return;
+        if (view.Level < FeatureLevel.PairProofs) return;
         if (view.After != 0 && view.After == _inStep && view.Nodes == _pair) _inStep = view.Id.Packed;
         if (_pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required) && view.After != 0)
             EndedAfter = view.After;
@@ -109,6 +107,6 @@ internal sealed class PairTransition
 /// <param name="Pair">The two nodes; empty for other votes.</param>
 /// <param name="Required">The nodes without which no view of this node has quorum.</param>
 /// <param name="LastPairView">See <see cref="Accept.LastPairView"/>.</param>
-[Wire(3, 34), Since(PairTransition.Level)]
+[Wire(3, 34), Since(FeatureLevel.PairTransitions)]
 internal sealed partial record PairRecord(
-    NodeSet Pair, NodeSet Required, [Since(PairTransition.ProofLevel)] ulong LastPairView = 0) : Record;
+    NodeSet Pair, NodeSet Required, [Since(FeatureLevel.PairProofs)] ulong LastPairView = 0) : Record;

@@ -111,7 +111,7 @@ internal sealed class Promise(NodeSet configured)
         FounderLife = propose.LifeOf(founder);
         LifeList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
-        if (Level >= ClusterIdentity.Level) Memory ??= PromiseMemory.Initial;
+        if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.Initial;
         if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
         Invariant.That(Before.Epoch < Epoch, Before.Epoch, Epoch);
         // Else the next proposal could be below what this node promised.
@@ -143,7 +143,7 @@ internal sealed class Promise(NodeSet configured)
     {
         Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
         Learn(view.LastSeen);
-        if (view.Level < ClusterIdentity.Level) return;
+        if (view.Level < FeatureLevel.NewDisks) return;
         if (Memory?.KnowsIncarnationsOf(view, self) == false) effects.After(TimeSpan.Zero, new MemoryDue());
         Memory = Memory?.With(view);
         var before = (IsNew, _hasMetCluster);

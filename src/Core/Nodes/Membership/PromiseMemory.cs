@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>That incarnation of a node has durably promised a view with that epoch.</summary>
-[Wire, Since(ClusterIdentity.Level)]
+[Wire, Since(FeatureLevel.NewDisks)]
 public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch);
 
 /// <summary>
@@ -14,7 +14,7 @@ public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch
 /// The last promise to peers of each recent incarnation of the node, oldest first. Earlier ones cannot be checked.
 /// </param>
 /// <param name="Peers">By node index: the last view that was installed here with that node as a voter.</param>
-[Wire, Since(ClusterIdentity.Level)]
+[Wire, Since(FeatureLevel.NewDisks)]
 public sealed partial record PromiseMemory(
     [Max(PromiseMemory.MaxOwn)] IReadOnlyList<PromiseMark> Own,
     [Max(NodeSet.Capacity)] IReadOnlyList<PromiseMark> Peers)

@@ -62,7 +62,7 @@ internal sealed class Proposal(Propose propose)
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
         var electorates = ToElectorates(votes, won, wentBack);
-        if (propose.Level >= ClusterIdentity.Level && (areAllNew || !required.IsEmpty))
+        if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
             electorates = electorates?.WithZonesFromTheStart(id.Packed, propose.Members, votes);
 
         // Where no node is missing, no data are left to join.
@@ -122,7 +122,7 @@ internal sealed class Proposal(Propose propose)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
         var named = NodeSet.Empty;
-        for (var i = 0; i < propose.Lives.Count && propose.Level >= MembershipState.RemotesSince; i++)
+        for (var i = 0; i < propose.Lives.Count && propose.Level >= FeatureLevel.RemoteNodes; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
                 named += new NodeId((byte)i);
         return named - propose.Members;

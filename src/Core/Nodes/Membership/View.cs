@@ -78,11 +78,11 @@ public sealed partial record View(
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong After = 0,
     [Since(2)] NodeSet Remotes = default,
-    [Since(Propose.VotesLevel)] ulong Votes = 0,
-    [Since(PairTransition.Level)] NodeSet Required = default,
-    [Since(Electorate.Level)] ViewElectorates? Electorates = null,
-    [Since(ClusterIdentity.Level)] NodeSet WentBack = default,
-    [Since(ClusterIdentity.Level)] bool OnlyJoins = false) : IWireChecked
+    [Since(FeatureLevel.VoteChanges)] ulong Votes = 0,
+    [Since(FeatureLevel.PairTransitions)] NodeSet Required = default,
+    [Since(FeatureLevel.Electorates)] ViewElectorates? Electorates = null,
+    [Since(FeatureLevel.NewDisks)] NodeSet WentBack = default,
+    [Since(FeatureLevel.Identity)] bool OnlyJoins = false) : IWireChecked
 {
     // An array, because membership walks the members with each change of a heartbeat.
     private readonly Member[] _members = Members as Member[] ?? [.. Members];

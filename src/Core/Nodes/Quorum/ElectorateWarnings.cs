@@ -11,8 +11,8 @@ internal static class ElectorateWarnings
     public static IEnumerable<string> Of(QuorumDecided decided, ViewQuorum? quorum, ClusterConfiguration cluster)
     {
         var (view, isQuorate) = decided;
-        if (isQuorate && view.Level < Electorate.Level && Electorate.IsUsedBy(cluster))
-            return [$"counts a plain majority until the cluster has protocol level {Electorate.Level}"];
+        if (isQuorate && view.Level < FeatureLevel.Electorates && Electorate.IsUsedBy(cluster))
+            return [$"counts a plain majority until the cluster has protocol level {FeatureLevel.Electorates}"];
         if (quorum is null) return [];
         if (isQuorate)
             return quorum is { Target: not null, ReachableTarget: null }

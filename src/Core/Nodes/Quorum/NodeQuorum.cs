@@ -112,7 +112,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
     /// <summary>Whether one node of a pair need not wait. An earlier release relies on its peer to do so.</summary>
     internal static bool StartsAlone(QuorumOptions? options, int level) =>
-        options is { TwoNode: true, Waits: false } && level >= PairTransition.Level;
+        options is { TwoNode: true, Waits: false } && level >= FeatureLevel.PairTransitions;
 
     public void Step(in Input input, Effects effects)
     {
@@ -215,7 +215,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
 
         // A node that has had quorum until now has every write. Else the lost disks alone may have had the last ones.
-        _mayHaveLostWrites = !IsQuorate && view.Level >= ClusterIdentity.Level && view.Newcomers != view.Nodes
+        _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && view.Newcomers != view.Nodes
             && (Quorum is null
                 ? _rule.IsQuorate(view.Newcomers)
                 : Quorum.Decide(view.Newcomers).Outcome == QuorumOutcome.Won);

@@ -111,7 +111,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node) || IsGivenUp(node, picture))
                 nodes -= node;
         var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, picture, headed, effects) };
-        var isOutdated = headed is { Level: >= MembershipState.RemotesSince }
+        var isOutdated = headed is { Level: >= FeatureLevel.RemoteNodes }
             && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
         if (isOutdated && headed is not null && headed.Id != _told.Outdated && now >= _mayAskAt)
         {

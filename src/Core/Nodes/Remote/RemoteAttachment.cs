@@ -80,7 +80,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 break;
             case Reconfigured changed:
                 configuration = changed.Next;
-                Look(isStuck: View?.Level < Reconfigured.InViewLevel, effects);
+                Look(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:
                 View = null;
@@ -88,7 +88,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 effects.Raise(new QuorumDecided(view, false));
                 break;
             case DiskAsked:
-                if (_level >= MembershipState.RemotesSince) effects.Write(new AttachedRecord(_level));
+                if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
                 effects.Raise(DiskAnswered.Instance);
                 break;
         }
@@ -112,7 +112,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         && !_dismissed.Overlaps(view.Nodes | view.Remotes)
         && configuration.RemoteNodes.Contains(view.Remotes) && view.Remotes.Contains(self)
         && view.LastLifeOf(self) == _started?.Incarnation && _started.Speaks.Contains(view.Level)
-        && view.Level >= MembershipState.RemotesSince && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
+        && view.Level >= FeatureLevel.RemoteNodes && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
 
     private void OnAttach(View view, Effects effects)
     {

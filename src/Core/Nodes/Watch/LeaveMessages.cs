@@ -58,18 +58,16 @@ public sealed partial record FinishLeaveStep(
 /// <param name="IsWatched">Some program wants to be asked.</param>
 /// <param name="Program">The name of a program that vetoes, or else of one that has yet to reply.</param>
 /// <param name="Finished">The number of the step with which all programs are done, or which one has vetoed.</param>
-[Wire(35, 3), Since(Level)]
+[Wire(35, 3), Since(FeatureLevel.LeaveWatches)]
 public sealed partial record LeaveWatched(
     ViewId View, bool IsWatched, [Max(WatchLeave.MaxName)] string Program, ulong Finished = 0,
     [Max(FinishLeaveStep.MaxVeto)] string Veto = "") : Message
 {
-    internal const int Level = 2;
-
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>The present step of the sender, for a member whose programs watch.</summary>
-[Wire(35, 4), Since(LeaveWatched.Level)]
+[Wire(35, 4), Since(FeatureLevel.LeaveWatches)]
 public sealed partial record LeaveProgress(ViewId View, LeaveStep Step, ulong Number) : Message
 {
     public override Channel Channel => Channel.Reliable;

@@ -17,7 +17,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     private readonly SortedDictionary<NodeId, OpenStep> _open = [];
     private ulong _lastNumber;
 
-    private NodeSet Peers => view is { Level: >= LeaveWatched.Level } && view.Contains(node.Self)
+    private NodeSet Peers => view is { Level: >= FeatureLevel.LeaveWatches } && view.Contains(node.Self)
         ? view.Nodes - node.Self
         : NodeSet.Empty;
 

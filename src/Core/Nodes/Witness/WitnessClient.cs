@@ -166,7 +166,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private void OnStarted(Instant now, Started started, Effects effects)
     {
         (_started, _startedAt, _cluster) = (started, now, started.Cluster);
-        _isNameless = started is { Level: < Provenance.Level, History.IsNew: false };
+        _isNameless = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
         Configure(now, effects);
     }
 
@@ -174,7 +174,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         _isQuorate = decided.Quorate && decided.View.Id == ViewId;
         if (_isQuorate) _wantedSince = null;
-        if (!decided.Quorate || _isNameless == decided.View.Level < Provenance.Level) return;
+        if (!decided.Quorate || _isNameless == decided.View.Level < FeatureLevel.Provenance) return;
         _isNameless = !_isNameless;
         PollAfter(TimeSpan.Zero, effects);
     }

@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 [Wire, Since(3)]
 internal sealed partial record PartitionReport(
     ulong Generation, ViewId View, NodeSet Members, PartitionState State, HeuristicsResult Heuristics,
-    VoteClaim? Claim = null, [Since(Provenance.Level)] Provenance? Provenance = null)
+    VoteClaim? Claim = null, [Since(FeatureLevel.Provenance)] Provenance? Provenance = null)
 {
     /// <summary>Zero for a cluster without an identity.</summary>
     public ulong Cluster => Provenance?.Cluster ?? 0;
@@ -35,12 +35,9 @@ internal sealed partial record PartitionReport(
 /// <param name="IsAwaited">The cluster may have an identity, or be about to get one, and the node lacks it.</param>
 /// <param name="Parent">The generation from which this one was recovered; absent if it was not.</param>
 /// <param name="Process">Random for each incarnation, so a clone of the node's disk has another.</param>
-[Wire, Since(Provenance.Level)]
+[Wire, Since(FeatureLevel.Provenance)]
 internal sealed partial record Provenance(
-    [Fixed64] ulong Cluster, bool IsOriginal, bool IsAwaited, ulong? Parent, [Fixed64] ulong Process)
-{
-    public const int Level = 4;
-}
+    [Fixed64] ulong Cluster, bool IsOriginal, bool IsAwaited, ulong? Parent, [Fixed64] ulong Process);
 
 internal enum PartitionState
 {
@@ -104,8 +101,9 @@ internal enum VoteOutcome
 /// <param name="WasSuperseded">The last verdict was <see cref="VoteOutcome.OlderGeneration"/>.</param>
 [Wire(41, 0), Since(3)]
 internal sealed partial record VotePoll(
-    PartitionReport Report, VoteTerms Terms, [Since(Provenance.Level), Max(1L << 44)] long AgeMs = 0,
-    [Since(Provenance.Level), Fixed64] ulong Rival = 0, [Since(Provenance.Level)] bool WasSuperseded = false) : Message;
+    PartitionReport Report, VoteTerms Terms, [Since(FeatureLevel.Provenance), Max(1L << 44)] long AgeMs = 0,
+    [Since(FeatureLevel.Provenance), Fixed64] ulong Rival = 0,
+    [Since(FeatureLevel.Provenance)] bool WasSuperseded = false) : Message;
 
 /// <summary>The answer to a <see cref="VotePoll"/>.</summary>
 /// <param name="View">That of the report.</param>
@@ -116,8 +114,8 @@ internal sealed partial record VotePoll(
 [Wire(41, 1), Since(3)]
 internal sealed partial record VoteVerdict(
     ViewId View, [Fixed64] ulong Identity, VoteOutcome Outcome, NodeSet Needed = default, ViewId Newest = default,
-    [Since(Provenance.Level), Fixed64] ulong Rival = 0,
-    [Since(Provenance.Level)] Namesakes Namesakes = Namesakes.Unknown) : Message;
+    [Since(FeatureLevel.Provenance), Fixed64] ulong Rival = 0,
+    [Since(FeatureLevel.Provenance)] Namesakes Namesakes = Namesakes.Unknown) : Message;
 
 /// <summary>Who else polls an arbiter under the name of a cluster.</summary>
 internal enum Namesakes
@@ -146,9 +144,9 @@ internal sealed partial record VoteRelayed(ViewId View, [Fixed64] ulong Identity
 [Wire(41, 32), Since(3)]
 internal sealed partial record ArbiterVotesRecord(
     [Max(1000)] string Cluster, [Fixed64] ulong Identity, GrantLedger Ledger,
-    [Since(Provenance.Level), Fixed64] ulong Owner = 0, [Since(Provenance.Level)] bool IsOriginal = false,
-    [Since(Provenance.Level)] VoteStanding Standing = VoteStanding.Served,
-    [Since(Provenance.Level)] NodeSet Founders = default) : Record
+    [Since(FeatureLevel.Provenance), Fixed64] ulong Owner = 0, [Since(FeatureLevel.Provenance)] bool IsOriginal = false,
+    [Since(FeatureLevel.Provenance)] VoteStanding Standing = VoteStanding.Served,
+    [Since(FeatureLevel.Provenance)] NodeSet Founders = default) : Record
 {
     public override ulong Key => Identity;
 }

@@ -95,7 +95,7 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
     /// <summary>Null if the wait proves a reset. It is valid once all members have sent their notices.</summary>
     public string? WhyNoProof(NodeId node, FencingDevice device)
     {
-        if (off.View is not { Level: >= WatchdogTerms.Level } view) return null;
+        if (off.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
         var (fact, last) = (Of(node), view.LastLifeOf(node));
         // No heartbeat shows the file of a remote node. And the node may have had the file of a member that differs.
         var doubted = Cluster.RemoteNodes.Contains(node) || !DoMembersAgree(view, fact)
@@ -152,14 +152,14 @@ internal sealed class ArmedWatchdogs(OffKnowledge off)
 
     private void Store(Effects effects)
     {
-        if (_level < WatchdogTerms.Level) return;
+        if (_level < FeatureLevel.ArmedWatchdogs) return;
         foreach (var node in _unstored) effects.Write(new WatchdogRecord(Of(node)));
         _unstored = NodeSet.Empty;
     }
 
     private void Notify(Effects effects)
     {
-        if (_facts.Count > 0 && off.View is { Level: >= WatchdogTerms.Level } view)
+        if (_facts.Count > 0 && off.View is { Level: >= FeatureLevel.ArmedWatchdogs } view)
             effects.Send(view.Nodes - off.Self, new WatchdogNotice(view.Id, [.. _facts.Values]));
     }
 }

@@ -16,7 +16,7 @@ public readonly partial record struct DetachFact(NodeId Node, ulong Incarnation,
 
 /// <summary>The newest fact about a node.</summary>
 /// <param name="Instances">Empty if the fact came from a third node.</param>
-[Wire(5, 40), Since(InstanceState.Level)]
+[Wire(5, 40), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachRecord(
     DetachFact Fact, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Record
 {
@@ -24,7 +24,7 @@ internal sealed partial record DetachRecord(
 }
 
 /// <summary>The sender is going to end its daemon, and to leave its resources in these states.</summary>
-[Wire(5, 10), Since(InstanceState.Level)]
+[Wire(5, 10), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachAnnounced(
     ViewId View, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Message
 {
@@ -32,7 +32,7 @@ internal sealed partial record DetachAnnounced(
 }
 
 /// <summary>The sender has stored the announcement while it was in that view.</summary>
-[Wire(5, 11), Since(InstanceState.Level)]
+[Wire(5, 11), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachStored(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;

@@ -95,7 +95,7 @@ internal sealed class Detachments(OffKnowledge off)
 
     public void Learn(IReadOnlyList<DetachFact> facts, Effects effects)
     {
-        if (facts.Count == 0 || off.View is not { Level: >= InstanceState.Level }) return;
+        if (facts.Count == 0 || off.View is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var fact in facts)
             if (!_records.TryGetValue(fact.Node.Index, out var known) || known.Fact.IsOlderThan(fact))
                 Store(fact, [], effects);

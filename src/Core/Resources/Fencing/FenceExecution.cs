@@ -195,7 +195,7 @@ internal sealed class FenceExecution(
             return Reply(PowerOutcome.Unknown, "the members changed before its watchdog had certainly reset it");
         if (view.Contains(order.Target))
         {
-            if (view.Level >= LeaseAsked.Level)
+            if (view.Level >= FeatureLevel.WatchdogLeases)
                 effects.Send(order.Target, new ResetYourself(view.Id, view.IncarnationOf(order.Target)));
             return Reply(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
@@ -298,7 +298,7 @@ internal sealed class FenceExecution(
 
         /// <summary>The coordinator still waits for this attempt, and the same incarnation is still lost.</summary>
         public bool GoesOnIn(View view, Instant now) =>
-            view.Level >= AbsenceReport.Level && view.Coordinator == coordinator
+            view.Level >= FeatureLevel.AbsenceReports && view.Coordinator == coordinator
             && now - since < Level?.AttemptTimeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
 

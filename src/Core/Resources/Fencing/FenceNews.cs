@@ -9,15 +9,12 @@ namespace Ocf.Resources;
 /// <summary>How the end of an attempt to fence gets into the history, which is a topic (paper 4.4.3).</summary>
 internal static class FenceNews
 {
-    /// <summary>The first protocol level with a replicated state.</summary>
-    private const int LogLevel = 2;
-
     /// <summary>Gives the entry to the <see cref="FenceBacklog"/> of the node that is to enter it.</summary>
     public static void Tell(FenceEntry entry, View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Contains(self));
         // Level 1 cannot carry the id, and all members must later enter the same.
-        if (view.Level < LogLevel) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
+        if (view.Level < FeatureLevel.ReplicatedState) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
         else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
     }
 

@@ -64,7 +64,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         var refusal = configuration.LevelsOf(off.Self).Count == 0 ? "no fence device reaches this node"
             : (configuration.MemberNodes - off.Self).IsEmpty ? "there is no other node that could fence this one"
             : off.View is null ? "this node has just started; try again in a moment"
-            : off.View.Level < FenceOrdered.Level ? "a member runs an older release, which lacks this command"
+            : off.View.Level < FeatureLevel.FenceCommands ? "a member runs an older release, which lacks this command"
             : null;
         if (refusal is not null || request.Life != life)
         {
@@ -110,7 +110,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         _isArmed = true;
         Invariant.That(_waiting.TrueForAll(order => order.Target != off.Self));
         effects.After(configuration.Timing.Token, new OrdersDue());
-        if (off.View is not { Level: >= FenceOrdered.Level } view || !off.IsQuorate) return;
+        if (off.View is not { Level: >= FeatureLevel.FenceCommands } view || !off.IsQuorate) return;
         if (_terminatedBy is { } by)
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, off.Self, view.LastLifeOf(off.Self), by));
         foreach (var order in _waiting)
@@ -129,7 +129,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         if (!off.IsQuorate && !(request.IsOff && configuration.MemberNodes.Contains(off.Self)))
             return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
                 + $"ocf fence confirm {request.Node}";
-        if (view.Level < FenceOrdered.Level) return "a member runs an older release, which lacks this command";
+        if (view.Level < FeatureLevel.FenceCommands) return "a member runs an older release, which lacks this command";
         if (request.Life is null) return null;
         if (request.Life > view.LastLifeOf(target)) return $"unknown incarnation {request.Life} of {request.Node}";
         if (request.IsOff && view.Contains(target) && request.Life == view.LastLifeOf(target))

@@ -56,7 +56,7 @@ internal sealed partial record TerminateNode([Max(255)] string By, ulong? Life =
 public sealed partial record FenceOrdered(ViewId View, NodeId Target, ulong Life, [Max(255)] string Operator) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
-    public const int Level = 2;
+    public const int Level = FeatureLevel.FenceCommands;
 
     public override Channel Channel => Channel.Repeated;
 }

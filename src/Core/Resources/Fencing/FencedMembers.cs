@@ -29,7 +29,7 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
             if (youngest.IsEmpty || view.PlaceOf(node) > view.PlaceOf(youngest.Lowest)) youngest = NodeSet.Of(node);
         }
 
-        return new FencedMembers(unaware, view.Level < StorageRestart.Level ? youngest : NodeSet.Empty);
+        return new FencedMembers(unaware, view.Level < FeatureLevel.StorageRestarts ? youngest : NodeSet.Empty);
     }
 
     private static bool MayRunOn(NodeId node, ClusterConfiguration cluster) =>

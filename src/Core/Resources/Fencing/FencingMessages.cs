@@ -35,7 +35,7 @@ public sealed partial record FenceExecuted(
 public sealed partial record OffNotice(
     ViewId View,
     [Max(NodeSet.Capacity)] IReadOnlyList<OffFact> Facts,
-    [Since(InstanceState.Level), Max(NodeSet.Capacity)] IReadOnlyList<DetachFact> Detachments) : Message
+    [Since(FeatureLevel.Detaching), Max(NodeSet.Capacity)] IReadOnlyList<DetachFact> Detachments) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

@@ -16,7 +16,7 @@ internal readonly partial record struct WatchdogFact(
 /// Sent to all nodes of a new view before the <see cref="OffNotice"/>, and when the sender has armed its watchdog.
 /// A cluster that has never had a watchdog sends none.
 /// </summary>
-[Wire(5, 12), Since(WatchdogTerms.Level)]
+[Wire(5, 12), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record WatchdogNotice(
     ViewId View, [Max(NodeSet.Capacity)] IReadOnlyList<WatchdogFact> Facts) : Message
 {
@@ -26,7 +26,7 @@ internal sealed partial record WatchdogNotice(
 }
 
 /// <summary>One record for each node that has, or has had, a watchdog.</summary>
-[Wire(5, 41), Since(WatchdogTerms.Level)]
+[Wire(5, 41), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record WatchdogRecord(WatchdogFact Fact) : Record
 {
     public override ulong Key => Fact.Node.Index;

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <param name="Parameters">Each as <c>name=value</c>, like the limits.</param>
 /// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
 /// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
-[Wire(6, 33), Since(DefinitionRecord.Level)]
+[Wire(6, 33), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionRecord(
     ulong Slot,
     [Max(WireBounds.Id)] string Resource,
@@ -24,9 +24,6 @@ internal sealed partial record DefinitionRecord(
     bool IsManaged,
     bool IsInDoubt) : Record
 {
-    /// <summary>Since this protocol level nodes store definitions, and the coordinator stops orphans.</summary>
-    public const int Level = 3;
-
     /// <summary>Linux passes no longer variable to an agent (MAX_ARG_STRLEN).</summary>
     private const int MaxText = 128 << 10;
 
@@ -59,7 +56,7 @@ internal sealed partial record DefinitionRecord(
 
 /// <summary>What an agent is told about the clone of its instance.</summary>
 /// <param name="NodeMax">Zero for an anonymous clone, which has no <paramref name="Number"/>.</param>
-[Wire, Since(DefinitionRecord.Level)]
+[Wire, Since(FeatureLevel.Definitions)]
 internal readonly partial record struct StoredClone(
     int Max, int PromotedMax, bool Notifies, int NodeMax, int PromotedNodeMax, int Number, bool IsBundle)
 {
@@ -86,5 +83,5 @@ internal readonly partial record struct StoredClone(
 }
 
 /// <summary>The boot of the machine in which instances may have been started with the stored definitions.</summary>
-[Wire(6, 34), Since(DefinitionRecord.Level)]
+[Wire(6, 34), Since(FeatureLevel.Definitions)]
 internal sealed partial record DefinitionBootRecord([Max(200)] string Boot) : Record;

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
 /// <param name="Dependents">The resources that stop before it, nearest first.</param>
-[Wire, Since(DefinitionRecord.Level)]
+[Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record Dependencies(
     [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
     [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Dependents)

@@ -26,7 +26,8 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
     {
         if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
-        if (view.Level < InstanceState.Level || !active.Any() || active.Any(resources.IsManaged)) Report(null, effects);
+        if (view.Level < FeatureLevel.Detaching || !active.Any() || active.Any(resources.IsManaged))
+            Report(null, effects);
         else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) Report(Instances(), effects);
     }
 
@@ -51,9 +52,6 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, St
 [Wire]
 internal readonly partial record struct InstanceState([Max(WireBounds.Id)] string Resource, ResourceState State)
 {
-    /// <summary>The protocol level since which nodes detach.</summary>
-    public const int Level = 3;
-
     /// <summary>So many fit a message. A resource that is not listed may be running.</summary>
     public const int MaxCount = 500;
 }

@@ -119,7 +119,7 @@ public sealed class Executor : IInstantiation, IDescribed
             case TicketLeasesChanged leases:
                 _resources.Tickets.Take(leases);
                 break;
-            case LevelAdopted { Level: >= DefinitionRecord.Level }:
+            case LevelAdopted { Level: >= FeatureLevel.Definitions }:
                 StoreDefinitions(effects);
                 break;
             case LeavingWithQuorum:

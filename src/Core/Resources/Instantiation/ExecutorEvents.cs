@@ -29,12 +29,12 @@ public sealed record StopAgainDue(int Resource, long Generation) : Alarm;
 internal sealed record LeftoversDue : Alarm;
 
 /// <summary>Which resources may come from another node at any moment (<see cref="ResourceState.Expected"/>).</summary>
-[Wire(6, 32), Since(ExpectedRecord.Level)]
+[Wire(6, 32), Since(FeatureLevel.LiveMigration)]
 public sealed partial record ExpectedRecord(
     [Max(NodeReport.MaxResources, WireBounds.Id)] IReadOnlyList<string> Resources) : Record
 {
     /// <summary>Since then nodes know live migration.</summary>
-    public const int Level = 2;
+    public const int Level = FeatureLevel.LiveMigration;
 }
 
 /// <summary>

@@ -18,7 +18,7 @@ public sealed partial record RunAction(
     AgentAction Action,
     [Since(2)] PeerNews? News = null,
     [Since(2)] NodeId? Peer = null,
-    [Since(Reconfigured.InViewLevel)] ulong Settings = 0) : Message
+    [Since(FeatureLevel.ChangesInView)] ulong Settings = 0) : Message
 {
     private const int ActionBits = 24;
 
@@ -33,14 +33,14 @@ public sealed partial record RunAction(
 }
 
 /// <summary>The configuration has changed: actions up to that id which have not begun must not begin.</summary>
-[Wire(6, 10), Since(Reconfigured.InViewLevel)]
+[Wire(6, 10), Since(FeatureLevel.ChangesInView)]
 internal sealed partial record RevokeActions(ViewId View, long UpTo) : Message
 {
     public override Channel Channel => Channel.Repeated;
 }
 
 /// <summary>The answer to <see cref="RevokeActions"/>: later reports show every action that has begun.</summary>
-[Wire(7, 29), Since(Reconfigured.InViewLevel)]
+[Wire(7, 29), Since(FeatureLevel.ChangesInView)]
 internal sealed partial record ActionsRevoked(ViewId View, long UpTo) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -75,7 +75,7 @@ public sealed partial record NodeReport(
     [Max(NodeReport.MaxResources)] int First,
     [Max(NodeReport.MaxStatuses)] IReadOnlyList<NamedStatus> Statuses,
     [Since(2)] ulong Settings = 0,
-    [Since(DefinitionRecord.Level), Max(int.MaxValue)] int Orphans = 0) : Message
+    [Since(FeatureLevel.Definitions), Max(int.MaxValue)] int Orphans = 0) : Message
 {
     /// <summary>As many as fit a datagram, however long their reasons are.</summary>
     public const int MaxStatuses = 120;

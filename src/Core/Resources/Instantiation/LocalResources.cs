@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -64,7 +63,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     /// <summary>Where a resource that does not run here stands: it may come still.</summary>
     public ResourceState StateOfAbsent(LocalResource resource) =>
-        resource.MayBeForgotten && View is { Level: >= ExpectedRecord.Level }
+        resource.MayBeForgotten && View is { Level: >= FeatureLevel.LiveMigration }
             ? ResourceState.Expected
             : ResourceState.Stopped;
 
@@ -84,7 +83,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
-        if (View.Level >= DefinitionRecord.Level) OpenStore(effects);
+        if (View.Level >= FeatureLevel.Definitions) OpenStore(effects);
     }
 
     public void Take(ClusterConfiguration next, Effects effects)
@@ -97,7 +96,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>Reports everything by the new configuration, once the probes that it calls for have begun.</summary>
     public void Resume(Effects effects)
     {
-        if (!_isOutdated || View is not { Level: >= Reconfigured.InViewLevel }) return;
+        if (!_isOutdated || View is not { Level: >= FeatureLevel.ChangesInView }) return;
         _isOutdated = false;
         foreach (var node in _reportedTo + View.Coordinator) ReportAll(node, effects);
         _reportedTo = NodeSet.Empty;
@@ -243,7 +242,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (View is null || _isOutdated) return;
         if (resource.IsOrphan)
         {
-            if (View.Level >= DefinitionRecord.Level)
+            if (View.Level >= FeatureLevel.Definitions)
                 effects.Send(View.Coordinator, new OrphanReport(View.Id, 0, [OrphanStatusOf(resource, View.Id)]));
             return;
         }
@@ -290,7 +289,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <returns>How many were reported.</returns>
     private int ReportOrphans(NodeId to, View view, Effects effects)
     {
-        if (Orphans.Count == 0 || view.Level < DefinitionRecord.Level) return 0;
+        if (Orphans.Count == 0 || view.Level < FeatureLevel.Definitions) return 0;
         var all = Orphans.Select(each => OrphanStatusOf(each, view.Id))
             .Where(each => each.State != ResourceState.Stopped).ToArray();
         foreach (var (index, part) in all.Chunk(OrphanReport.MaxOrphans).Index())

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 
 /// <summary>An instance of a resource that has been deleted. It is reported as stopped when it is gone.</summary>
 /// <param name="Fences">A failed stop has the node fenced.</param>
-[Wire, Since(DefinitionRecord.Level)]
+[Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanStatus(
     [Max(WireBounds.Id)] string Resource,
     [Max(ResourceStatus.MaxReason * 4)] string Agent,
@@ -17,7 +17,7 @@ internal sealed partial record OrphanStatus(
 
 /// <summary>Orphans on the sender: all of them before each <see cref="NodeReport"/>, and then each change.</summary>
 /// <param name="Part">Of the whole list, from one; zero for a change.</param>
-[Wire(7, 30), Since(DefinitionRecord.Level)]
+[Wire(7, 30), Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanReport(
     ViewId View, int Part, [Max(OrphanReport.MaxOrphans)] IReadOnlyList<OrphanStatus> Orphans) : Message
 {
@@ -33,7 +33,7 @@ internal sealed partial record OrphanReport(
 /// The coordinator has a node take the next step towards the stop of an orphan. A repetition is harmless, because the
 /// action fits one state only.
 /// </summary>
-[Wire(6, 8), Since(DefinitionRecord.Level)]
+[Wire(6, 8), Since(FeatureLevel.Definitions)]
 internal sealed partial record StopOrphan(ViewId View, [Max(WireBounds.Id)] string Resource, AgentAction Action)
     : Message
 {

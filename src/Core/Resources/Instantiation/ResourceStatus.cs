@@ -91,7 +91,7 @@ public readonly partial record struct ResourceStatus(
     [Since(2)] OnFail Demands = OnFail.Ignore,
     [Since(2)] bool IsDegraded = false,
     [Since(2)] FailedAction? Failed = null,
-    [Since(DefinitionRecord.Level)] bool IsOutdated = false,
+    [Since(FeatureLevel.Definitions)] bool IsOutdated = false,
     [Since(3)] bool MayBeFenced = false,
     [Since(3)] long FailedAt = 0)
 {

@@ -55,7 +55,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool IsCutOff => resources.Storage == StorageAccess.Cut;
 
     /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
-    private bool StopsOrphans => StopsUnscoped || IsCutOff || resources.View is { Level: < DefinitionRecord.Level };
+    private bool StopsOrphans => StopsUnscoped || IsCutOff || resources.View is { Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {

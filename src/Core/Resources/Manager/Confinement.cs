@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// The nodes that run no resource outside its <c>quorum-scope</c>, by that revision of the configuration. A member
 /// sends what it knows, and the coordinator what it has found.
 /// </summary>
-[Wire(7, 60), Since(Confinement.Level)]
+[Wire(7, 60), Since(FeatureLevel.Confinement)]
 internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSet Nodes) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -25,8 +25,6 @@ internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSe
 /// </remarks>
 internal sealed class Confinement(ManagerView view)
 {
-    public const int Level = 3;
-
     private NodeSet _nodes;
 
     // In this view: the members that have sent their revision, the newest of those, and who needs a copy.
@@ -42,7 +40,8 @@ internal sealed class Confinement(ManagerView view)
     private ulong Revision => view.Configuration.Agreed.Number;
 
     private bool IsInUse =>
-        view.Current is { Level: >= Level } && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
+        view.Current is { Level: >= FeatureLevel.Confinement }
+        && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
 
     /// <summary>Whether each resource with a scope had the same nodes before the change.</summary>
     public static bool Outlasts(ClusterConfiguration former, ClusterConfiguration next) =>

@@ -347,11 +347,12 @@ internal sealed class Coordinator
         Condemned = _condemned,
         LastTargets = _lastTargets.All,
         MayRun = _lost.MayRun, Confined = Confined.Nodes,
-        MayMigrate = _view.Current is { Level: >= ExpectedRecord.Level },
+        MayMigrate = _view.Current is { Level: >= FeatureLevel.LiveMigration },
         PromotionScores = _said.Scores.All, Electable = Scores.Electable,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All, PendingTickets = _said.Tickets.Pending,
-        AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },
+        AreTicketsKnown = _said.Tickets.AreKnown,
+            LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
         Currency = Currency, CatchingUp = State.CatchingUp,
         Date = Dates.Date,
         Locks = Locks.All,
@@ -369,7 +370,7 @@ internal sealed class Coordinator
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
     public MemberReport Report(ViewId view) => new(
         view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
-        _view.Current is { Level: >= RememberedNodes.Level } ? Remembered.Nodes : NodeSet.Empty);
+        _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty);
 
     private void SendReport(Effects effects)
     {

@@ -29,7 +29,7 @@ internal sealed class DecisionHolders(ManagerView view)
     // On the coordinator: the number of the state that each member is known to hold.
     private (ulong, ulong)?[] _held = new (ulong, ulong)?[view.Configuration.Nodes.Count];
 
-    public bool IsLevelOne => view.Current is { Level: 1 };
+    public bool IsLevelOne => view.Current is { Level: < FeatureLevel.ReplicatedState };
 
     public static bool LeavesAlone(OperatorState state) =>
         !state.Maintenance.IsEmpty || state.Overrides.Any(each => each.IsManaged == false);

@@ -107,7 +107,7 @@ internal sealed class DepartureGrants(
     /// <summary>A node with a poison pill needs no warning, because its disk feeds its watchdog.</summary>
     private void Warn(NodeSet staying, Effects effects)
     {
-        if (view.Current is not { Level: >= InstanceState.Level }) return;
+        if (view.Current is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var node in staying)
         {
             if (view.Configuration.WatchdogOf(node) is not { IsPoisonPill: false }) continue;
@@ -140,7 +140,7 @@ internal sealed class DepartureGrants(
 }
 
 /// <summary>The coordinator to a node that has announced its detach: no other node needs it any more.</summary>
-[Wire(7, 55), Since(InstanceState.Level)]
+[Wire(7, 55), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachGranted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -150,7 +150,7 @@ internal sealed partial record DetachGranted(ViewId View) : Message
 /// The coordinator to a node that its watchdog would reset when the leaving members are gone. The node leaves with
 /// them, and waits for quorum in a new incarnation, whose watchdog does not run until then.
 /// </summary>
-[Wire(7, 56), Since(InstanceState.Level)]
+[Wire(7, 56), Since(FeatureLevel.Detaching)]
 internal sealed partial record QuorumEnding(ViewId View) : Message
 {
     public override Channel Channel => Channel.Reliable;

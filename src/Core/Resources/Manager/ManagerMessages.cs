@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// <param name="Remembered">The nodes that its earlier incarnations have seen, and that may still run.</param>
 [Wire(7, 0)]
 public sealed partial record MemberReport(
-    ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(InstanceState.Level)] bool IsDetaching,
-    [Since(InstanceState.Level)] bool IsDetached, [Since(RememberedNodes.Level)] NodeSet Remembered) : Message
+    ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(FeatureLevel.Detaching)] bool IsDetaching,
+    [Since(FeatureLevel.Detaching)] bool IsDetached, [Since(FeatureLevel.RememberedNodes)] NodeSet Remembered) : Message
 {
     /// <summary>With the fields of protocol level 3.</summary>
     public MemberReport(
@@ -80,12 +80,10 @@ public sealed partial record OperatorRequest(
     [Since(2), Max(Lifetime.LastDate)] long Until = 0,
     [Since(2)] bool MayBeVetoed = false,
     [Since(2), Max(OperatorRequest.MaxSeconds)] long Seconds = 0,
-    [Since(OperatorRequest.RetryLevel)] bool IsRetry = false,
-    [Since(OperatorRequest.RetryLevel), Max(OperatorState.MaxOnce)] string? KeyBefore = null) : Message
+    [Since(FeatureLevel.CommandRetries)] bool IsRetry = false,
+    [Since(FeatureLevel.CommandRetries), Max(OperatorState.MaxOnce)] string? KeyBefore = null) : Message
 {
     public const long MaxSeconds = 3600;
-
-    internal const int RetryLevel = 3;
 
     /// <summary>With the fields of protocol level 2.</summary>
     public OperatorRequest(

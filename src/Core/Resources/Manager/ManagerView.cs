@@ -75,7 +75,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(next.AllNodes.Contains(Members + self));
         if (configuration.MemberNodes.Count == 1) _soleVotes = VoteChange.HashOf(configuration);
         (configuration, Settings) = (next, SettingList.Of(next).Hash);
-        IsOutdated = Current is not { Level: >= Reconfigured.InViewLevel } || !HasVotesOf(Current);
+        IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasVotesOf(Current);
     }
 
     /// <summary>Whether the sender of the report means the same resources as this node.</summary>

@@ -28,7 +28,9 @@ internal sealed class MemberReports(ManagerView view)
 
     /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>
     public NodeSet Remembered => view.Configuration.AllNodes
-        & (view.Current is { Level: < RememberedNodes.Level } old ? RememberedNodes.In(old.LastSeen) : _remembered);
+        & (view.Current is { Level: < FeatureLevel.RememberedNodes } old
+            ? RememberedNodes.In(old.LastSeen)
+            : _remembered);
 
     /// <summary>Members of the view that have reported that they leave.</summary>
     public NodeSet Leaving { get; private set; }

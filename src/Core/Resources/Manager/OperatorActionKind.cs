@@ -10,9 +10,6 @@ namespace Ocf.Resources;
 /// <param name="Summary">For the help of the command line.</param>
 public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject Subject, string Summary)
 {
-    /// <summary>Since this protocol level coordinators know what a command <see cref="AlsoTakes"/>.</summary>
-    internal const int MembersLevel = 3;
-
     public static IReadOnlyList<OperatorActionKind> All { get; } =
     [
         new(OperatorAction.Standby, OperatorSubject.Node, "Move everything off a node and start nothing there")

@@ -194,16 +194,16 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         else if (waiting.IsKept || !view.IsQuorate) return;
         else if (view.Current?.Level < LevelOf(waiting))
             GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
-        else if (waiting.Command.IsRetry && view.Current?.Level < OperatorRequest.RetryLevel)
+        else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
             End(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
-        else if (waiting.Command.Once == "" || view.Current is { Level: >= OperatorState.KeysLevel })
+        else if (waiting.Command.Once == "" || view.Current is { Level: >= FeatureLevel.CommandKeys })
             Send(view.Coordinator, waiting, effects);
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
 
     private int LevelOf(WaitingCommand waiting) =>
         OperatorActionKind.Of(waiting.Command.Action).AlsoTakes(waiting.Subject, view.Configuration)
-            ? OperatorActionKind.MembersLevel
+            ? FeatureLevel.MemberCommands
             : waiting.Command.Level;
 
     private bool IsGroup(string id) => view.Configuration.FindGroup(id) >= 0;

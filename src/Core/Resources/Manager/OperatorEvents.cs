@@ -52,7 +52,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     public long Until { get; init; }
 
     /// <summary>The protocol level since which members can hear and keep the order.</summary>
-    internal int Level => Action > OperatorAction.Unmove || Until != 0 ? 2 : 1;
+    internal int Level => Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
 
     /// <summary>
     /// The program that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.

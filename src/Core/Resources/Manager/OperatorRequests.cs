@@ -18,9 +18,6 @@ internal sealed class OperatorRequests(
     /// <summary>No more can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
 
-    /// <summary>The protocol level since which orders have numbers.</summary>
-    private const int Level = 2;
-
     private const string Forgotten = "the cluster cannot tell whether it has carried out an earlier attempt";
 
     private readonly List<Unconfirmed> _unconfirmed = [];
@@ -79,7 +76,8 @@ internal sealed class OperatorRequests(
             isDecision = isKept;
             if (isKept) decisions.Change(request, effects);
             foreach (var each in resources)
-                effects.Send(view.Members, OrderFor(request, each.Id, view.Current.Level < Level ? 0 : ++_lastWish));
+                effects.Send(view.Members,
+                    OrderFor(request, each.Id, view.Current.Level < FeatureLevel.CommandKeys ? 0 : ++_lastWish));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 

@@ -37,9 +37,6 @@ public sealed partial record OperatorState(
     /// <summary>The longest key of an order, in bytes.</summary>
     public const int MaxOnce = 40;
 
-    /// <summary>The protocol level since which members keep <see cref="Taken"/>.</summary>
-    internal const int KeysLevel = 2;
-
     private const int MaxTaken = 100;
     private const int MaxOverrides = 10_000;
 

@@ -12,9 +12,6 @@ internal sealed record PromotionBan(string Group, string Id, IReadOnlyList<strin
 {
     public const string Scope = "promotion-ban";
 
-    /// <summary>A coordinator of an earlier protocol level ignores bans, and permanent promotion scores.</summary>
-    public const int Level = 3;
-
     public AttributeName Name => new(Scope, Group, Id);
 
     public string Value => $"{string.Join(' ', Exempt)}\n{Source}";

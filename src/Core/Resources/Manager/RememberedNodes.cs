@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>The nodes that this node has seen. Written only by a node that has run without startup fencing.</summary>
 /// <param name="Lost">Those of them that its last view lacked.</param>
-[Wire(7, 36), Since(RememberedNodes.Level)]
+[Wire(7, 36), Since(FeatureLevel.RememberedNodes)]
 internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, NodeSet Lost) : Record;
 
 /// <summary>
@@ -19,9 +19,6 @@ internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, 
 /// </remarks>
 internal sealed class RememberedNodes(ManagerView view)
 {
-    /// <summary>Since that protocol level members store and report them.</summary>
-    public const int Level = 4;
-
     private SeenRecord? _stored;
     private string _boot = "";
 
@@ -48,7 +45,8 @@ internal sealed class RememberedNodes(ManagerView view)
     /// <summary>Before this node reports to the coordinator, which starts nothing without that report.</summary>
     public void Store(View current, NodeSet seen, Effects effects)
     {
-        if (current.Level < Level || (_stored is null && view.Configuration.Properties.StartupFencing)) return;
+        if (current.Level < FeatureLevel.RememberedNodes
+            || (_stored is null && view.Configuration.Properties.StartupFencing)) return;
         var record = new SeenRecord(_boot, Nodes | seen, (Nodes | seen) - current.Nodes);
         if (record != _stored) effects.Write(_stored = record);
     }

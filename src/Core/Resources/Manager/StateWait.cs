@@ -48,7 +48,7 @@ internal sealed class StateWait(ManagerView view)
         var cluster = view.Configuration;
         _actsAlone = !decided.Quorate || (cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled
             && view.Quorum.Rules is null && !view.Members.Contains(cluster.MemberNodes));
-        if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level == 1) return;
+        if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level < FeatureLevel.ReplicatedState) return;
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
     }
 
@@ -64,7 +64,7 @@ internal sealed class StateWait(ManagerView view)
     public StateCurrency Judge(bool wasCurrent)
     {
         if (_hasRivals) return StateCurrency.Disputed;
-        if (view.Current is not { Level: > 1 }) return StateCurrency.Current; // Level 1 has no replicated state.
+        if (view.Current is not { Level: >= FeatureLevel.ReplicatedState }) return StateCurrency.Current;
         // A member only shows the plan. And an administrator who lets a partition act with neither a majority nor
         // fencing has chosen the last copy over an outage: its log never gets a leader.
         if (!view.IsHead || _actsAlone) return wasCurrent ? StateCurrency.Current : StateCurrency.Stale;

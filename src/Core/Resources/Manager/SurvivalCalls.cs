@@ -25,7 +25,7 @@ internal sealed class SurvivalCalls(ManagerView view)
     {
         { Current: null } => "this node is not a member yet",
         { IsQuorate: false } => "this partition has no quorum",
-        { Current.Level: < SurvivalWanted.Level } => "not all nodes have been upgraded",
+        { Current.Level: < FeatureLevel.Survival } => "not all nodes have been upgraded",
         _ => null,
     };
 

@@ -100,19 +100,17 @@ public enum OutageCause
 /// <summary>A member asks the coordinator for the next result that it lacks.</summary>
 /// <param name="Number">Grows with each question, and is repeated in the report.</param>
 /// <param name="Survey">The survey of which the sender has the first <paramref name="Known"/> results.</param>
-[Wire(7, 58), Since(SurvivalWanted.Level)]
+[Wire(7, 58), Since(FeatureLevel.Survival)]
 internal sealed partial record SurvivalWanted(ViewId View, long Number, long Survey, [Max(NodeSet.Capacity)] int Known)
     : Message
 {
-    public const int Level = 3;
-
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>Which survey is valid now, with at most one result, so that an unchanged one costs a few bytes.</summary>
 /// <param name="WhyUnknown">Unless it is empty, no survey can be made now.</param>
 /// <param name="Next">Absent if the member has all that is computed.</param>
-[Wire(7, 59), Since(SurvivalWanted.Level)]
+[Wire(7, 59), Since(FeatureLevel.Survival)]
 internal sealed partial record SurvivalReport(
     ViewId View, long Number, long Survey, [Max(Outage.MaxText)] string WhyUnknown, NodeSurvival? Next) : Message
 {
@@ -120,7 +118,7 @@ internal sealed partial record SurvivalReport(
 }
 
 /// <summary>The coordinator wants a <see cref="ReadinessReport"/> now, and after each change in this view.</summary>
-[Wire(7, 51), Since(SurvivalWanted.Level)]
+[Wire(7, 51), Since(FeatureLevel.Survival)]
 internal sealed partial record ReadinessWanted(ViewId View) : Message
 {
     public override Channel Channel => Channel.Repeated;
@@ -129,7 +127,7 @@ internal sealed partial record ReadinessWanted(ViewId View) : Message
 /// <summary>Why the sender would refuse to start resources.</summary>
 /// <param name="LacksLease">Its watchdog is not being fed.</param>
 /// <param name="LacksStorage">It is not unfenced.</param>
-[Wire(7, 52), Since(SurvivalWanted.Level)]
+[Wire(7, 52), Since(FeatureLevel.Survival)]
 internal sealed partial record ReadinessReport(ViewId View, bool LacksLease, bool LacksStorage) : Message
 {
     public override Channel Channel => Channel.Reliable;

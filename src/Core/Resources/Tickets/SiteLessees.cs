@@ -8,14 +8,15 @@ namespace Ocf.Resources;
 /// <param name="own">That of this incarnation.</param>
 internal sealed class SiteLessees(ulong own)
 {
-    public const int Level = 4;
-
     private const int MaxKnown = 256;
 
     private readonly List<ulong> _known = new([own]);
     private ulong _present = own;
 
-    /// <summary>Below <see cref="Level"/> nodes cannot share a lessee, so the name alone holds the ticket.</summary>
+    /// <summary>
+    /// Below <see cref="Kernel.FeatureLevel.TicketLessees"/> nodes cannot share a lessee, so the name alone holds the
+    /// ticket.
+    /// </summary>
     public bool AreUsed { get; set; } = true;
 
     /// <summary>As which this node asks.</summary>

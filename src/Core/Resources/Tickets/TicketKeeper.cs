@@ -59,7 +59,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
 
     private bool IsRemote => cluster.RemoteNodes.Contains(self);
 
-    private NodeSet Peers => _decided?.View is not { Level: >= ArbitratedTicket.Level } view ? NodeSet.Empty
+    private NodeSet Peers => _decided?.View is not { Level: >= FeatureLevel.Tickets } view ? NodeSet.Empty
         : IsCoordinator ? view.Nodes - self
         : NodeSet.Of(view.Coordinator);
 
@@ -126,7 +126,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     /// <summary>As for a planned move, each other node is off. This one leaves, and has stopped.</summary>
     private void EndLessees(Effects effects)
     {
-        if (_decided?.View is not { Level: >= SiteLessees.Level } view) return;
+        if (_decided?.View is not { Level: >= FeatureLevel.TicketLessees } view) return;
         var others = cluster.AllNodes - self;
         var off = _fencing is { } fencing && fencing.View == view.Id ? fencing.KnownOff : NodeSet.Empty;
         if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
@@ -198,7 +198,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     {
         foreach (var each in _tickets)
         {
-            each.Client.Lessees.AreUsed = _decided is not { View.Level: < SiteLessees.Level };
+            each.Client.Lessees.AreUsed = _decided is not { View.Level: < FeatureLevel.TicketLessees };
             each.Advance(_now, _running.Contains(each.Id), effects);
             if (IsRemote) continue;
             foreach (var call in each.Client.Poll(_now, DutyOf(each), ref _lastCall)) effects.Ask(call);
@@ -224,7 +224,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     /// <summary>A planned move needs the same evidence as a local recovery: stopped, or known off.</summary>
     private TicketDuty DutyOf(SiteTicket ticket)
     {
-        if (!IsCoordinator || _decided is not { Quorate: true, View: { Level: >= ArbitratedTicket.Level } view })
+        if (!IsCoordinator || _decided is not { Quorate: true, View: { Level: >= FeatureLevel.Tickets } view })
             return TicketDuty.Watch;
 
         // With a stalled disk an isolated coordinator keeps its view (a-ticket-expires-without-quorum-or-disk).

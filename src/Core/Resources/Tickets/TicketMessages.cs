@@ -58,7 +58,7 @@ internal enum TicketStance
 /// <param name="Lessee">See <see cref="SiteLessees"/>; zero below protocol level 4.</param>
 /// <param name="Silence">After so long without a request, a lessee is taken to have ended.</param>
 /// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
-[Wire(42, 0), Since(ArbitratedTicket.Level)]
+[Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
     [Max(ArbitratedTicket.MaxSites, ArbitratedTicket.MaxName)] IReadOnlyList<string> Sites,
@@ -67,10 +67,10 @@ internal sealed partial record TicketRequest(
     TicketTerm Newest,
     TicketAction Action,
     TicketTerm Term,
-    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
-    [Since(SiteLessees.Level)] TicketStance Stance = TicketStance.Watches,
-    [Since(SiteLessees.Level)] TimeSpan Silence = default,
-    [Since(SiteLessees.Level), Fixed64] ulong Predecessor = 0) : Message
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
+    [Since(FeatureLevel.TicketLessees)] TicketStance Stance = TicketStance.Watches,
+    [Since(FeatureLevel.TicketLessees)] TimeSpan Silence = default,
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Predecessor = 0) : Message
 {
     internal override bool IsPlausible => Newest.IsPlausible && Term.IsPlausible;
 }
@@ -85,7 +85,7 @@ internal sealed partial record TicketRequest(
 /// <param name="Differing">A site with another reservation time; empty for none.</param>
 /// <param name="Lessee">Of the reservation; zero from release 0.2.0.</param>
 /// <param name="HasCopy">Another lessee keeps asking under the name of the holder.</param>
-[Wire(42, 1), Since(ArbitratedTicket.Level)]
+[Wire(42, 1), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketAnswer(
     TicketTerm Term,
     [Max(ArbitratedTicket.MaxName)] string Holder,
@@ -95,15 +95,15 @@ internal sealed partial record TicketAnswer(
     TimeSpan Quarantine,
     [Max(ArbitratedTicket.MaxName)] string Unseen,
     [Max(ArbitratedTicket.MaxName)] string Differing,
-    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
-    [Since(SiteLessees.Level)] bool HasCopy = false) : Message
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
+    [Since(FeatureLevel.TicketLessees)] bool HasCopy = false) : Message
 {
     internal override bool IsPlausible =>
         Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxTime;
 }
 
 /// <summary>The arbiter does not serve that ticket to the sender.</summary>
-[Wire(42, 2), Since(ArbitratedTicket.Level)]
+[Wire(42, 2), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
 
 /// <summary>
@@ -112,7 +112,7 @@ internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
 /// </summary>
 /// <param name="SentAt">In ticks of the sender's clock.</param>
 /// <param name="Echo">The time of the message that this one answers; absent in the first.</param>
-[Wire(42, 3), Since(ArbitratedTicket.Level)]
+[Wire(42, 3), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketsShared(
     ViewId View,
     long SentAt,
@@ -139,13 +139,13 @@ internal readonly partial record struct SharedTicket(
     TicketTerm LeaseTerm,
     TimeSpan Remaining,
     bool IsIdle,
-    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0,
-    [Since(SiteLessees.Level)] bool Inherits = false);
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
+    [Since(FeatureLevel.TicketLessees)] bool Inherits = false);
 
 /// <summary>What an arbiter stores of a ticket. A renewal changes nothing in it.</summary>
 /// <param name="Reservation">How long the holder keeps the ticket after a restart of the arbiter.</param>
 /// <param name="IsQuarantined">A lease may last that this store does not know.</param>
-[Wire(42, 32), Since(ArbitratedTicket.Level)]
+[Wire(42, 32), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRecord(
     ulong Slot,
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -156,7 +156,7 @@ internal sealed partial record TicketRecord(
     TicketTerm HeldIn,
     TimeSpan Reservation,
     bool IsQuarantined,
-    [Since(SiteLessees.Level), Fixed64] ulong Lessee = 0) : Record
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0) : Record
 {
     public override ulong Key => Slot;
 }
@@ -165,12 +165,12 @@ internal sealed partial record TicketRecord(
 /// A lessee that no daemon knows any more, and whose resources are stopped. It may be stored, because only the first
 /// successor that names it gets its reservation.
 /// </summary>
-[Wire, Since(SiteLessees.Level)]
+[Wire, Since(FeatureLevel.TicketLessees)]
 internal readonly partial record struct EndedLessee(
     [Max(ArbitratedTicket.MaxName)] string Ticket, [Fixed64] ulong Lessee);
 
 /// <summary>The last node of a site writes it as it leaves, so that it need not wait for the reservation.</summary>
-[Wire(42, 33), Since(SiteLessees.Level)]
+[Wire(42, 33), Since(FeatureLevel.TicketLessees)]
 internal sealed partial record EndedLesseesRecord(
     [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<EndedLessee> Lessees) : Record;
 

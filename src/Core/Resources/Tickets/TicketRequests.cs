@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// stored the command, and is answered by <see cref="OrderAnswered"/>.
 /// </summary>
 /// <param name="IsForced">The first grant does not wait for all sites and arbiters.</param>
-[Wire(42, 4), Since(ArbitratedTicket.Level)]
+[Wire(42, 4), Since(FeatureLevel.Tickets)]
 public sealed partial record ChangeTicket(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
     bool IsGrant,
@@ -21,11 +21,11 @@ public sealed partial record ChangeTicket(
 }
 
 /// <summary>Asks what this node knows of the arbitrated tickets.</summary>
-[Wire(42, 5), Since(ArbitratedTicket.Level)]
+[Wire(42, 5), Since(FeatureLevel.Tickets)]
 public sealed partial record ListTickets : ClientRequest;
 
 /// <summary>Answers <see cref="ListTickets"/>.</summary>
-[Wire(42, 6), Since(ArbitratedTicket.Level)]
+[Wire(42, 6), Since(FeatureLevel.Tickets)]
 public sealed partial record TicketsListed(
     [Max(ArbitratedTicket.MaxCount)] IReadOnlyList<TicketStatus> Tickets) : ClientAnswer
 {

@@ -79,7 +79,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
     }
 
     private bool IsLost(NodeId node, View view) => truth.Exemptions.Quorums.IsRevived && !view.Nodes.Contains(node)
-        && view.Level == ClusterGeneration.Level && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3);
+        && view.Level == FeatureLevel.Generations && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3);
 
     private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

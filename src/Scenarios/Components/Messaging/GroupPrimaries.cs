@@ -9,9 +9,6 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
 {
-    /// <summary>Since this protocol level a node on a new disk uses no number of its old one.</summary>
-    private const int NumberingLevel = 3;
-
     private readonly HashSet<(string Group, ulong Number, NodeId Node)> _formed = [];
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _groups =
         new(StringComparer.Ordinal);
@@ -34,7 +31,7 @@ internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
         var primary = formed.Primary;
         var key = (formed.Group, primary.Number, node);
         if (primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key))
-            && truth.ViewOf(node)?.Level < NumberingLevel && same.Nodes.Overlaps(truth.ReplacedDisks)
+            && truth.ViewOf(node)?.Level < FeatureLevel.PrimaryGuards && same.Nodes.Overlaps(truth.ReplacedDisks)
             && truth.Exemptions.Grant(SharedExemptions.BeforeLevel3))
         {
             foreach (var lost in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(lost);

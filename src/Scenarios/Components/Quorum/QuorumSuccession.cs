@@ -35,7 +35,7 @@ internal sealed class QuorumSuccession(ITruth truth)
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
             if (ReferenceEquals(_last[node.Index], view)) continue;
             _last[node.Index] = view;
-            _hasPlainBeginning |= view.Level < ClusterIdentity.Level
+            _hasPlainBeginning |= view.Level < FeatureLevel.FoundingZones
                 || (view.Newcomers == view.Nodes && !MostVotes.Have(view.Nodes, truth.Cluster));
             if (History.HasRules && truth is IServiceTruth && PlaceOf(view) < 0
                 && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !MayForget())
@@ -115,7 +115,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     }
 
     private bool MayCountPlainly(View view, IServiceTruth exact) =>
-        (view.Level < ClusterIdentity.Level || _hasPlainBeginning)
+        (view.Level < FeatureLevel.FoundingZones || _hasPlainBeginning)
         && History is { IsRevived: true } or { IsFoundedAnew: true } or { Winners.IsFounding: true }
         && exact.Configurations.Any(file => MostVotes.Lead(view.Nodes, file.AllNodes, file) > 0);
 

@@ -230,12 +230,12 @@ internal sealed class Converges(ITruth truth) : IChecker
     private bool NeedsFirstJoin(NodeSet core)
     {
         var joined = core.Those(node =>
-            truth.ViewOf(node) is { Level: >= ClusterIdentity.Level } view && truth is IServiceTruth exact
+            truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
                 ? exact.HasEvidence(node) || !view.Newcomers.Contains(node)
                 : truth.Exemptions.Quorums.HadQuorum.Contains(node));
         // Evidence comes with the first entries of the log, and the vote only with the last one.
         var voting = joined - core.Those(node =>
-            truth.ViewOf(node) is { Level: >= ClusterIdentity.Level } view && view.Newcomers.Contains(node)
+            truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && view.Newcomers.Contains(node)
             && truth.Exemptions.Copies.MayBeBehind(node));
         return !joined.IsEmpty && voting != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
             && MayWaitForMemory(core, voting);

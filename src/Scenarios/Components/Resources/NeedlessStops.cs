@@ -148,7 +148,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
             && truth is IServiceTruth { Witness: { FaultyAt: >= 0 } witness }
             && !(witness.Serves(node) && hasLasted(witness.FaultyAt + device.Timeout.Ticks)))
             yield return RecoveryExemptions.QuorumMoved;
-        if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
+        if (truth.ViewOf(node) is { Level: >= FeatureLevel.VoteChanges } view
             && (!view.Nodes.Contains(view.Required)
                 || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
             yield return SharedExemptions.VotesInTransition;

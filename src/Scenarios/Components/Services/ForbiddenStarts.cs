@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
@@ -55,7 +56,7 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
             return SharedExemptions.QuorumIgnored;
         if (cluster.Quorum.TwoNode && prohibition.IsSkipped && truth.Exemptions.Quorums.IsSurvivorGivenUp)
             return SharedExemptions.SurvivorGivenUp;
-        if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < CatchUp.MarkerLevel })
+        if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < FeatureLevel.CatchUpMarkers })
             return SharedExemptions.BeforeLevel3;
         return truth.MayHaveLostState ? SharedExemptions.StateLost : null;
     }

@@ -73,7 +73,7 @@ public sealed class LinkDetectorTests
         var (self, peer) = (new NodeId(0), new NodeId(1));
         var liveness = new HeartbeatLiveness(self, NodeSet.FirstNodes(2), Timing, 0, _ => "", _ => new Steady(450));
         Step(0, new Started(1, []) { Speaks = LevelRange.Ours });
-        Step(0, new Heartbeat(1, 0, NodeSet.Of(self), 0) { Newest = KeepAlives.Level });
+        Step(0, new Heartbeat(1, 0, NodeSet.Of(self), 0) { Newest = FeatureLevel.KeepAlives });
         var heardUntil = 0;
         for (var at = 200; at <= 2000; at += 200)
         {

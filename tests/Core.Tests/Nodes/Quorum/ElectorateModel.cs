@@ -140,14 +140,14 @@ internal sealed class ElectorateModel
 
     private View ViewOf(NodeSet members)
     {
-        var proposal = new Proposal(new Propose(++_epoch, members, [], Electorate.Level));
+        var proposal = new Proposal(new Propose(++_epoch, members, [], FeatureLevel.Electorates));
         foreach (var id in members)
         {
             var node = _nodes[id.Index] = new ElectorateChange(id, _files[id.Index]);
             node.Restore(new Started(1, _disks[id.Index]));
-            node.OnPromised(new ViewId(_epoch, members.Lowest), members, _files[id.Index], Electorate.Level);
+            node.OnPromised(new ViewId(_epoch, members.Lowest), members, _files[id.Index], FeatureLevel.Electorates);
             proposal.Add(id, new Accept(
-                _epoch, 1, 0, 0, new ulong[_all.Count], _newcomers.Contains(id), Electorate.Level,
+                _epoch, 1, 0, 0, new ulong[_all.Count], _newcomers.Contains(id), FeatureLevel.Electorates,
                 Electorates: node.Report));
         }
 

@@ -54,7 +54,7 @@ public sealed class AbsencesTests
     }
 
     private static View View(ulong epoch, params int[] nodes) =>
-        TestViews.View(epoch, nodes) with { Level = AbsenceReport.Level };
+        TestViews.View(epoch, nodes) with { Level = FeatureLevel.AbsenceReports };
 
     private static AbsenceReport Report(ulong epoch, int seconds) =>
         new(View(epoch, 0).Id, Lost, TimeSpan.FromSeconds(seconds), false, TimeSpan.Zero);

@@ -48,7 +48,7 @@ public sealed class ArmedWatchdogsTests
     [Fact]
     public void An_incarnation_with_another_file_is_doubted_also_after_a_restart()
     {
-        var before = Node().Tell(new Started(1, []) { Level = WatchdogTerms.Level });
+        var before = Node().Tell(new Started(1, []) { Level = FeatureLevel.ArmedWatchdogs });
         var records = before.Tell(new PeerDiffers(Lost, 5, false)).Take<WatchdogRecord>();
         Assert.Contains(NotReported, Assert.Single(Warnings(Silent, records)));
     }
@@ -65,7 +65,7 @@ public sealed class ArmedWatchdogsTests
     private static string[] Warnings(WatchdogFact ofPeer, params WatchdogRecord[] stored)
     {
         var fencer = NewFencer();
-        var view = TestViews.View(1, 0, 1) with { Level = WatchdogTerms.Level, LastSeen = [1, 1, 5] };
+        var view = TestViews.View(1, 0, 1) with { Level = FeatureLevel.ArmedWatchdogs, LastSeen = [1, 1, 5] };
         new ComponentBench(fencer, default).Tell(new Started(1, stored)).Tell(new QuorumDecided(view, true))
             .Tell(Peer, new WatchdogNotice(view.Id, [ofPeer])).Tell(Peer, new OffNotice(view.Id, []));
         return [.. ((IReported)fencer).Warnings];

@@ -38,7 +38,7 @@ public sealed class SelfFencingTests
     public void A_sentence_holds_until_the_machine_has_booted(string boot, PowerAction then)
     {
         var before = Sentenced().Tell(new Started(5, []) { Boot = "the same boot" });
-        var view = View(1, 0, 1, 2) with { Level = LeaseAsked.Level };
+        var view = View(1, 0, 1, 2) with { Level = FeatureLevel.WatchdogLeases };
         var kept = Assert.Single(before.Tell(new QuorumDecided(view, true)).Take<WatchedBoot>());
 
         var after = Sentenced().Tell(new Started(6, [kept]) { Boot = boot });

@@ -86,7 +86,7 @@ public sealed class UnfencingTests
         Answer(node, PowerOutcome.Off);
         node.Tell(new StorageUnused());
         var view = View(1, 0, 1, 2);
-        node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, StorageRestart.Level)));
+        node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, FeatureLevel.StorageRestarts)));
         Assert.Empty(node.Tell(new QuorumDecided(view, false)).Take<PowerCall>());
 
         Answer(node.Tell(new QuorumDecided(view, true)), PowerOutcome.On, PowerAction.On);
@@ -124,7 +124,7 @@ public sealed class UnfencingTests
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         cluster = cluster with { Fencing = [cluster.Fencing[0] with { Cuts = FencingScope.Storage }] };
         var node = new ComponentBench(new Unfencing(Self, cluster), Self)
-            .Tell(new Started(1, []) { Level = StorageRestart.Level });
+            .Tell(new Started(1, []) { Level = FeatureLevel.StorageRestarts });
         Assert.Equal(StorageAccess.Asked, Assert.Single(node.Take<StorageChanged>()).Access);
         if (!joins) return node;
         node.Take<PowerCall>();

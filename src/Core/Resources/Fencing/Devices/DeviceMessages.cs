@@ -10,7 +10,7 @@ public sealed partial record DeviceSeen(
     [Max(WireBounds.Id)] string Device, [Max(FenceEntry.MaxText)] string Problem) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
-    public const int Level = 2;
+    public const int Level = FeatureLevel.DeviceChecks;
 
     public override Channel Channel => Channel.Reliable;
 }

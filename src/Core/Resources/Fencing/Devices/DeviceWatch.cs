@@ -150,7 +150,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
         _table.Note(now, self, device.Id, problem, effects);
-        if (_view?.Level >= DeviceSeen.Level && (call is not null || !configuration.RemoteNodes.Contains(target)))
+        if (_view?.Level >= FeatureLevel.DeviceChecks
+            && (call is not null || !configuration.RemoteNodes.Contains(target)))
             effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
         if (call is { } asked)
             effects.Answer(asked, new DeviceTested(device.Id, name, problem), isLast: !_open.Values.Any(IsOf(asked)));

@@ -39,7 +39,7 @@ internal sealed class AwaitedRestarts
     /// </summary>
     public void Presume(NodeSet nodes, View former, View view, Effects effects)
     {
-        if (view.Level >= StorageRestart.Level) return;
+        if (view.Level >= FeatureLevel.StorageRestarts) return;
         foreach (var node in nodes & (view.Nodes | view.Remotes))
             if (view.LastLifeOf(node) > former.LastLifeOf(node))
                 OnAnnounced(node, view.LastLifeOf(node), view, effects);

@@ -79,7 +79,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     /// restart. The wait is bounded, because the node may need the fenced network to join, or be the last of a pair.
     /// Where no restart can be announced, it had better come before the node joins.
     /// </summary>
-    private bool MayRestart => MayAct || _isJoinOverdue || (_view?.Level ?? _startLevel) < StorageRestart.Level;
+    private bool MayRestart => MayAct || _isJoinOverdue || (_view?.Level ?? _startLevel) < FeatureLevel.StorageRestarts;
 
     private bool MayUnfence => _isUnused && MayRestart;
 
@@ -152,7 +152,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     private void TellAgents(View view, Effects effects)
     {
-        if (view.Level < AgentUnfences.Level) return;
+        if (view.Level < FeatureLevel.UnfencingAgents) return;
         foreach (var agent in AgentScopes.ToRemember(_configuration))
             effects.Send((view.Nodes | view.Remotes) - _self, new AgentUnfences(agent));
     }
@@ -248,7 +248,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     private bool TryAnnounceEnd(Effects effects)
     {
-        if (_view is not { Level: >= StorageRestart.Level } view) return false;
+        if (_view is not { Level: >= FeatureLevel.StorageRestarts } view) return false;
         Invariant.That(view.Contains(_self));
         effects.Send(view.Nodes - _self, new StorageRestart(view.IncarnationOf(_self)));
         return true;

@@ -12,7 +12,7 @@ public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 public sealed partial record StorageRestart(ulong Life) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
-    public const int Level = 3;
+    public const int Level = FeatureLevel.StorageRestarts;
 
     public override Channel Channel => Channel.Reliable;
 }
@@ -21,10 +21,9 @@ public sealed partial record StorageRestart(ulong Life) : Message
 /// The sender knows that this fence agent asks for unfencing. It says so in each view, because a node that takes the
 /// device for a power switch neither holds nor awaits leases (a-node-learns-of-unfencing-from-its-peers).
 /// </summary>
-[Wire(18, 1), Since(Level)]
+[Wire(18, 1), Since(FeatureLevel.UnfencingAgents)]
 internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string Agent) : Message
 {
-    public const int Level = 4;
     public const int MaxPath = 4096;
 
     public override Channel Channel => Channel.Reliable;

@@ -32,7 +32,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
 
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
-        if (view.Id == _view?.Id || view.Level < AbsenceReport.Level || view.Remotes.Contains(self)) return;
+        if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
         // A count from before these votes may be older than a lease by votes that share no majority with them.
         if (view.Votes != _view?.Votes) _absences.Clear();
         if (view.Electorates is not null && (_view?.Id != _quorateIn || view.After != _quorateIn.Packed))

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 public sealed partial record LeaseAsked(ViewId View, ulong Number) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
-    public const int Level = 2;
+    public const int Level = FeatureLevel.WatchdogLeases;
 }
 
 /// <summary>The answer of a member that is in the same view.</summary>
@@ -30,7 +30,7 @@ public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife
 /// <summary>The watchdog that was last armed on this machine. It runs on when its daemon ends.</summary>
 /// <param name="File">Its parameter <c>device</c>; empty for the usual one.</param>
 /// <param name="Disk">Its parameter <c>disk</c>; empty without a poison pill.</param>
-[Wire(15, 33), Since(WatchdogTerms.Level)]
+[Wire(15, 33), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record ArmedBoot(
     [Max(255)] string Boot, WatchdogTerms Terms, [Max(4096)] string File, [Max(4096)] string Disk) : Record
 {
@@ -66,7 +66,7 @@ public sealed partial record AbsenceReport(
     ViewId View, NodeId Node, TimeSpan WithoutLease, bool HasPill, TimeSpan PillAge) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
-    public const int Level = 3;
+    public const int Level = FeatureLevel.AbsenceReports;
 
     public override Channel Channel => Channel.Reliable;
 

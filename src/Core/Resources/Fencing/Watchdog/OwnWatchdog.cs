@@ -92,7 +92,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         // An armed watchdog counts on when a later call fails.
         if (isFed ? _reported != _own.Terms : _reported is null)
             effects.Raise(new WatchdogOpened((_reported = isFed ? _own.Terms : default).Value));
-        if (!isFed || _stored == _own || level < WatchdogTerms.Level) return isFed;
+        if (!isFed || _stored == _own || level < FeatureLevel.ArmedWatchdogs) return isFed;
         StopFormer(effects);
         effects.Write(_stored = _own);
         return true;

@@ -218,7 +218,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         Invariant.That(_watchdog is not null);
         if (_decided is not { Quorate: true, View: var view }) return;
         var missing = view.Nodes - _granted - _self;
-        if (view.Level >= LeaseAsked.Level) effects.Send(missing, new LeaseAsked(view.Id, _number));
+        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(missing, new LeaseAsked(view.Id, _number));
         OnGranted(_self, effects);
         // Where each grant is needed, losses would reset both ends (a-lossy-link-does-not-reset-a-bare-majority).
         if (!_isFed) effects.After(WatchdogTimes.Of(_watchdog).Period / RequestsPerPeriod, new LeaseRepeatDue(_number));

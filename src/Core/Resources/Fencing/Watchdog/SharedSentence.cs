@@ -57,7 +57,7 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     /// <summary>Before anything is started here, the next process must know since when the machine runs.</summary>
     public void OnView(View view, Effects effects)
     {
-        if (_boot is null || view.Level < LeaseAsked.Level) return;
+        if (_boot is null || view.Level < FeatureLevel.WatchdogLeases) return;
         Invariant.That(view.Contains(self));
         effects.Write(_boot);
         _boot = null;

@@ -8,9 +8,6 @@ namespace Ocf.Resources;
 [Wire]
 internal readonly partial record struct WatchdogTerms(TimeSpan Timeout, bool HasPill)
 {
-    /// <summary>The protocol level since which nodes report their watchdogs.</summary>
-    public const int Level = 4;
-
     /// <summary>A driver counts at least one second, which must be a quarter of the wait.</summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(4);
 

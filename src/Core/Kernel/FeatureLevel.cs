@@ -1,0 +1,67 @@
+namespace Ocf.Kernel;
+
+/// <summary>
+/// The protocol level that each feature needs. Code compares a level with these names only, so the uses of one are all
+/// that a rolling upgrade to it involves. Each row, with its comment, is a row of docs/reference/protocol-levels.md.
+/// </summary>
+internal static class FeatureLevel
+{
+    public const int ReplicatedState = 2; // The replicated state, with attributes and backups
+    public const int ConfigurationChanges = 2; // Changes of the configuration while the cluster runs
+    public const int VoteChanges = 2; // Votes change without a restart
+    public const int Locks = 2; // The lock manager
+    public const int ProcessGroups = 2; // Process groups and their quorum
+    public const int Transactions = 2; // Transactions and the transactional store
+    public const int StoreNumbers = 2; // A node's store can be told from those on its earlier disks
+    public const int BadLinks = 2; // Heartbeats report bad links, and the oldest member leads
+    public const int NetworkBeats = 2; // Each redundant network is monitored
+    public const int SizeProbes = 2; // Probes find links that lose large datagrams
+    public const int RemoteNodes = 2; // Remote nodes
+    public const int LeaveWatches = 2; // Clients can watch and veto the leave of another member
+    public const int MoreCommands = 2; // Lifetimes, and commands such as `ban`, `restart` and `maintenance`
+    public const int CommandKeys = 2; // Commands have numbers and keys
+    public const int LiveMigration = 2; // Live migration
+    public const int FenceCommands = 2; // Fencing on an operator's command
+    public const int DeviceChecks = 2; // Members share the results of their checks of fence devices
+    public const int WatchdogLeases = 2; // Members grant the leases that feed watchdogs
+
+    public const int ClientSessions = 3; // Clients retry changes within sessions
+    public const int ClientLeases = 3; // A quorum renews the lease of a node's locks and elections
+    public const int StateReserves = 3; // The replicated state reserves room for the cluster's own entries
+    public const int CatchUpMarkers = 3; // The coordinator waits for the attributes of a returning member
+    public const int ForgottenTerms = 3; // A node on an empty disk records up to which term it has forgotten
+    public const int RemoteBoots = 3; // Each incarnation of a remote node renews its boot
+    public const int PrimaryGuards = 3; // A process group's primary reuses no number of a lost disk
+    public const int RevisionParts = 3; // A packed cluster file may exceed 32 KiB
+    public const int ChangesInView = 3; // Only a change of nodes, votes or quorum options needs a new view
+    public const int Definitions = 3; // A changed or deleted resource is stopped by the definition that started it
+    public const int RemovalProofs = 3; // A removed node leaves, and its removal rests on proof that it is off
+    public const int Generations = 3; // Recovery from the loss of a majority, and restores
+    public const int Electorates = 3; // Tie-breakers, witnesses, `last-man-standing` and zones
+    public const int PairTransitions = 3; // Nodes record a change from `two-node` to a majority
+    public const int Confinement = 3; // A zone recovers its resources without waiting for other zones
+    public const int Tickets = 3; // Tickets that arbiters grant
+    public const int Alerts = 3; // Alert agents
+    public const int CommandRetries = 3; // Commands can be retried
+    public const int MemberCommands = 3; // `disable` takes a member of a group, and `restart` a whole group
+    public const int Survival = 3; // The survival forecast
+    public const int PromotionBans = 3; // Bans of a promotion, and permanent promotion scores
+    public const int Detaching = 3; // A daemon can end and leave its unmanaged resources running
+    public const int StorageRestarts = 3; // The restart after unfencing is announced
+    public const int AbsenceReports = 3; // The wait for a watchdog continues across views
+
+    public const int Identity = 4; // A cluster has an identity, and keeps the nodes of others out
+    public const int Ancestry = 4; // Recoveries are ordered by ancestry, not by their numbers
+    public const int NewDisks = 4; // A node on an empty or rolled-back disk votes only once it has caught up
+    public const int IncarnationFloors = 4; // Peers correct an incarnation that is too low
+    public const int FoundingZones = 4; // Zones bind a cluster from its first view
+    public const int PairProofs = 4; // A former pair can prove that neither half counts by `two-node` any more
+    public const int WitnessAddress = 4; // A view can claim the vote of a witness that the file no longer names
+    public const int Provenance = 4; // Witnesses tell a cluster from its copies
+    public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
+    public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
+    public const int Complaints = 4; // A node that sends invalid messages is excluded
+    public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
+    public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
+    public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
+}
