@@ -64,7 +64,7 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         }
     }
 
-    public bool Survives(NodeSet lost) => default(QuorumForecast).WouldLast(cluster, cluster.MemberNodes - lost);
+    public bool Survives(NodeSet lost) => default(QuorumForecast).WouldWin(cluster, cluster.MemberNodes - lost);
 
     /// <summary>Each with the key of the file at which it is reported.</summary>
     public IEnumerable<(string Key, string Kind, string Problem, string Remedy)> Findings()

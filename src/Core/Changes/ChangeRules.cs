@@ -169,7 +169,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             yield return new Objection(
                 $"these quorum rules need protocol level {FeatureLevel.Electorates}; first upgrade all nodes");
         if (context.Quorum?.Uninformed is { } uninformed && VoteChange.IsBetween(_now, next)
-            && new Votes(next.Nodes).AreMostlyWith(uninformed))
+            && new Votes(next.Nodes).IsMajority(uninformed))
             yield return new Objection(
                 $"{string.Join(", ", (uninformed & next.MemberNodes).Select(next.NameOf))} may not know the quorum "
                 + "rules in force, and would have a majority of the new votes; first bring back or remove one of them");

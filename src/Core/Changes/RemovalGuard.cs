@@ -23,7 +23,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     private NodeSet _dismissed;
     private NodeSet _asked;
     private NodeSet _answered;
-    private bool _isLeaving;
+    private bool _isRemoved;
     private ChangeSettled? _settled;
     private JoinersPromised? _promised;
 
@@ -92,8 +92,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// <summary>A later revision may have added this node again.</summary>
     public void OnRemoved(NodeId from, NodeRemoved removed, ulong newest, Effects effects)
     {
-        if (_isLeaving || context.IsQuorate || !context.Present.Contains(from) || removed.Revision < newest) return;
-        _isLeaving = true;
+        if (_isRemoved || context.IsQuorate || !context.Present.Contains(from) || removed.Revision < newest) return;
+        _isRemoved = true;
         effects.Raise(new RevisionProgress(
             $"change {removed.Revision} of the configuration has removed this node, so it leaves", IsError: true));
         effects.Raise(new LeaveRequired());

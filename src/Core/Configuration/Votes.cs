@@ -28,5 +28,5 @@ internal readonly struct Votes
     }
 
     /// <summary>Whether these nodes have more than half of all votes.</summary>
-    public bool AreMostlyWith(NodeSet members) => 2 * Of(members) > All;
+    public bool IsMajority(NodeSet members) => 2 * Of(members) > All;
 }

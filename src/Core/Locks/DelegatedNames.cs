@@ -47,7 +47,7 @@ internal sealed class DelegatedNames
     }
 
     /// <returns>False if this delegation is over.</returns>
-    public bool IsCurrent(string name, ulong token) => _byName.TryGetValue(name, out var at) && at.Value.Token == token;
+    public bool IsInForce(string name, ulong token) => _byName.TryGetValue(name, out var at) && at.Value.Token == token;
 
     /// <returns>The token with which it came.</returns>
     public ulong Remove(string name)

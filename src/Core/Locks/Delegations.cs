@@ -46,7 +46,7 @@ internal sealed class Delegations(View view)
         return true;
     }
 
-    public bool IsCurrent(NodeId from, NameReturned returned) =>
+    public bool IsInForce(NodeId from, NameReturned returned) =>
         _names.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 

@@ -240,7 +240,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             case LocksDecided decided:
                 OnDecided(from, decided, _term, now, effects);
                 break;
-            case NameRecalled recalled when _delegated.IsCurrent(recalled.Name, recalled.Delegation):
+            case NameRecalled recalled when _delegated.IsInForce(recalled.Name, recalled.Delegation):
                 Invariant.That(from == LockPlace.MasterOf(recalled.Name, _term.View));
                 _term.GiveBack(recalled.Name, effects);
                 break;

@@ -43,7 +43,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     /// <summary>Whether it is a token of this view, and leaves room for later ones.</summary>
     public bool IsToken(ulong token) => token >> (NumberBits - 1) == 2 * view.Id.Epoch;
 
-    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsCurrent(to, returned);
+    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsInForce(to, returned);
 
     /// <summary>The locks were granted in earlier views, and are not here yet.</summary>
     public bool CanRestore(NodeId from, LocksBrought brought) => brought.Locks.All(known =>
@@ -152,7 +152,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     /// <summary>A node gives back what was left to it.</summary>
     public void OnReturned(NodeId from, NameReturned returned, Effects effects)
     {
-        Invariant.That(IsOpen && _delegations.IsCurrent(from, returned));
+        Invariant.That(IsOpen && _delegations.IsInForce(from, returned));
         Invariant.That(returned.Locks.All(known => known.Token <= returned.Last));
         var name = NameOf(returned.Name);
         foreach (var known in returned.Locks)

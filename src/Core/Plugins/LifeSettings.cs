@@ -43,7 +43,7 @@ public static class LifeSettings
 
     /// <summary>A single node keeps its old votes until an added node is there. Several could not agree.</summary>
     private static bool LosesQuorum(ClusterConfiguration now, ClusterConfiguration next) =>
-        now.MemberNodes.Count > 1 && !new Votes(next.Nodes).AreMostlyWith(now.MemberNodes);
+        now.MemberNodes.Count > 1 && !new Votes(next.Nodes).IsMajority(now.MemberNodes);
 
     private static bool HasPlugin(ClusterConfiguration cluster) =>
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
@@ -67,7 +67,7 @@ public static class LifeSettings
     /// <summary>Whether nodes cannot be added to the one configuration, or removed from it, within a life.</summary>
     private static bool KeepsNodes(ClusterConfiguration one, ClusterConfiguration other) =>
         one.Quorum.TwoNode || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
-        || !new Votes(one.Nodes).AreMostlyWith(other.MemberNodes);
+        || !new Votes(one.Nodes).IsMajority(other.MemberNodes);
 
     private static void AddKept(
         ClusterConfiguration one, ClusterConfiguration other, bool keepsNodes, SortedSet<string> paths)

@@ -26,7 +26,7 @@ public sealed class RecorderTests
     {
         var fencing = new FencingRecorder(_history);
         fencing.OnWritten([Published(1)]);
-        fencing.Topic.IsCurrent = true;
+        fencing.Topic.WasCurrent = true;
         fencing.OnRaised(default, new FenceEnded(Attempt(2)));
         Assert.Equal(["fencing of b with pdu2 is confirmed"], Next());
         fencing.OnWritten([Published(1), Published(2), Published(3)]);

@@ -26,7 +26,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private ulong[] _taken = new ulong[configuration.Nodes.Count];
     private NodeSet _readers;
     private View? _headed;
-    private bool _isCurrent;
+    private bool _wasCurrent;
 
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", 30)
     {
@@ -95,14 +95,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             : null;
 
     private bool IsServed(NodeId node, ViewId view) =>
-        _isCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
+        _wasCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
 
     private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_readers.IsEmpty || _isCurrent && _headed?.Remotes.Contains(_readers) == true);
-        _isCurrent |= changed.IsCurrent;
+        Invariant.That(_readers.IsEmpty || _wasCurrent && _headed?.Remotes.Contains(_readers) == true);
+        _wasCurrent |= changed.IsCurrent;
         if (changed.IsWhole) _known.Clear();
         var news = new List<RelayedEntry>();
         foreach (var (key, value, revision) in changed.Entries)

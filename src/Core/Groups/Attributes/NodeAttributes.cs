@@ -35,7 +35,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isBootRenewed;
     private bool _isQuorate;
     private bool _hasVotes;
-    private bool _isCurrent;
+    private bool _wasCurrent;
     private View? _view;
 
     // By remote node: the last incarnation that has renewed its boot.
@@ -79,7 +79,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         IsWhole: true, IsCurrent: true);
 
     /// <summary>The attributes of an earlier boot are about to be removed.</summary>
-    private bool IsOwnCopyGood => _isCurrent && _knownBoot == _boot;
+    private bool IsOwnCopyGood => _wasCurrent && _knownBoot == _boot;
 
     public void Step(in Input input, Effects effects)
     {
@@ -115,7 +115,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case Reconfigured reconfigured:
                 // Other attributes may decide now where resources run.
                 configuration = reconfigured.Next;
-                if (_isBootTold) effects.Raise(All with { IsCurrent = _isCurrent });
+                if (_isBootTold) effects.Raise(All with { IsCurrent = _wasCurrent });
                 break;
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
@@ -230,7 +230,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : StateOutcome.Unavailable;
         // That an outdated copy has the value proves nothing: a ticket may have been granted since, and a primary
         // sets the promotion scores of other nodes.
-        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _isCurrent);
+        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _wasCurrent);
         if (refusal is null && isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)
@@ -346,13 +346,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
-        (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
+        (_isBootTold, _wasCurrent) = (true, _wasCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
         if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.
-        if (_isCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
+        if (_wasCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
             Report(AttributeName.Disk(_self), _disk, effects);
     }
 }

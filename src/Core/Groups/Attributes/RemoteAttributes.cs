@@ -20,7 +20,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private View? _view;
     private ulong _received;
     private ulong _done;
-    private bool _isCurrent;
+    private bool _wasCurrent;
 
     // The last part, while more of the same list is to come.
     private AttributesRelayed? _unfinished;
@@ -84,9 +84,9 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         _received++;
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;
-        effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_isCurrent));
+        effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_wasCurrent));
         TellDecisions(told.IsWhole, effects);
-        (_parts, _isCurrent) = ([], true);
+        (_parts, _wasCurrent) = ([], true);
     }
 
     private void TellDecisions(bool isWhole, Effects effects)

@@ -39,7 +39,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private ulong _written;
     private int _level;
     private bool _hasHeardPeer;
-    private bool _isCurrent;
+    private bool _wasCurrent;
 
     // While the file may be of another history: how the node started, and the peers that may have its revision.
     private (Started Start, Instant At, NodeSet Trusted)? _leftover;
@@ -177,8 +177,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         var isAffected = false;
         for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Take(changed.Entries[i]);
         // A node that replays the log must not go back through the revisions before its own file.
-        _isCurrent |= changed.IsCurrent;
-        if (_isCurrent && isAffected)
+        _wasCurrent |= changed.IsCurrent;
+        if (_wasCurrent && isAffected)
             foreach (var number in _entries.Numbers)
                 if (number > _newest.Number)
                     Learn(_entries.Read(number), effects);
@@ -239,7 +239,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
         if (ViewQuorum.Of(view, configuration) is { } quorum
                 ? quorum.Ruling.Outcome != QuorumOutcome.Won
-                : !new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
+                : !new Votes(configuration.Nodes).IsMajority(view.Nodes)) return;
         // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
         if (_picture?.Differing(view.Nodes, configuration).IsEmpty == false)
         {

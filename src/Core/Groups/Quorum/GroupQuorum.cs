@@ -229,7 +229,7 @@ public sealed class GroupQuorum : IComponent
         // The last changes of the old view come when the votes are those of the new one.
         var (nodes, named) = (group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty), group.Rules.Voters);
         return named.IsEmpty
-            ? new Votes(_configuration.Nodes).AreMostlyWith(nodes)
+            ? new Votes(_configuration.Nodes).IsMajority(nodes)
             : 2 * (nodes & named).Count > named.Count;
     }
 

@@ -177,7 +177,7 @@ internal sealed class LogLeader
         Invariant.That(position <= _log.Last.Position, position, _log.Last.Position);
         for (; position > Agreed && position >= _opening; position--)
         {
-            if (!_rule.IsAgreed(Having(position, round: 0), _view)) continue;
+            if (!_rule.IsWriteQuorum(Having(position, round: 0), _view)) continue;
             Invariant.That(_log[position].At.Term == _view.Id.Packed, _log[position].At, _view.Id);
             for (var each = Agreed + 1; each <= position; each++)
                 if (_log[each].Caller is not null || _log[each].Command.Actions.Count > 0)
@@ -199,7 +199,7 @@ internal sealed class LogLeader
         }
     }
 
-    private bool IsConfirmed(ulong round) => _rule.IsAgreed(Having(position: 0, round) + _self, _view);
+    private bool IsConfirmed(ulong round) => _rule.IsWriteQuorum(Having(position: 0, round) + _self, _view);
 
     /// <summary>The members that hold the log up to that position, and have confirmed that round.</summary>
     private NodeSet Having(ulong position, ulong round)

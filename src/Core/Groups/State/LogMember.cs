@@ -18,7 +18,7 @@ internal sealed class LogMember(
     /// </summary>
     private const int MaxBackoff = 6;
 
-    private readonly CommitRule _rule = new(configuration, mandate);
+    private readonly CommitRule _rule = new(mandate);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
@@ -74,9 +74,6 @@ internal sealed class LogMember(
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now { get; set; }
 
-    /// <summary>This node stops taking part in the cluster.</summary>
-    public bool IsLeaving { get; set; }
-
     /// <summary>Up to that position this node knows the log to be agreed on.</summary>
     public ulong Agreed => Leading?.Agreed ?? _agreed;
 
@@ -85,9 +82,10 @@ internal sealed class LogMember(
     {
         Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
-        if (changed is not VotesChanged votes) return;
-        _rule.Take(votes.Configuration);
-        votes.Configuration.MemberNodes.MakeRoomIn(ref _reports);
+        if (changed is not VotesChanged { Configuration: var votes }) return;
+        // Else one node of a pair would commit alone, and the other could still go on without it.
+        Invariant.That(!votes.Quorum.TwoNode || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
+        votes.MemberNodes.MakeRoomIn(ref _reports);
     }
 
     public void Restore(Started started, Effects effects)
@@ -293,7 +291,7 @@ internal sealed class LogMember(
         foreach (var node in _rule.IsTwoNode ? NodeSet.Empty : behind)
             if (_reports[node.Index] is { ForgotBefore: > 0 and var term } && term <= _reports[leader.Index]?.Last.Term)
                 behind -= node;
-        if (!_rule.KnowsPast(asked, behind, view)) return;
+        if (!_rule.IsReadQuorum(asked, behind, view)) return;
         // If this node leads, the entries that it gives say so.
         if (leader != self) effects.Send(asked - self, new LogLed(view.Id, leader));
         Follow(view, leader, effects);

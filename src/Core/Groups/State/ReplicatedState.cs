@@ -51,7 +51,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new ProgramSessions(self, _requests);
         _tenure = new Tenure(_node);
-        _holds = new StateHolds(self, _machine, _requests, _tenure);
+        _holds = new StateHolds(self, _machine, _requests, _tenure, _mandate);
         _readers = new StateReaders(_node, _machine);
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
@@ -224,8 +224,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _mayHoldForLost = true;
                 break;
             case LeaveBegun:
-                _mandate.OnLeaveBegun();
-                _member.IsLeaving = true;
+                _mandate.IsLeaving = true;
                 _holds.Leave(effects);
                 _sessions.Lose("this node leaves the cluster", effects);
                 break;
@@ -261,7 +260,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _requests.Change(command, MaxSessions, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Take(happened, TakesSessions && !_member.IsLeaving, effects);
+                _sessions.Take(happened, TakesSessions && !_mandate.IsLeaving, effects);
                 break;
             case HoldEntry hold:
                 _holds.Begin(hold, effects);

@@ -7,13 +7,13 @@ namespace Ocf.Groups;
 /// The entries of the replicated state that programs on this node hold, or wait for. What a program is told follows
 /// from the state alone: whether its request is the holder of the entry, or among those that wait.
 /// </summary>
-internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure)
+internal sealed class StateHolds(
+    NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure, Mandate mandate)
 {
     private readonly SortedDictionary<ulong, Hold> _holds = [];
 
     // Exclusive requests that wait until this node has a lease.
     private readonly List<HoldEntry> _deferred = [];
-    private bool _isLeaving;
 
     public int Count => _holds.Count + _deferred.Count;
 
@@ -21,7 +21,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     {
         var command = StateCommand.Of(
             new StateAction(StateActionKind.Hold, hold.Key, hold.Value, hold.IsExclusive));
-        if ((_isLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
+        if ((mandate.IsLeaving ? StateOutcome.Unavailable : requests.Objection(command)) is { } refused)
         {
             effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, refused));
             return;
@@ -57,7 +57,6 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     /// <summary>This node is about to leave: its programs hold nothing any more, and will not.</summary>
     public void Leave(Effects effects)
     {
-        _isLeaving = true;
         BeginDeferred(effects);
         foreach (var (number, hold) in _holds.ToArray())
         {
@@ -183,7 +182,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
         // Else the entry could be taken for no program.
-        Invariant.That(_isLeaving || !requests.IsUnderWay(number), number);
+        Invariant.That(mandate.IsLeaving || !requests.IsUnderWay(number), number);
         var isKnown = _holds.Remove(number);
         Invariant.That(isKnown, number);
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));

@@ -37,7 +37,7 @@ internal sealed class ActionRecorder(ChangeHistory history)
     {
         _recent.Enqueue(action);
         if (_recent.Count > MaxRecent && _recent.Dequeue() is { IsPlacement: true } old) _placed[old.Resource] = old;
-        if (!Topic.IsCurrent) return;
+        if (!Topic.WasCurrent) return;
         history.Add(new(
             ChangeKind.ActionOrdered, action.Node, action.Resource, action.Action,
             $"{action.Action} of {action.Resource} on {action.Node} was ordered: {action.Reason}"));

@@ -9,7 +9,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
 {
     private readonly SortedDictionary<string, AttributeValue> _known = new(StringComparer.Ordinal);
     private (NodeSet Standby, NodeSet Maintenance) _modes;
-    private bool _isCurrent;
+    private bool _wasCurrent;
 
     /// <summary>These are attributes in Pacemaker, so its alert agents select them as such.</summary>
     public void OnModes(NodeSet standby, NodeSet maintenance)
@@ -31,12 +31,12 @@ internal sealed class AttributeRecorder(ChangeHistory history)
             if (name.Scope is AttributeName.Transient or AttributeName.Permanent
                 && FailureMemory.ResourceOf(name) is null)
                 Set(name, value);
-        _isCurrent |= changed.IsCurrent;
+        _wasCurrent |= changed.IsCurrent;
     }
 
     private void Compare(string mode, NodeSet before, NodeSet now)
     {
-        if (!_isCurrent) return;
+        if (!_wasCurrent) return;
         foreach (var node in ((before - now) | (now - before)) & history.Configuration.AllNodes)
         {
             var (name, value) = (history.Configuration.NameOf(node), now.Contains(node) ? "on" : "off");
@@ -51,7 +51,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
         if (_known.GetValueOrDefault(key).Value == value) return;
         if (value is null) _known.Remove(key);
         else _known[key] = new AttributeValue(name, value);
-        if (!_isCurrent) return;
+        if (!_wasCurrent) return;
         var state = value is null ? "removed" : "set";
         history.Add(new(
             ChangeKind.AttributeChanged, name.Owner, name.Name, state,

@@ -103,7 +103,7 @@ internal sealed class ChangeRecorder : IHostObserver
                 Actions.OnWritten(mirrored.Written);
                 break;
             case StateCurrent:
-                Fencing.Topic.IsCurrent = Actions.Topic.IsCurrent = true;
+                Fencing.Topic.WasCurrent = Actions.Topic.WasCurrent = true;
                 break;
             case AttributesChanged changed:
                 _attributes.OnChanged(changed);

@@ -63,7 +63,7 @@ internal sealed class FencingRecorder(ChangeHistory history)
     public void OnWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.NewIn(written))
-            if (!_early.Remove(entry.Data.Unpack<EventHeader>().Publisher) && Topic.IsCurrent)
+            if (!_early.Remove(entry.Data.Unpack<EventHeader>().Publisher) && Topic.WasCurrent)
                 foreach (var line in FenceHistory.Read(entry.Value))
                     Add(line);
     }

@@ -11,7 +11,7 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
     private ulong _last;
 
     /// <summary>Until the state has caught up for the first time, its events are older than this incarnation.</summary>
-    public bool IsCurrent { get; set; }
+    public bool WasCurrent { get; set; }
 
     public IReadOnlyList<StateEntry> NewIn(IReadOnlyList<StateEntry> written)
     {
@@ -27,7 +27,7 @@ internal sealed class TopicTail(string topic, ChangeHistory history)
             (events ??= []).Add(written[i]);
         }
 
-        if (IsCurrent && last - _last > (ulong)(events?.Count ?? 0))
+        if (WasCurrent && last - _last > (ulong)(events?.Count ?? 0))
             history.Add(new(
                 ChangeKind.Gap, history.Self, topic, "", $"{history.Self} has missed events of the topic {topic}"));
         _last = last;

@@ -21,10 +21,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
     private readonly Mandate _mandate = new(configuration);
-    private MajorityRule _majority = new(configuration.Nodes);
-    private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
-    private ViewQuorum? _quorum;
     private ConnectivityChanged? _contacts;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
@@ -49,6 +46,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
         ],
     };
+
+    private NodeSet Members => _mandate.Votes.MemberNodes;
 
     private TimeSpan Length => new(configuration.Timing.Token.Ticks * Tokens);
 
@@ -87,8 +86,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case NodesKnownOff when wasContested && _mandate.IsHeld:
                 Request(now, effects);
                 break;
-            case VotesChanged { Configuration: var voters }:
-                (_majority, _members) = (new MajorityRule(voters.Nodes), voters.MemberNodes);
+            case VotesChanged:
                 if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + Length, effects);
                 break;
             case Reconfigured changed:
@@ -105,7 +103,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Begin(Instant now, Effects effects)
     {
         // The last incarnation may have granted leases just before it ended, and after a change each node takes one.
-        foreach (var node in _members) Promise(now, node, Length);
+        foreach (var node in Members) Promise(now, node, Length);
         if (_isInUse) return;
         if (_decided is { Quorate: true, View.Id: var view }) Renew(now, _confirmedIn = view, now + Length, effects);
         else effects.Raise(new ClientLeaseEnded());
@@ -119,7 +117,6 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _decided = decided;
         if (view.Id != before?.Id)
         {
-            _quorum = ViewQuorum.Of(view, configuration);
             if (view.Electorates is not null) PromiseUnknownLeases(now, view, before);
             (_expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty);
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
@@ -142,7 +139,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// </summary>
     private void PromiseUnknownLeases(Instant now, View view, View? before)
     {
-        foreach (var node in _members - view.Nodes)
+        foreach (var node in Members - view.Nodes)
             if (before is null || view.After != before.Id.Packed
                 || !(_expired.Contains(node) || _peers[node.Index].Request?.View == before.Id))
                 Promise(now, node, Length);
@@ -155,7 +152,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // Without fencing nothing would ever decide between the halves of a pair.
         if (_mandate.IsContested && configuration.Properties.FencingEnabled) return;
         if (IsOldLevel(view) && !IsBackedByContacts(view)) return;
-        if (!_isNeeded && AreEnough(_waitingForFencing + self, view))
+        if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
         {
             (_isInUse, _lease) = (false, null);
             effects.Raise(new ClientLeaseWaived());
@@ -163,7 +160,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         }
 
         var expired = NodeSet.Empty;
-        foreach (var node in _members - view.Nodes)
+        foreach (var node in Members - view.Nodes)
         {
             if (!_isNeeded || now < _peers[node.Index].PromisedUntil) continue;
             expired += node;
@@ -187,7 +184,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             foreach (var node in backers - self)
                 if (ViewId.FromPacked(heartbeats[node.Index].Beacon).CompareTo(view.Id) > 0)
                     backers -= node;
-        return backers == view.Nodes || _majority.IsQuorate(backers);
+        return backers == view.Nodes || _mandate.IsMajority(backers);
     }
 
     private void Grant(Instant now, NodeId to, Effects effects)
@@ -216,7 +213,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         foreach (var node in view.Nodes)
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
-        if (!AreEnough(grantors, view)) return;
+        if (!IsWriteQuorum(grantors, view)) return;
         if (_mandate.ExcludesRivals) _confirmedIn = view.Id;
         Renew(now, view.Id, until, effects);
     }
@@ -224,7 +221,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Renew(Instant now, ViewId view, Instant until, Effects effects)
     {
         // No other node can take the locks of the only member, however long that is frozen.
-        if (_members.Count == 1) until = new Instant(long.MaxValue);
+        if (Members.Count == 1) until = new Instant(long.MaxValue);
         else effects.After(until - now, new LeaseEndDue());
         effects.Raise(_lease = new ClientLeaseRenewed(view, until));
     }
@@ -232,13 +229,13 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void ReportExpired(View view, Effects effects)
     {
         var before = _expired;
-        foreach (var lost in _members - view.Nodes - before)
+        foreach (var lost in Members - view.Nodes - before)
         {
             var reporters = NodeSet.Empty;
             foreach (var node in view.Nodes)
                 if (_peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost))
                     reporters += node;
-            if (AreEnough(reporters, view)) _expired += lost;
+            if (IsWriteQuorum(reporters, view)) _expired += lost;
         }
 
         if (_expired != before) effects.Raise(new PeerLeasesExpired(view.Id, _expired));
@@ -250,8 +247,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _lease = null;
     }
 
-    private bool AreEnough(NodeSet nodes, View view) => _quorum?.IsWriteQuorum(nodes)
-        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes));
+    private bool IsWriteQuorum(NodeSet nodes, View view) => _mandate.Quorum?.IsWriteQuorum(nodes)
+        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _mandate.IsMajority(nodes));
 
     /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its contacts.</summary>
     private static bool IsOldLevel(View view) => view.Level < FeatureLevel.ClientLeases;

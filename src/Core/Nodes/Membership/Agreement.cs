@@ -83,8 +83,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Proposal is { Propose.Members: var members } proposal && state is { View.Nodes: var present, IsSpent: false }
         && members != present && members.Contains(present) && now - proposal.AskedAt >= state.Deadline(members)
         && (present & state.Contacts.SlowDisks).Contains(proposal.Missing)
-        && state.Contacts.HaveMostVotes(present) && proposal.FindVoters() is var rest
-        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.HaveMostVotes(rest));
+        && state.Contacts.WinsOutright(present) && proposal.FindVoters() is var rest
+        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.WinsOutright(rest));
 
     /// <summary>
     /// Nodes that do not take part in the agreement under way: those that have not answered, or the founder whose view
@@ -134,7 +134,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!state.Group(now, effects, out var isLeftOver).Contains(from) && !isLeftOver) return;
         // The promised view may be on its way. A node that it leaves out must not draw some of its members away.
         if (state.Phase == MembershipPhase.Promised && !_promised.Contains(from)
-            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.HaveMostVotes(_promised)) return;
+            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.WinsOutright(_promised)) return;
         // The link drops what a node says to another before the two are in contact; the proposer asks again soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
         if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;

@@ -24,7 +24,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
 
-    public bool MayLeaveOut(NodeSet nodes) => votes.AreMostlyWith(heard - nodes);
+    public bool MayLeaveOut(NodeSet nodes) => votes.WinsOutright(heard - nodes);
 
     /// <summary>Whether these are two nodes with the same votes.</summary>
     public bool AreEqualPair(NodeSet nodes) =>
@@ -40,14 +40,14 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
     {
         Invariant.That(view.Contains(picture.Self), view, picture.Self);
         var members = view.Nodes;
-        if (Ends.IsEmpty || !votes.AreMostlyWith(members)) return NodeSet.Empty;
+        if (Ends.IsEmpty || !votes.WinsOutright(members)) return NodeSet.Empty;
         // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
         var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
         foreach (var node in picture.Reachable | members)
             if (IsBad(node, members, staying))
                 bad += node;
         var others = (staying & heard) - bad;
-        if (!votes.AreMostlyWith(others)) return NodeSet.Empty;
+        if (!votes.WinsOutright(others)) return NodeSet.Empty;
         foreach (var node in bad)
             if (((members.Contains(node) && !isSpent) || IsOnlyNarrow(node, others))
                 && IsInContactWithAll(node, others))
@@ -88,7 +88,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
         if (2 * ends.Count < members.Count) return false;
         // With good links to most votes, the fault is at the other ends (good-links-to-most-votes-keep-a-member). A
         // newcomer has less credit, because it delays an agreement (one-bad-link-keeps-no-node-out).
-        return !votes.AreMostlyWith((members & heard) - ends + node) || (!members.Contains(node) && ends.Count > 1);
+        return !votes.WinsOutright((members & heard) - ends + node) || (!members.Contains(node) && ends.Count > 1);
     }
 
     /// <summary>All messages may still fit these links (a-narrow-tunnel-costs-no-member-in-a-restart).</summary>

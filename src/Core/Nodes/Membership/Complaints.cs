@@ -49,7 +49,7 @@ internal sealed class Complaints(MembershipState state)
             foreach (var each in _open)
                 if (each.ExcludedUntil is not null && each.Incarnation == state.LifeOf(each.Node))
                     nodes += each.Node;
-            return state.Contacts.HaveMostVotes((view.Nodes & picture.Reachable) - nodes) ? nodes : NodeSet.Empty;
+            return state.Contacts.WinsOutright((view.Nodes & picture.Reachable) - nodes) ? nodes : NodeSet.Empty;
         }
     }
 

@@ -45,7 +45,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet SlowDisks { get; private set; }
 
     /// <summary>The same, if the others have most votes without them; else none.</summary>
-    public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
+    public NodeSet Dispensable => WinsOutright(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
     /// <summary>
     /// Members that the next failover may leave out, for a slow disk or lost large packets. They must not coordinate
@@ -54,7 +54,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet UnfitToLead => Dispensable | _narrow;
 
     /// <summary>The best connected group has most votes, with the owner or not. False for an excluded owner.</summary>
-    public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
+    public bool HasMajority => WinsOutright(BestGroupOf(_nodes));
 
     /// <inheritdoc cref="VotesInForce.DueIn"/>
     public Votes? DueVotes { get; set; }
@@ -71,7 +71,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? picture.SlowDisks : NodeSet.Empty;
         _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         var own = _precedence.MembersWith(self);
-        Members = _votes.Quorum is not null && HaveMostVotes(own) ? own : _precedence.Majority;
+        Members = _votes.Quorum is not null && WinsOutright(own) ? own : _precedence.Majority;
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < FeatureLevel.BadLinks;
@@ -105,7 +105,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;
         // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
-        if (!_spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
+        if (!_spared.IsEmpty && !WinsOutright(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
             (_nodes, _spared) = (_nodes | _spared, NodeSet.Empty);
         Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes), _nodes, self, _heard);
     }
@@ -148,7 +148,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// ranked by them would wait for its lead, while its members wait for this node.
     /// </summary>
     private Majorities RankingVotes(View? view) =>
-        DueVotes is { } due && !_votes.ByFile.AreMostlyWith(view?.Nodes ?? NodeSet.Empty)
+        DueVotes is { } due && !_votes.ByFile.WinsOutright(view?.Nodes ?? NodeSet.Empty)
             ? new Majorities(due, _votes.Zones)
             : _votes.ByFile;
 
@@ -180,7 +180,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heard.Contains(Members), _heard, Members);
-        if (view is not { Level: >= FeatureLevel.BadLinks } || Members.IsEmpty || !HaveMostVotes(view.Nodes)
+        if (view is not { Level: >= FeatureLevel.BadLinks } || Members.IsEmpty || !WinsOutright(view.Nodes)
             || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
         {
             _replacedAt = null;
@@ -217,10 +217,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return before != (_votes.Quorum, _votes.Winners);
     }
 
-    public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
+    public bool WinsOutright(NodeSet nodes) => _votes.WinsOutright(nodes);
 
     /// <summary>Zones count only once established (one-large-site-founds-a-cluster-that-commits).</summary>
-    public bool CanFound(NodeSet nodes) => _votes.Votes.AreMostlyWith(nodes);
+    public bool CanFound(NodeSet nodes) => _votes.Votes.IsMajority(nodes);
 
     private NodeSet BestGroupOf(NodeSet nodes)
     {

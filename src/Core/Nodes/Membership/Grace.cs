@@ -49,7 +49,7 @@ internal sealed class Grace(MembershipState state)
         if (group == state.View?.Nodes || state.Contacts.HasLostMember) return grace;
         if (group == state.Contacts.Nodes) return grace + timing.Join;
         // A majority fences a node that has not joined within the patience, so the agreement must begin before that.
-        var mayFence = state.View is { } view && state.Contacts.HaveMostVotes(view.Nodes);
+        var mayFence = state.View is { } view && state.Contacts.WinsOutright(view.Nodes);
         return grace + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }
 }

@@ -17,11 +17,11 @@ internal readonly record struct Majorities(
     public int Of(NodeSet nodes) => Votes.Of(nodes);
 
     /// <summary>Whether these nodes have quorum without another tie to win.</summary>
-    public bool AreMostlyWith(NodeSet nodes)
+    public bool WinsOutright(NodeSet nodes)
     {
         if (Quorum is null)
             return Zones.Count == 0
-                ? Votes.AreMostlyWith(nodes)
+                ? Votes.IsMajority(nodes)
                 : ZoneTree.Weigh(Zones, NodeSet.FirstNodes(NodeSet.Capacity), nodes, Votes.Of) > 0;
         if (Winners is { } winners && nodes.Contains(winners)) return true;
         for (var i = 0; i < Quorum.InForce.Count; i++)
@@ -32,5 +32,5 @@ internal readonly record struct Majorities(
 
     /// <summary>Higher for nodes that are likelier to have quorum; zero where their votes alone show that.</summary>
     public int RankOf(NodeSet nodes) =>
-        Quorum is not null ? (int)Quorum.Foresee(nodes).Outcome : Zones.Count > 0 && AreMostlyWith(nodes) ? 1 : 0;
+        Quorum is not null ? (int)Quorum.Foresee(nodes).Outcome : Zones.Count > 0 && WinsOutright(nodes) ? 1 : 0;
 }

@@ -309,7 +309,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             _state.Phase = MembershipPhase.Stable;
         }
 
-        if (!IsViewDue(group) || (_changeover.IsUnderWay(now) && !_state.Contacts.HaveMostVotes(group)))
+        if (!IsViewDue(group) || (_changeover.IsUnderWay(now) && !_state.Contacts.WinsOutright(group)))
         {
             _awaited = null;
             _grace.Forget();
@@ -329,7 +329,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     /// votes (a-slow-disk-is-kept-when-two-members-are-lost).
     /// </summary>
     private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && (!_state.Contacts.HasLostMember
-        || (_state.Contacts.HaveMostVotes(group) && !_state.Contacts.HaveMostVotes(group & Reachable)));
+        || (_state.Contacts.WinsOutright(group) && !_state.Contacts.WinsOutright(group & Reachable)));
 
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;

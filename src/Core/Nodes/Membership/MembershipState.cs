@@ -85,7 +85,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </summary>
     public NodeSet KeptOut =>
         !Barred.IsEmpty && View is { Level: >= FeatureLevel.BadLinks } view && Connectivity is { } picture
-        && Contacts.HaveMostVotes(view.Nodes & picture.Reachable) && !_needsBarred
+        && Contacts.WinsOutright(view.Nodes & picture.Reachable) && !_needsBarred
             ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
             : NodeSet.Empty;
 
@@ -184,7 +184,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(lives[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
-        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members) || Contacts.CanFound(members)
+        if (Latest.Quorum.TwoNode || Contacts.WinsOutright(members) || Contacts.CanFound(members)
             || Electorates.Quorum?.Decide(members).IsLost == false)
             foreach (var remote in _remotes & RemotesFor(members))
                 lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
@@ -335,7 +335,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // A leader that misses the news of a broken link would renew the view in vain with every round trip
         // (a-member-that-loses-packets-is-excluded-alone, a-view-is-not-renewed-again-while-a-link-stays-broken).
         var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
-        var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);
+        var isMajority = View is not null && Contacts.WinsOutright(View.Nodes);
         var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused, isMajority);
         if (telling == _told) return;
         _told = telling;

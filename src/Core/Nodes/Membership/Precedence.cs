@@ -36,7 +36,7 @@ internal sealed class Precedence(NodeSet configured)
                 if (ViewOf(other) == its)
                     members += other;
             foreach (var member in members) _places[member.Index].Members = members;
-            if (votes.AreMostlyWith(members)) Majority = members;
+            if (votes.WinsOutright(members)) Majority = members;
         }
     }
 

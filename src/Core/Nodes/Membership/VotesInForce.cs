@@ -47,7 +47,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         Invariant.That(next.Hash != _inForce.Hash, next.Hash, _inForce.Hash);
         // The only node of a cluster would give up its quorum for a node that has yet to come.
         if (peers.IsEmpty && _inForce.Members.Count == 1
-            && !new Votes(next.Configuration.Nodes).AreMostlyWith(_inForce.Members)) return false;
+            && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
             if (!SettingList.AgreeOnVital(picture?.Said[peer.Index].Configuration ?? 0, settings))

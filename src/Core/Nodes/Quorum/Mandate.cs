@@ -15,13 +15,20 @@ internal sealed class Mandate(ClusterConfiguration votes)
 {
     private MajorityRule _majority = new(votes.Nodes);
     private QuorumDecided? _decided;
-    private bool _hasElectorates;
     private NodeSet _knownOff;
-    private bool _isLeaving;
 
     /// <summary>What that component has to hear.</summary>
     public static IReadOnlyList<Type> Events { get; } =
         [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged)];
+
+    /// <summary>The configuration whose votes are in force.</summary>
+    public ClusterConfiguration Votes => votes;
+
+    /// <summary>The electorates with which the view began, if it has any.</summary>
+    public ViewQuorum? Quorum { get; private set; }
+
+    /// <summary>A component that commits sets it on <see cref="LeaveBegun"/>.</summary>
+    public bool IsLeaving { get; set; }
 
     /// <summary>The view has quorum, and no other one can act.</summary>
     public bool IsHeld => _decided is { Quorate: true, View.Nodes: var members }
@@ -31,8 +38,7 @@ internal sealed class Mandate(ClusterConfiguration votes)
     public bool IsContested => _decided is { Quorate: true } && !IsHeld;
 
     /// <summary>The view is judged by a rule under which no disjoint one has quorum too.</summary>
-    public bool ExcludesRivals =>
-        _decided is { View: var view } && (_hasElectorates || _majority.IsQuorate(view.Nodes));
+    public bool ExcludesRivals => _decided is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
 
     public void Take(Event happened)
     {
@@ -44,7 +50,7 @@ internal sealed class Mandate(ClusterConfiguration votes)
                 break;
             case NodesKnownOff off:
                 // The peer may know that this node has left, and would go on without what it then commits alone.
-                _knownOff = _isLeaving && votes.Quorum.TwoNode ? _knownOff & off.Nodes : off.Nodes;
+                _knownOff = IsLeaving && votes.Quorum.TwoNode ? _knownOff & off.Nodes : off.Nodes;
                 break;
             case VotesChanged changed:
                 (votes, _majority) = (changed.Configuration, new MajorityRule(changed.Configuration.Nodes));
@@ -52,13 +58,12 @@ internal sealed class Mandate(ClusterConfiguration votes)
         }
     }
 
-    /// <summary>A component that commits reports this too.</summary>
-    public void OnLeaveBegun() => _isLeaving = true;
+    public bool IsMajority(NodeSet nodes) => _majority.IsQuorate(nodes);
 
     /// <summary>Fencing reports on a view just after it. Until then only what it cannot have voided counts.</summary>
     private void OnView(View view)
     {
-        _hasElectorates = ViewQuorum.Of(view, votes) is not null;
+        Quorum = ViewQuorum.Of(view, votes);
         foreach (var node in _knownOff)
             if (view.Contains(node) || view.LastLifeOf(node) != _decided?.View.LastLifeOf(node))
                 _knownOff -= node;

@@ -11,7 +11,7 @@ namespace Ocf.Nodes;
 /// <param name="Claimants">See <see cref="WitnessReached"/>; null on all but the coordinator.</param>
 internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claimants)
 {
-    public bool WouldLast(ClusterConfiguration cluster, NodeSet nodes)
+    public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
     {
         if (Rules is null && cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
         var ruling = Rules?.Foresee(nodes)

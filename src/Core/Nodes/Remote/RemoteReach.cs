@@ -16,11 +16,10 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     /// </summary>
     private const int TokensBetween = 60;
 
-    private MajorityRule _majority = new(configuration.Nodes);
     private Instant? _lacksSince;
     private Instant _mayYieldAt;
 
-    public void Take(ClusterConfiguration next) => (configuration, _majority) = (next, new MajorityRule(next.Nodes));
+    public void Take(ClusterConfiguration next) => configuration = next;
 
     /// <summary>
     /// The members that are to be the youngest in the next view, the coordinator among them; none if it is to stay. The
@@ -47,14 +46,14 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         var members = headed.Nodes & picture.Reachable;
         Invariant.That(members.Contains(picture.Self));
         if (picture.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
-        var (best, quorum) = (members, ViewQuorum.Of(headed, configuration));
+        var (best, votes, quorum) = (members, new Votes(configuration.Nodes), ViewQuorum.Of(headed, configuration));
         foreach (var remote in configuration.RemoteNodes)
         {
             var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;
             foreach (var member in contacts)
                 if (!picture.Said[member.Index].Hears.Contains(remote))
                     contacts -= member;
-            if (_majority.IsQuorate(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
+            if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 
         return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks - picture.NarrowAmong(members);

@@ -122,7 +122,7 @@ internal sealed class Detachments(OffKnowledge off)
         if (!_stored.By.Contains(members + off.Self)) return;
         // A half may have quorum, and is no majority. Quorum could pass from it to nodes that have missed the notice.
         var isMajority = off.IsQuorate && (ViewQuorum.Of(view, Cluster)?.MeetsAllLaterQuorums
-            ?? (members.Count > 1 || new Votes(Cluster.Nodes).AreMostlyWith(members)));
+            ?? (members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members)));
         effects.Raise(new DetachRecorded(view.Id, isMajority));
     }
 

@@ -110,7 +110,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>False for an action that was revoked, or planned for other resources than this node has.</summary>
-    public bool IsCurrent(RunAction action) => action.ActionId > _revokedUpTo
+    public bool IsInForce(RunAction action) => action.ActionId > _revokedUpTo
         && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settings));
 
     /// <summary>The coordinator may try again what was refused before.</summary>

@@ -12,7 +12,7 @@ internal sealed class OrderIntake(
     public void Take(NodeId from, RunAction action, Effects effects)
     {
         // The order of a coordinator that this node has outlived, or of a node that is not the coordinator.
-        if (!resources.IsFromCoordinator(from, action.View) || !resources.IsCurrent(action)) return;
+        if (!resources.IsFromCoordinator(from, action.View) || !resources.IsInForce(action)) return;
         if (resources.Find(action.Resource) is not { } resource) return;
         if (resource.ActionView == action.View && action.ActionId <= resource.LastActionIn(action.View))
         {

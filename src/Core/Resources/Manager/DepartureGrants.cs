@@ -92,7 +92,7 @@ internal sealed class DepartureGrants(
         // Drained members go together. The first ones could else be back before the last have gone, and would have to
         // leave again for their watchdogs (a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
-        if (view.Decided is { Quorate: true } && !view.Quorum.WouldLast(view.Configuration, staying))
+        if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
         {
             Warn(rest - reports.Leaving - _warned, effects);
             awaited = ((reports.Leaving | _warned) & rest) - Ready;

@@ -157,7 +157,7 @@ public static class FencingNeed
     private static bool MayAct(ClusterConfiguration configuration, QuorumForecast quorum, NodeSet members) =>
         configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
             ? members.Overlaps(configuration.MemberNodes)
-            : quorum.WouldLast(configuration, members);
+            : quorum.WouldWin(configuration, members);
 
     private static string StopFailure(in Situation situation, NodeId node)
     {

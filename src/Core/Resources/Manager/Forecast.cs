@@ -68,7 +68,7 @@ internal sealed class Forecast(Situation initial)
         // Each round but the last one takes nodes out.
         while (true)
         {
-            var isQuorate = hasQuorum ?? _now.Quorum.WouldLast(_configuration, _now.Members);
+            var isQuorate = hasQuorum ?? _now.Quorum.WouldWin(_configuration, _now.Members);
             if (Readiness is not null && ResetByWatchdog(isQuorate, Readiness) is { IsEmpty: false } reset) Lose(reset);
             if (!_now.Members.Overlaps(_configuration.MemberNodes)
                 || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))

@@ -39,14 +39,14 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     {
         Invariant.That(reports.AreComplete && Due.Contains(node));
         var rest = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _told - node;
-        if (!view.Quorum.WouldLast(view.Configuration, rest) || !decisions.TryConfirm(effects)) return;
+        if (!view.Quorum.WouldWin(view.Configuration, rest) || !decisions.TryConfirm(effects)) return;
         if (_staying is not { } staying)
         {
             _staying = NodeSet.Empty;
             effects.Send(rest, new RollCall(view.Id, ++_calls));
             effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_calls));
         }
-        else if (view.Quorum.WouldLast(view.Configuration, rest & staying))
+        else if (view.Quorum.WouldWin(view.Configuration, rest & staying))
         {
             (_told, _staying) = (_told + node, null);
             effects.Send(node, new LockedOut(view.Id));

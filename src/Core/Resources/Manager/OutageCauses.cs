@@ -30,7 +30,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     /// <summary>What prevents every recovery; null if nothing does.</summary>
     public Diagnosis? OfAll(NodeSet survivors)
     {
-        var (properties, hasQuorum) = (Cluster.Properties, after.Quorum.WouldLast(Cluster, survivors));
+        var (properties, hasQuorum) = (Cluster.Properties, after.Quorum.WouldWin(Cluster, survivors));
         var actsAnyway = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
             && survivors.Overlaps(Cluster.MemberNodes);
         if (!hasQuorum && !actsAnyway) return OfQuorum(survivors);
@@ -69,7 +69,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         var remedy = absent.IsEmpty ? "add a node or an arbiter" : $"start {Names(absent)}";
         if (!survivors.Overlaps(Cluster.MemberNodes))
             return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
-        return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldLast(Cluster, survivors)
+        return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldWin(Cluster, survivors)
             ? new(
                 OutageCause.Quorum, "the others would need the arbiter or quorum disk, and cannot get its vote",
                 "repair it; 'ocf quorum' shows its state")

@@ -21,7 +21,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
 
     public WaitSummary ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
-        var hasVotes = default(QuorumForecast).WouldLast(cluster, members);
+        var hasVotes = default(QuorumForecast).WouldWin(cluster, members);
         Remedy[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
             ? (Absent - knownOff).Select(ConfirmWithLoss)
             : [Recover];

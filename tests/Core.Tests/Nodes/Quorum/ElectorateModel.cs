@@ -171,5 +171,5 @@ internal sealed class ElectorateModel
 
     private ViewQuorum? QuorumOf(View view) => ViewQuorum.Of(view, _files[view.Coordinator.Index]);
 
-    private bool IsMajority(NodeSet nodes) => new Votes(_files[0].Nodes).AreMostlyWith(nodes);
+    private bool IsMajority(NodeSet nodes) => new Votes(_files[0].Nodes).IsMajority(nodes);
 }

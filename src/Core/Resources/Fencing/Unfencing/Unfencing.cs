@@ -226,7 +226,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 break;
         }
 
-        gate.IsCurrent = _hasJoined;
+        gate.IsCheckedSinceJoin = _hasJoined;
         Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
         effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
     }
@@ -290,9 +290,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         public StorageAccess Access { get; set; } = StorageAccess.Asked;
 
         /// <summary>It has answered since this incarnation was first in a view with quorum.</summary>
-        public bool IsCurrent { get; set; }
+        public bool IsCheckedSinceJoin { get; set; }
 
-        public bool IsAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCurrent);
+        public bool IsAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
 
         public long Call { get; set; }
 

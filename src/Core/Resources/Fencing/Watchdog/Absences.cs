@@ -123,11 +123,11 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
             if (absence.WithoutLease[member.Index] >= timeout)
                 mayHaveGranted -= member;
         var votes = new Votes(configuration.Nodes);
-        if (configuration.Agreed.Number == 0) return !votes.AreMostlyWith(mayHaveGranted);
+        if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
         // The node may count by the last or the next votes. Half of these votes need not block a majority of those.
         return _view?.Votes == VoteChange.HashOf(configuration) && (configuration.Quorum.TwoNode
-            ? !votes.AreMostlyWith(mayHaveGranted)
-            : votes.AreMostlyWith(configuration.MemberNodes - mayHaveGranted));
+            ? !votes.IsMajority(mayHaveGranted)
+            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted));
     }
 
     private Absence? Of(NodeId node) => _absences.Find(each => each.Node == node);

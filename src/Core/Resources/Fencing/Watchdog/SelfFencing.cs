@@ -198,7 +198,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     /// all has quorum only when it has met its peer, or knows that the peer is off.
     /// </summary>
     private bool IsKnownToLaterQuorums(QuorumDecided decided) => decided is { Quorate: true, View: var view }
-        && (AreEnough(view.Nodes - view.Remotes, view)
+        && (IsWriteQuorum(view.Nodes - view.Remotes, view)
             || (_configuration.Quorum.Waits && !view.Remotes.Contains(_self)));
 
     private void AskForLease(Effects effects)
@@ -228,20 +228,20 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         Invariant.That(_decided?.View.Contains(by) == true);
         _granted += by;
-        if (AreEnough(_granted, _decided.View)) Feed(effects);
+        if (IsWriteQuorum(_granted, _decided.View)) Feed(effects);
     }
 
     /// <summary>
     /// A lease counts by the votes of its view, because each later quorum shares a member with a majority by those. A
     /// remote node may not have these votes. All members of a quorate view are a majority, except for half of a pair.
     /// </summary>
-    private bool AreEnough(NodeSet grantors, View view)
+    private bool IsWriteQuorum(NodeSet grantors, View view)
     {
         if (_quorum is not null) return _quorum.IsWriteQuorum(grantors);
         if (view.Votes != _votes.Hash) _votes = VotesOf(_configuration);
         var members = view.Nodes - view.Remotes;
         return view.Votes == 0 || view.Votes == _votes.Hash
-            ? _votes.Of.AreMostlyWith(grantors)
+            ? _votes.Of.IsMajority(grantors)
             : members.Count > 1 && grantors.Contains(members);
     }
 
