@@ -128,9 +128,9 @@ internal sealed class RemovalGuard(ChangeContext context)
         // Either node of a pair may have worked alone with the removed one, so a proof needs the memory of both.
         if (context.Configuration.Quorum.TwoNode)
             nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
-        foreach (var node in nodes - context.Present)
-            if (UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node))
-                off += node;
+        off |=
+            (nodes - context.Present).Those(node =>
+                UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
         return off;
     }
 

@@ -32,14 +32,8 @@ internal static class ZoneTree
         || (path.StartsWith(zone, StringComparison.Ordinal)
             && (path.Length == zone.Length || path[zone.Length] == Separator));
 
-    public static NodeSet NodesIn(string zone, IReadOnlyList<NodeConfiguration> nodes)
-    {
-        var inside = NodeSet.Empty;
-        foreach (var node in NodeSet.FirstNodes(nodes.Count))
-            if (IsWithin(nodes[node.Index].Zone, zone))
-                inside += node;
-        return inside;
-    }
+    public static NodeSet NodesIn(string zone, IReadOnlyList<NodeConfiguration> nodes) =>
+        NodeSet.FirstNodes(nodes.Count).Those(node => IsWithin(nodes[node.Index].Zone, zone));
 
     /// <summary>The nodes of each zone, the largest first. Names play no part, so renaming changes no quorum.</summary>
     public static IReadOnlyList<NodeSet> Of(IReadOnlyList<NodeConfiguration> nodes) =>

@@ -74,6 +74,16 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
         return values;
     }
 
+    /// <summary>The nodes that pass a test. A closure allocates, so what runs for each message uses a loop.</summary>
+    internal NodeSet Those(Predicate<NodeId> test)
+    {
+        var passed = Empty;
+        foreach (var node in this)
+            if (test(node))
+                passed += node;
+        return passed;
+    }
+
     public Enumerator GetEnumerator() => new(Bits);
 
     public override string ToString()

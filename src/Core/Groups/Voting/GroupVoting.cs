@@ -74,8 +74,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private List<int> UnequalVotes()
     {
-        var votes = new List<int>();
-        foreach (var node in configuration.MemberNodes) votes.Add(configuration.Nodes[node.Index].Votes);
+        var votes = configuration.MemberNodes.Select(node => configuration.Nodes[node.Index].Votes).ToList();
         Invariant.That(votes.Count is > 0 and <= NodeSet.Capacity);
         if (votes.All(each => each == votes[0])) votes.Clear();
         return votes;

@@ -231,10 +231,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         var before = _expired;
         foreach (var lost in Members - view.Nodes - before)
         {
-            var reporters = NodeSet.Empty;
-            foreach (var node in view.Nodes)
-                if (_peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost))
-                    reporters += node;
+            var reporters =
+                view.Nodes.Those(node =>
+                    _peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost));
             if (IsWriteQuorum(reporters, view)) _expired += lost;
         }
 

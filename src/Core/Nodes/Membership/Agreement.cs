@@ -335,9 +335,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         var (remembering, strangers) = (view.Nodes - view.Newcomers, NodeSet.Empty);
         if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
-        foreach (var node in state.AllNodes - view.Nodes - view.Remotes)
-            if (remembering.IsEmpty || view.LastLifeOf(node) == 0)
-                strangers += node;
+        strangers |=
+            (state.AllNodes - view.Nodes - view.Remotes).Those(node =>
+                remembering.IsEmpty || view.LastLifeOf(node) == 0);
         return strangers;
     }
 

@@ -28,10 +28,8 @@ internal sealed class ElectorateProposer(View view)
 
     public void ReportReach(ulong enrolled, Effects effects)
     {
-        var reaching = NodeSet.Empty;
-        foreach (var node in view.Nodes)
-            if (enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled))
-                reaching += node;
+        var reaching =
+            view.Nodes.Those(node => enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled));
         if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
     }
 

@@ -80,14 +80,7 @@ internal sealed class Proposal(Propose propose)
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
 
     /// <summary>The nodes that have accepted, and have a vote.</summary>
-    public NodeSet FindVoters()
-    {
-        var voters = NodeSet.Empty;
-        foreach (var node in propose.Members)
-            if (_accepts[node.Index] is { IsNew: false })
-                voters += node;
-        return voters;
-    }
+    public NodeSet FindVoters() => propose.Members.Those(node => _accepts[node.Index] is { IsNew: false });
 
     private NodeSet FindWentBack()
     {

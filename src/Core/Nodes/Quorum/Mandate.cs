@@ -64,8 +64,7 @@ internal sealed class Mandate(ClusterConfiguration votes)
     private void OnView(View view)
     {
         Quorum = ViewQuorum.Of(view, votes);
-        foreach (var node in _knownOff)
-            if (view.Contains(node) || view.LastLifeOf(node) != _decided?.View.LastLifeOf(node))
-                _knownOff -= node;
+        _knownOff -=
+            _knownOff.Those(node => view.Contains(node) || view.LastLifeOf(node) != _decided?.View.LastLifeOf(node));
     }
 }

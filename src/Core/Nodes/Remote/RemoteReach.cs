@@ -50,9 +50,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         foreach (var remote in configuration.RemoteNodes)
         {
             var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;
-            foreach (var member in contacts)
-                if (!picture.Said[member.Index].Hears.Contains(remote))
-                    contacts -= member;
+            contacts -= contacts.Those(member => !picture.Said[member.Index].Hears.Contains(remote));
             if (votes.IsMajority(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 

@@ -82,13 +82,8 @@ internal sealed class VoteContest
         return new Side(members, (members & connected).Count, score);
     }
 
-    private NodeSet Those(NodeSet nodes, Func<Reporter, bool> fits)
-    {
-        foreach (var node in nodes)
-            if (!fits(_reporters[node.Index]))
-                nodes -= node;
-        return nodes;
-    }
+    private NodeSet Those(NodeSet nodes, Func<Reporter, bool> fits) =>
+        nodes.Those(node => fits(_reporters[node.Index]));
 
     private readonly record struct Reporter(
         PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);

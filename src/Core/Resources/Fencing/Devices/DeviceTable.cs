@@ -67,11 +67,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     private NodeSet DoubtersOf(FencingDevice device)
     {
         Invariant.That(device.Index < _answered.Length);
-        var nodes = NodeSet.Empty;
-        foreach (var node in configuration.AllNodes)
-            if (_problems[device.Index, node.Index] is { Length: > 0 })
-                nodes += node;
-        return nodes;
+        return configuration.AllNodes.Those(node => _problems[device.Index, node.Index] is { Length: > 0 });
     }
 
     private IEnumerable<string> ProblemsOf(FencingDevice device)

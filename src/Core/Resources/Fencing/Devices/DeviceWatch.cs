@@ -94,10 +94,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void AskInTurn(int round, Effects effects)
     {
         Invariant.That(_view is not null && _view.Contains(self));
-        var (members, rank) = (_view.Members.Count, 0);
-        foreach (var member in _view.Nodes)
-            if (member.Index < self.Index)
-                rank++;
+        var (members, rank) = (_view.Members.Count, (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count);
         Invariant.That(rank < members);
         foreach (var device in configuration.Fencing)
         {

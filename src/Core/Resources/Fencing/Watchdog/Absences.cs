@@ -119,9 +119,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
         if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= timeout;
         var mayHaveGranted = configuration.MemberNodes;
-        foreach (var member in absence.Reporters + self)
-            if (absence.WithoutLease[member.Index] >= timeout)
-                mayHaveGranted -= member;
+        mayHaveGranted -= (absence.Reporters + self).Those(member => absence.WithoutLease[member.Index] >= timeout);
         var votes = new Votes(configuration.Nodes);
         if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
         // The node may count by the last or the next votes. Half of these votes need not block a majority of those.
