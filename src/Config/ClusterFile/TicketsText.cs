@@ -119,8 +119,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
             Error(given, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
-        var slowest = bindings.MaxBy(each => each.StopTime(cluster));
-        var least = ticket.RestartGrace(cluster.Timing) + (slowest?.StopTime(cluster) ?? TimeSpan.Zero);
+        var slowest = bindings.MaxBy(StopTime);
+        var least = ticket.RestartGrace(cluster.Timing) + (slowest is null ? TimeSpan.Zero : StopTime(slowest));
         if (ticket.AcquireAfter < least)
             Error(given.Find("acquire-after") ?? given, Codes.Contradiction,
                 $"another site could start before {(slowest is null ? "this one" : $"'{slowest.Resource.Id}'")} has "
@@ -129,4 +129,12 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     }
 
     private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);
+
+    /// <summary>The most that a node needs to stop it, if no stop fails. Each stop may wait for one action.</summary>
+    private TimeSpan StopTime(TicketBinding binding) => new(TicketBinding.WithDependents(binding.Resource, cluster)
+        .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
+
+    private static TimeSpan LongestAction(Resource resource) => resource.Watch.Monitors.Select(each => each.Timeout)
+        .Append(resource.StartTimeout).Append(resource.MonitorTimeout)
+        .Append(resource.AllowsMigration ? resource.MigrateTimeout : TimeSpan.Zero).Max();
 }

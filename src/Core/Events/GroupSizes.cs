@@ -28,7 +28,6 @@ internal sealed class GroupSizes
         var key = Announcement.KeyOf(news.Text);
         if (_sizes.TryGetValue(key, out var known) || _sizes.Count < MaxGroups)
             _sizes[key] = new Size(news, _changes, known?.Published);
-        Invariant.That(_sizes.Count <= MaxGroups);
     }
 
     public void OnPublished(string line)

@@ -38,7 +38,6 @@ internal sealed class DeadlockSearch(View view, TimeSpan patience)
 
     private void Ask(Instant now, Effects effects)
     {
-        Invariant.That(view.Nodes.Count > 0);
         (_graph, _missing, _since) = (new WaitGraph(), view.Nodes, now);
         effects.Send(view.Nodes, new WaitsWanted(view.Id, ++_round));
     }

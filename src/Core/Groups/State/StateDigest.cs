@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Groups;
 
 /// <summary>A number for the contents of an entry, the same on every machine.</summary>

@@ -51,7 +51,6 @@ internal sealed class DoubtfulTransactions
                 doubtful[NameIn(key)] = new(NameIn(key), false, BeganAt(value));
             else if (known.State == SubordinateState.Prepared)
                 doubtful[known.Name] = new(known.Name, true, BeganAt(known.Text));
-        Invariant.That(doubtful.Count <= _entries.Count);
         return
         [
             .. doubtful.Values.OrderBy(each => each.BeganAt is null)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Ocf.Kernel;
 
 namespace Ocf.Groups;
 

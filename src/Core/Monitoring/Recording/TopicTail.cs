@@ -1,6 +1,5 @@
 using Ocf.Events;
 using Ocf.Groups;
-using Ocf.Kernel;
 
 namespace Ocf.Monitoring;
 

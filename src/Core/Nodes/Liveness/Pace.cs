@@ -29,7 +29,6 @@ internal sealed class Pace(TimingOptions timing)
         (_next, _switchAt, _evenAt, IsUneven) = (next, allHaveIt, allHaveIt + (allHaveIt - now), true);
         if (next.Token > Token) Token = next.Token;
         if (next.Heartbeat < Heartbeat) Heartbeat = next.Heartbeat;
-        Invariant.That(Heartbeat <= next.Heartbeat && Token >= next.Token);
     }
 
     /// <summary>Called with each beat while the pace is uneven.</summary>

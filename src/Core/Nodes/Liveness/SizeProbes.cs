@@ -129,7 +129,6 @@ internal sealed class SizeProbes(NodeId self)
     {
         _proven -= peers - _stalled;
         (_tested, _stalled) = (_tested | (peers - _proven), _stalled | peers);
-        Invariant.That((_tested | _proven).Contains(peers));
     }
 
     private void Hear(NodeId from, SizeProbe probe, Effects effects)

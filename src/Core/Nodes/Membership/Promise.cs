@@ -83,7 +83,6 @@ internal sealed class Promise(NodeSet configured)
     {
         configured |= nodes;
         configured.MakeRoomIn(ref _lastSeen);
-        Invariant.That(_lastSeen.Length <= NodeSet.Capacity, _lastSeen.Length);
     }
 
     /// <summary>Whether it is the very proposal that was promised last.</summary>

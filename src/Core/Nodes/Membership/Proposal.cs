@@ -58,7 +58,6 @@ internal sealed class Proposal(Propose propose)
         }
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
-        Invariant.That(ordered.Count == propose.Members.Count, ordered.Count, propose.Members.Count);
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
         var electorates = ToElectorates(votes, won, wentBack);

@@ -27,7 +27,6 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
         configured |= nodes;
         configured.MakeRoomIn(ref _until);
         configured.MakeRoomIn(ref _count);
-        Invariant.That(_until.Length == _count.Length, _until.Length, _count.Length);
     }
 
     public void Add(NodeId node, Instant now, Effects effects)

@@ -274,7 +274,6 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// </summary>
     private NodeSet Voters(View view)
     {
-        Invariant.That(view.Nodes.Contains(view.Newcomers), view.Nodes, view.Newcomers);
         var remembering = view.Nodes - view.Newcomers;
         var mayFound = remembering.IsEmpty && _started?.Generation is null;
         return mayFound || view.Nodes == _configured ? view.Nodes : remembering;

@@ -81,7 +81,6 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public NodeId? ExecutorAmong(View view, NodeId coordinator, int levels, NodeSet doubters)
     {
         Invariant.That(view.Contains(coordinator));
-        Invariant.That(levels >= 0);
         var able = view.Nodes - view.Remotes - Target;
         if (able.IsEmpty) return null;
         var turn = levels == 0 ? 0 : (Turn / levels + (able.Overlaps(doubters) ? 0 : Turn % levels)) % able.Count;

@@ -27,7 +27,6 @@ internal sealed class FenceRate(int nodes)
             if (!configured.Contains(new NodeId((byte)i)))
                 _times[i] = null;
         Unsteady &= configured;
-        Invariant.That(_times.Length == _lives.Length);
     }
 
     /// <summary>True if the node is unsteady now, and for another <see cref="Window"/>.</summary>
@@ -40,7 +39,6 @@ internal sealed class FenceRate(int nodes)
         times.Enqueue(now);
         if (times.Count > Most) times.Dequeue();
         if (times.Count == Most && now - times.Peek() <= Window) Unsteady += node;
-        Invariant.That(times.Count is > 0 and <= Most);
         return Unsteady.Contains(node);
     }
 

@@ -24,12 +24,4 @@ internal sealed record TicketBinding(string Ticket, Resource Resource, bool IsPr
                     found.Add(cluster.Resources[index]);
         return found;
     }
-
-    /// <summary>The most that a node needs to stop it, if no stop fails. Each stop may wait for one action.</summary>
-    public TimeSpan StopTime(ClusterConfiguration cluster) => new(WithDependents(Resource, cluster)
-        .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
-
-    private static TimeSpan LongestAction(Resource resource) => resource.Watch.Monitors.Select(each => each.Timeout)
-        .Append(resource.StartTimeout).Append(resource.MonitorTimeout)
-        .Append(resource.AllowsMigration ? resource.MigrateTimeout : TimeSpan.Zero).Max();
 }

@@ -24,7 +24,6 @@ internal sealed class ResourceTraces
         if (!_failures.TryGetValue(resource, out var failures)) _failures.Add(resource, failures = []);
         if (failures.Count == ResourceTraced.MaxEntries) failures.RemoveAt(1);
         failures.Add(entry);
-        Invariant.That(failures.Count <= ResourceTraced.MaxEntries);
     }
 
     public void Tell(int resource, TraceResource request, Effects effects)

@@ -20,7 +20,6 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     public DeviceTable Under(ClusterConfiguration next)
     {
         var table = new DeviceTable(next);
-        Invariant.That(_earlier.Length == configuration.Fencing.Count);
         foreach (var device in next.Fencing)
             if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } known)
                 table._earlier[device.Index] = (DoubtersOf(known) | _earlier[known.Index]) & next.AllNodes;

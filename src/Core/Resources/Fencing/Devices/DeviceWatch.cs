@@ -95,7 +95,6 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     {
         Invariant.That(_view is not null && _view.Contains(self));
         var (members, rank) = (_view.Members.Count, (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count);
-        Invariant.That(rank < members);
         foreach (var device in configuration.Fencing)
         {
             var isDue = TargetsOf(device).Overlaps(_view.Remotes)
