@@ -21,7 +21,7 @@ internal static class QuorumMutants
             + "return Ruling.Of(true, DecidingRule.Majority); if (ruling.Outcome != QuorumOutcome.NeedsWitness)",
             "Returning nodes make a quorum without the last voters.")
             { Breaks = Safety, Needs = Sets("quorum.last-man-standing") },
-        new("half-of-the-members-commit", "commit rule", "Groups/State/CommitRule.cs",
+        new("half-of-the-members-commit", "commit rule", "Groups/State/Log/CommitRule.cs",
             "Quorum.IsWriteQuorum(holders);",
             "Quorum.IsWriteQuorum(holders) || (2 * holders.Count >= view.Members.Count && ON);",
             "Half of the nodes can have quorum, so half of the members are taken for a write quorum.")

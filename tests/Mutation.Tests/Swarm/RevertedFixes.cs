@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 /// <summary>Faults that Ocf once had. Each mutant takes out a fix, or a part of one.</summary>
 internal static class RevertedFixes
 {
-    private const string Sessions = "Groups/State/ClientSessions.cs";
+    private const string Sessions = "Groups/State/Machine/ClientSessions.cs";
     private const string Wait = "Resources/Manager/StateWait.cs";
     private const string Status = "Resources/Manager/SchedulerStatus.cs";
     private const string Lease = "Nodes/Leases/ClientLease.cs";

@@ -13,9 +13,6 @@ internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Eve
     public NodeSet CatchingUp { get; init; }
 }
 
-/// <summary>Whether this node knows that it may lack committed changes; see <see cref="BehindRecord"/>.</summary>
-internal sealed record StateBehind(bool IsBehind) : Event;
-
 /// <summary>Finds out, in each view anew, when this node's copy of the state is current.</summary>
 /// <remarks>
 /// A member that joins brings commands that could not be committed without quorum, such as the end of the attributes of

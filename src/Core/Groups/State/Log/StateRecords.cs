@@ -36,3 +36,6 @@ public sealed partial record BehindRecord(bool IsBehind, [Since(FeatureLevel.For
 /// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>
 [Wire(10, 36), Since(2)]
 public sealed partial record LocalRecord(SnapshotHead Head, StatePiece Piece) : Record;
+
+/// <summary>Whether this node knows that it may lack committed changes; see <see cref="BehindRecord"/>.</summary>
+internal sealed record StateBehind(bool IsBehind) : Event;
