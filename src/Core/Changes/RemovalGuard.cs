@@ -128,10 +128,8 @@ internal sealed class RemovalGuard(ChangeContext context)
         // Either node of a pair may have worked alone with the removed one, so a proof needs the memory of both.
         if (context.Configuration.Quorum.TwoNode)
             nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
-        off |=
-            (nodes - context.Present).Those(node =>
-                UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
-        return off;
+        return off | (nodes - context.Present).Those(node =>
+            UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
     }
 
     /// <summary>A majority has formed a view without them, so no later incarnation of them can have quorum.</summary>

@@ -168,15 +168,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!resources.SequenceEqual(_overdueScores)) effects.Raise(new ScoresOverdue(_overdueScores = resources));
     }
 
-    private NodeSet FindUnrenewedRemotes()
-    {
-        var late = NodeSet.Empty;
-        if (_view is not { Level: >= FeatureLevel.RemoteBoots } view) return late;
-        foreach (var node in view.Remotes)
-            if (_renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
-                late += node;
-        return late;
-    }
+    private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
+        ? view.Remotes.Those(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+        : NodeSet.Empty;
 
     private void OnGet(GetAttributes get, Effects effects)
     {

@@ -333,12 +333,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>All that a founding majority lacks; later, the nodes that a majority has never seen.</summary>
     private NodeSet StrangersTo(View view)
     {
-        var (remembering, strangers) = (view.Nodes - view.Newcomers, NodeSet.Empty);
-        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
-        strangers |=
-            (state.AllNodes - view.Nodes - view.Remotes).Those(node =>
-                remembering.IsEmpty || view.LastLifeOf(node) == 0);
-        return strangers;
+        var remembering = view.Nodes - view.Newcomers;
+        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return NodeSet.Empty;
+        return (state.AllNodes - view.Nodes - view.Remotes).Those(node =>
+            remembering.IsEmpty || view.LastLifeOf(node) == 0);
     }
 
     private void GivePromise(Propose propose, NodeId founder, Effects effects)

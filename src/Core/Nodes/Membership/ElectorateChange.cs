@@ -15,7 +15,6 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
     private NodeSet _promisedMembers;
     private int _level;
     private View? _view;
-    private ViewQuorum? _quorum;
     private ElectorateProposer? _proposer;
     private VoterReady? _ready;
     private WitnessSeen _witness = new(0);
@@ -27,7 +26,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         : null;
 
     /// <summary>The electorates of the installed view as they are now.</summary>
-    public ViewQuorum? Quorum => _quorum;
+    public ViewQuorum? Quorum { get; private set; }
 
     /// <summary>The installed view has electorates, and is known to have won them.</summary>
     public bool HasWon { get; private set; }
@@ -59,9 +58,9 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
 
     public void OnInstalled(View view)
     {
-        (_view, _quorum, _ready, NeedsNewView) = (view, ViewQuorum.Of(view, configuration), null, false);
-        _proposer = _quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
-        HasWon = view.Electorates?.Inherits == true && _quorum?.Ruling.IsLost == false;
+        (_view, Quorum, _ready, NeedsNewView) = (view, ViewQuorum.Of(view, configuration), null, false);
+        _proposer = Quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
+        HasWon = view.Electorates?.Inherits == true && Quorum?.Ruling.IsLost == false;
     }
 
     public void Step(in Input input, Effects effects)
@@ -73,7 +72,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
                 if (_ready is not null) SendReady(_ready.Attempt, effects);
                 break;
             case VoteGranted vote when vote.View == _view?.Id:
-                HasWon |= _quorum?.Claim?.Identities is [var only] && only == vote.Identity;
+                HasWon |= Quorum?.Claim?.Identities is [var only] && only == vote.Identity;
                 break;
             case ElectorateMessage message when IsOutOfRole(input.From, message):
                 effects.Reject(input.From, message);
@@ -89,14 +88,14 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
                 break;
             case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _ready?.Attempt:
                 Store(History.EstablishedBy(_view.Nodes), Known, effects);
-                _quorum = _quorum?.After(History.Newest);
+                Quorum = Quorum?.After(History.Newest);
                 _proposer?.OnEstablished();
                 effects.Raise(new ElectorateEstablished(done.View, History.Newest));
                 break;
         }
 
         _proposer?.ReportReach(History.Newest.Identity, effects);
-        if (_quorum is not null) _proposer?.Advance(_quorum, History, configuration, effects);
+        if (Quorum is not null) _proposer?.Advance(Quorum, History, configuration, effects);
     }
 
     /// <summary>A new disk is about to get its vote, with which it must not help an outdated electorate.</summary>
@@ -110,7 +109,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         Invariant.That(_view?.Electorates is not null && _ready is null, _view, _ready is null);
         HasWon = true;
         Store(_view.Electorates.History, _view.Id, effects);
-        if (_quorum is null) return;
+        if (Quorum is null) return;
         SendReady(0, effects);
         if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
             effects.After(options.Window, new ShrinkDue(_view.Id));

@@ -82,13 +82,6 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Invariant.That(configuration.MemberNodes.Contains(view.Nodes));
         if (view.Id.Packed == _current.View) return _current.Members;
-        var members = new MemberTold[view.Members.Count];
-        for (var i = 0; i < members.Length; i++)
-        {
-            var member = view.Members[i];
-            members[i] = new MemberTold(configuration.NameOf(member.Node), member.Incarnation, member.Born);
-        }
-
-        return members;
+        return [.. view.Members.Select(it => new MemberTold(configuration.NameOf(it.Node), it.Incarnation, it.Born))];
     }
 }

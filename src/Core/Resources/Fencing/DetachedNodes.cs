@@ -38,15 +38,8 @@ internal sealed class DetachedNodes
         StateOf(node, resource) is not (ResourceState.Stopped or ResourceState.Unknown);
 
     /// <summary>The nodes on which all these resources were stopped.</summary>
-    public NodeSet Without(IReadOnlyList<Resource> resources)
-    {
-        var nodes = Described;
-        foreach (var node in Described)
-        foreach (var resource in resources)
-            if (StateOf(node, resource.Id) != ResourceState.Stopped)
-                nodes -= node;
-        return nodes;
-    }
+    public NodeSet Without(IReadOnlyList<Resource> resources) =>
+        Described.Those(node => resources.All(resource => StateOf(node, resource.Id) == ResourceState.Stopped));
 
     public override string ToString() => Nodes.ToString();
 }

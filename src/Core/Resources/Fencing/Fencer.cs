@@ -295,12 +295,8 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 NoteRate(now, node, effects);
     }
 
-    private bool IsAboutThisLife(OffNotice notice)
-    {
-        for (var i = 0; i < notice.Facts.Count; i++)
-            if (notice.Facts[i] is (var of, var life, OffReason.Fenced) && of == _self && life >= _life) return true;
-        return false;
-    }
+    private bool IsAboutThisLife(OffNotice notice) =>
+        notice.Facts.Any(fact => fact is (var of, var life, OffReason.Fenced) && of == _self && life >= _life);
 
     private void OnFenceExecute(Instant now, NodeId from, FenceExecute execute, Effects effects)
     {

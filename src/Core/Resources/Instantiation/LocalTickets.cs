@@ -79,11 +79,6 @@ internal sealed class LocalTickets(KnownResources resources)
             ? resource
             : null;
 
-    private TicketLease? LeaseOf(TicketBinding binding)
-    {
-        foreach (var lease in _leases)
-            if (lease.Ticket == binding.Ticket)
-                return lease;
-        return null;
-    }
+    private TicketLease? LeaseOf(TicketBinding binding) =>
+        _leases.FirstOrDefault(lease => lease.Ticket == binding.Ticket);
 }
