@@ -120,8 +120,8 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             Error(given, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
         // A resource stops no sooner than its dependents, so of a chain only the head is measured.
-        var slowest = Unreached(Unreached(bindings).Reverse()).Reverse().MaxBy(each => each.StopTime(cluster));
-        var least = ticket.RestartGrace(cluster.Timing) + (slowest?.StopTime(cluster) ?? TimeSpan.Zero);
+        var slowest = Unreached(Unreached(bindings).Reverse()).Reverse().MaxBy(StopTime);
+        var least = ticket.RestartGrace(cluster.Timing) + (slowest is null ? TimeSpan.Zero : StopTime(slowest));
         if (ticket.AcquireAfter < least)
             Error(given.Find("acquire-after") ?? given, Codes.Contradiction,
                 $"another site could start before {(slowest is null ? "this one" : $"'{slowest.Resource.Id}'")} has "
@@ -144,4 +144,12 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     }
 
     private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);
+
+    /// <summary>The most that a node needs to stop it, if no stop fails. Each stop may wait for one action.</summary>
+    private TimeSpan StopTime(TicketBinding binding) => new(TicketBinding.WithDependents(binding.Resource, cluster)
+        .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
+
+    private static TimeSpan LongestAction(Resource resource) => resource.Watch.Monitors.Select(each => each.Timeout)
+        .Append(resource.StartTimeout).Append(resource.MonitorTimeout)
+        .Append(resource.AllowsMigration ? resource.MigrateTimeout : TimeSpan.Zero).Max();
 }

@@ -18,18 +18,17 @@ namespace Ocf.Changes;
 /// </remarks>
 internal sealed class RemovalGuard(ChangeContext context)
 {
-    private const int ProofLevel = 3;
-
     // By node index: the last incarnation that is over.
     private ulong?[] _over = [];
     private NodeSet _dismissed;
     private NodeSet _asked;
     private NodeSet _answered;
-    private bool _isLeaving;
+    private bool _isRemoved;
     private ChangeSettled? _settled;
     private JoinersPromised? _promised;
 
-    private bool UsesProofs => context is { Level: >= ProofLevel, Configuration.Properties.FencingEnabled: true };
+    private bool UsesProofs =>
+        context is { Level: >= FeatureLevel.RemovalProofs, Configuration.Properties.FencingEnabled: true };
 
     public void Step(in Input input, Effects effects)
     {
@@ -86,15 +85,15 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     public void TellRemoved(ulong revision, Effects effects)
     {
-        if (context is { IsQuorate: false, Level: >= ProofLevel } && _asked.Overlaps(context.Present))
+        if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _asked.Overlaps(context.Present))
             effects.Send(_asked & context.Present, new NodeRemoved(revision));
     }
 
     /// <summary>A later revision may have added this node again.</summary>
     public void OnRemoved(NodeId from, NodeRemoved removed, ulong newest, Effects effects)
     {
-        if (_isLeaving || context.IsQuorate || !context.Present.Contains(from) || removed.Revision < newest) return;
-        _isLeaving = true;
+        if (_isRemoved || context.IsQuorate || !context.Present.Contains(from) || removed.Revision < newest) return;
+        _isRemoved = true;
         effects.Raise(new RevisionProgress(
             $"change {removed.Revision} of the configuration has removed this node, so it leaves", IsError: true));
         effects.Raise(new LeaveRequired());
@@ -102,7 +101,7 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     private void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
     {
-        if (context.Level < ProofLevel) return;
+        if (context.Level < FeatureLevel.RemovalProofs) return;
         foreach (var node in wanted.Nodes - context.Configuration.AllNodes)
             if (_over.ElementAtOrDefault(node.Index) is { } incarnation)
                 effects.Send(from, new RemovalProof(node, incarnation));
@@ -129,10 +128,8 @@ internal sealed class RemovalGuard(ChangeContext context)
         // Either node of a pair may have worked alone with the removed one, so a proof needs the memory of both.
         if (context.Configuration.Quorum.TwoNode)
             nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
-        foreach (var node in nodes - context.Present)
-            if (UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node))
-                off += node;
-        return off;
+        return off | (nodes - context.Present).Those(node =>
+            UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node));
     }
 
     /// <summary>A majority has formed a view without them, so no later incarnation of them can have quorum.</summary>

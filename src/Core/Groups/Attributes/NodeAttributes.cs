@@ -19,9 +19,6 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 {
     private const string Routers = "routers";
 
-    /// <summary>The protocol level since which each incarnation of a remote node renews its boot.</summary>
-    private const int RenewalLevel = 3;
-
     // After a short outage some nodes may take the router for dead, and need three seconds to count it again.
     private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
 
@@ -38,7 +35,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isBootRenewed;
     private bool _isQuorate;
     private bool _hasVotes;
-    private bool _isCurrent;
+    private bool _wasCurrent;
     private View? _view;
 
     // By remote node: the last incarnation that has renewed its boot.
@@ -82,7 +79,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         IsWhole: true, IsCurrent: true);
 
     /// <summary>The attributes of an earlier boot are about to be removed.</summary>
-    private bool IsOwnCopyGood => _isCurrent && _knownBoot == _boot;
+    private bool IsOwnCopyGood => _wasCurrent && _knownBoot == _boot;
 
     public void Step(in Input input, Effects effects)
     {
@@ -118,7 +115,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case Reconfigured reconfigured:
                 // Other attributes may decide now where resources run.
                 configuration = reconfigured.Next;
-                if (_isBootTold) effects.Raise(All with { IsCurrent = _isCurrent });
+                if (_isBootTold) effects.Raise(All with { IsCurrent = _wasCurrent });
                 break;
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
@@ -171,15 +168,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!resources.SequenceEqual(_overdueScores)) effects.Raise(new ScoresOverdue(_overdueScores = resources));
     }
 
-    private NodeSet FindUnrenewedRemotes()
-    {
-        var late = NodeSet.Empty;
-        if (_view is not { Level: >= RenewalLevel } view) return late;
-        foreach (var node in view.Remotes)
-            if (_renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
-                late += node;
-        return late;
-    }
+    private NodeSet FindUnrenewedRemotes() => _view is { Level: >= FeatureLevel.RemoteBoots } view
+        ? view.Remotes.Those(node => _renewed.GetValueOrDefault(configuration.NameOf(node)) != view.LastLifeOf(node))
+        : NodeSet.Empty;
 
     private void OnGet(GetAttributes get, Effects effects)
     {
@@ -189,7 +180,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             configuration.RemoteNodes.Contains(node)));
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
-        var head = new AttributesListed(_self, _hasVotes, level, _hasVotes && level > 1 && isBehind, nodes, []);
+        var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
+        var head = new AttributesListed(_self, _hasVotes, level, hasState && isBehind, nodes, []);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
@@ -232,7 +224,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : StateOutcome.Unavailable;
         // That an outdated copy has the value proves nothing: a ticket may have been granted since, and a primary
         // sets the promotion scores of other nodes.
-        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _isCurrent);
+        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _wasCurrent);
         if (refusal is null && isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)
@@ -348,13 +340,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
-        (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
+        (_isBootTold, _wasCurrent) = (true, _wasCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
         if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.
-        if (_isCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
+        if (_wasCurrent && _known.GetValueOrDefault(_diskKey).Value != _disk)
             Report(AttributeName.Disk(_self), _disk, effects);
     }
 }

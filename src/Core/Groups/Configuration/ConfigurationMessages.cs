@@ -5,18 +5,10 @@ namespace Ocf.Groups;
 /// <summary>Asks a node with another configuration for a change that the sender does not know.</summary>
 /// <param name="After">The last change that the sender knows.</param>
 /// <param name="Digest">Of the text of that change; zero if the sender does not have the text.</param>
-[Wire(12, 0), Since(2)]
+[Wire(12, 0), Since(2), ReleasedAt(2)]
 public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public ChangeWanted(ulong After)
-        : this(After, 0)
-    {
-    }
-
-    internal override int PeerLevel => 2;
-
-    public void Deconstruct(out ulong After) => After = this.After;
+    internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
 }
 
 /// <summary>A configuration that members have agreed on.</summary>
@@ -24,7 +16,7 @@ public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong
 [Wire(12, 1), Since(2)]
 public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message
 {
-    internal override int PeerLevel => 2;
+    internal override int PeerLevel => FeatureLevel.ConfigurationChanges;
 }
 
 /// <summary>A part of a revision that is too long for a <see cref="ChangeGiven"/>.</summary>
@@ -37,14 +29,14 @@ public sealed partial record RevisionPart(
     [Max(RevisionEntries.MaxParts)] int Count,
     [Max(StateLimits.Value)] string Text) : Message
 {
-    internal override int PeerLevel => RevisionEntries.PartsLevel;
+    internal override int PeerLevel => FeatureLevel.RevisionParts;
 }
 
 /// <summary>Asks the sender of a <see cref="RevisionPart"/> for another one.</summary>
 [Wire(12, 4), Since(3)]
 public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntries.MaxParts)] int Index) : Message
 {
-    internal override int PeerLevel => RevisionEntries.PartsLevel;
+    internal override int PeerLevel => FeatureLevel.RevisionParts;
 }
 
 /// <summary>A majority of these nodes has formed a view by that change, so it has known the others to be off.</summary>

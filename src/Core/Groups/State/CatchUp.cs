@@ -13,9 +13,6 @@ internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Eve
     public NodeSet CatchingUp { get; init; }
 }
 
-/// <summary>Whether this node knows that it may lack committed changes; see <see cref="BehindRecord"/>.</summary>
-internal sealed record StateBehind(bool IsBehind) : Event;
-
 /// <summary>Finds out, in each view anew, when this node's copy of the state is current.</summary>
 /// <remarks>
 /// A member that joins brings commands that could not be committed without quorum, such as the end of the attributes of
@@ -24,9 +21,6 @@ internal sealed record StateBehind(bool IsBehind) : Event;
 /// </remarks>
 internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
 {
-    /// <summary>The protocol level since which members send markers.</summary>
-    public const int MarkerLevel = 3;
-
     private View? _view;
     private bool _isQuorate;
     private NodeSet _joiners;
@@ -47,7 +41,7 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         view.Nodes.MakeRoomIn(ref _joinedIn);
         _joiners &= view.Nodes;
         _returned &= _joiners;
-        foreach (var member in view.Id != _view?.Id && view.Level >= MarkerLevel ? view.Members : [])
+        foreach (var member in view.Id != _view?.Id && view.Level >= FeatureLevel.CatchUpMarkers ? view.Members : [])
         {
             if (!HasJoined(member, view)) continue;
             (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);

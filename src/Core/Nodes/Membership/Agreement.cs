@@ -44,7 +44,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(members.Contains(state.Self), members, state.Self);
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
-        var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
+        var votes = level < FeatureLevel.VoteChanges ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
         _promised = members;
         GivePromise(Proposal.Propose, state.Self, effects);
@@ -83,8 +83,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Proposal is { Propose.Members: var members } proposal && state is { View.Nodes: var present, IsSpent: false }
         && members != present && members.Contains(present) && now - proposal.AskedAt >= state.Deadline(members)
         && (present & state.Contacts.SlowDisks).Contains(proposal.Missing)
-        && state.Contacts.HaveMostVotes(present) && proposal.FindVoters() is var rest
-        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.HaveMostVotes(rest));
+        && state.Contacts.WinsOutright(present) && proposal.FindVoters() is var rest
+        && (state.Electorates.Quorum?.Decide(rest).IsLost ?? !state.Contacts.WinsOutright(rest));
 
     /// <summary>
     /// Nodes that do not take part in the agreement under way: those that have not answered, or the founder whose view
@@ -134,7 +134,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!state.Group(now, effects, out var isLeftOver).Contains(from) && !isLeftOver) return;
         // The promised view may be on its way. A node that it leaves out must not draw some of its members away.
         if (state.Phase == MembershipPhase.Promised && !_promised.Contains(from)
-            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.HaveMostVotes(_promised)) return;
+            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.WinsOutright(_promised)) return;
         // The link drops what a node says to another before the two are in contact; the proposer asks again soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
         if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
@@ -333,12 +333,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>All that a founding majority lacks; later, the nodes that a majority has never seen.</summary>
     private NodeSet StrangersTo(View view)
     {
-        var (remembering, strangers) = (view.Nodes - view.Newcomers, NodeSet.Empty);
-        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
-        foreach (var node in state.AllNodes - view.Nodes - view.Remotes)
-            if (remembering.IsEmpty || view.LastLifeOf(node) == 0)
-                strangers += node;
-        return strangers;
+        var remembering = view.Nodes - view.Newcomers;
+        if (!state.Contacts.CanFound(remembering.IsEmpty ? view.Nodes : remembering)) return NodeSet.Empty;
+        return (state.AllNodes - view.Nodes - view.Remotes).Those(node =>
+            remembering.IsEmpty || view.LastLifeOf(node) == 0);
     }
 
     private void GivePromise(Propose propose, NodeId founder, Effects effects)
@@ -363,7 +361,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
             promise.Before.Packed, state.Pair.Required, state.Electorates.Report, promise.Memory,
-            promise.OnlyJoins && promise.Level >= ClusterIdentity.Level, state.Pair.LastPairView,
+            promise.OnlyJoins && promise.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
             state.Pair.EndedAfter);
     }
 }

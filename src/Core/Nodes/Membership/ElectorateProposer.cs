@@ -28,10 +28,8 @@ internal sealed class ElectorateProposer(View view)
 
     public void ReportReach(ulong enrolled, Effects effects)
     {
-        var reaching = NodeSet.Empty;
-        foreach (var node in view.Nodes)
-            if (enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled))
-                reaching += node;
+        var reaching =
+            view.Nodes.Those(node => enrolled != 0 && _reports[node.Index] is { } report && Reaches(report, enrolled));
         if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
     }
 
@@ -68,7 +66,7 @@ internal sealed class ElectorateProposer(View view)
             identity = tags.All(DiskTags.In(last.Identity).Contains) ? last.Identity : DiskTags.Join(tags);
         }
 
-        var address = view.Level >= Electorate.AddressLevel ? first.Address : "";
+        var address = view.Level >= FeatureLevel.WitnessAddress ? first.Address : "";
         return identity == 0 ? wanted : wanted with { Identity = identity, Address = address };
     }
 }

@@ -14,10 +14,10 @@ public sealed partial record Propose(
     NodeSet Members,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Lives,
     [Max(int.MaxValue)] int Level = 1,
-    [Since(Propose.VotesLevel)] ulong Votes = 0) : Message
+    [Since(FeatureLevel.VoteChanges)] ulong Votes = 0) : Message
 {
     /// <summary>Since that protocol level votes can change within the life of a node.</summary>
-    public const int VotesLevel = 2;
+    public const int VotesLevel = FeatureLevel.VoteChanges;
 
     /// <summary>The life of that member which is meant, or zero.</summary>
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
@@ -53,7 +53,7 @@ public sealed partial record Propose(
 /// <param name="PairEndedAfter">
 /// This node has installed a view by other votes that had both nodes of a pair, and directly followed that view.
 /// </param>
-[Wire(3, 1)]
+[Wire(3, 1), ReleasedAt(2, 3)]
 public sealed partial record Accept(
     ulong Epoch,
     ulong Incarnation,
@@ -63,39 +63,13 @@ public sealed partial record Accept(
     bool IsNew = false,
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong Before = 0,
-    [Since(PairTransition.Level)] NodeSet Required = default,
-    [Since(Electorate.Level)] ElectorateReport? Electorates = null,
-    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool OnlyJoins = false,
-    [Since(PairTransition.ProofLevel)] ulong LastPairView = 0,
-    [Since(PairTransition.ProofLevel)] ulong PairEndedAfter = 0) : Message
+    [Since(FeatureLevel.PairTransitions)] NodeSet Required = default,
+    [Since(FeatureLevel.Electorates)] ElectorateReport? Electorates = null,
+    [Since(FeatureLevel.NewDisks)] PromiseMemory? Memory = null,
+    [Since(FeatureLevel.Identity)] bool OnlyJoins = false,
+    [Since(FeatureLevel.PairProofs)] ulong LastPairView = 0,
+    [Since(FeatureLevel.PairProofs)] ulong PairEndedAfter = 0) : Message
 {
-    /// <summary>With the fields of protocol level 3.</summary>
-    public Accept(
-        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
-        ulong Before, NodeSet Required, ElectorateReport? Electorates)
-        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, null)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
-        out bool IsNew, out int Level, out ulong Before, out NodeSet Required, out ElectorateReport? Electorates) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, Required, Electorates, _, _, _, _) = this;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public Accept(
-        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
-        ulong Before)
-        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, default)
-    {
-    }
-
-    public void Deconstruct(
-        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
-        out bool IsNew, out int Level, out ulong Before) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _, _, _, _, _) = this;
-
     internal override bool IsPlausible => Born <= Epoch && LastSeen.All(Incarnations.IsPlausible);
 }
 
@@ -130,24 +104,14 @@ public sealed partial record Install(View View) : Message
 /// </summary>
 /// <param name="IsNew">It may have forgotten older promises still.</param>
 /// <param name="HasMetCluster">It was in a view with a node that has a vote, so it never founds a cluster.</param>
-[Wire(3, 32)]
+[Wire(3, 32), ReleasedAt(3)]
 public sealed partial record PromiseRecord(
     ulong Epoch,
     NodeId Founder,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     bool IsNew = false,
-    [Since(ClusterIdentity.Level)] PromiseMemory? Memory = null,
-    [Since(ClusterIdentity.Level)] bool HasMetCluster = false) : Record, IViewHistory
-{
-    /// <summary>With the fields of protocol level 3.</summary>
-    public PromiseRecord(ulong Epoch, NodeId Founder, IReadOnlyList<ulong> LastSeen, bool IsNew)
-        : this(Epoch, Founder, LastSeen, IsNew, null)
-    {
-    }
-
-    public void Deconstruct(out ulong Epoch, out NodeId Founder, out IReadOnlyList<ulong> LastSeen, out bool IsNew) =>
-        (Epoch, Founder, LastSeen, IsNew, _, _) = this;
-}
+    [Since(FeatureLevel.NewDisks)] PromiseMemory? Memory = null,
+    [Since(FeatureLevel.Identity)] bool HasMetCluster = false) : Record, IViewHistory;
 
 /// <summary>
 /// The newest protocol level that this node promised to speak; it never sinks. Programs that speak level 1 only do not

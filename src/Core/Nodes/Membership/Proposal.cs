@@ -58,11 +58,10 @@ internal sealed class Proposal(Propose propose)
         }
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
-        Invariant.That(ordered.Count == propose.Members.Count, ordered.Count, propose.Members.Count);
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
         var electorates = ToElectorates(votes, won, wentBack);
-        if (propose.Level >= ClusterIdentity.Level && (areAllNew || !required.IsEmpty))
+        if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
             electorates = electorates?.WithZonesFromTheStart(id.Packed, propose.Members, votes);
 
         // Where no node is missing, no data are left to join.
@@ -80,14 +79,7 @@ internal sealed class Proposal(Propose propose)
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
 
     /// <summary>The nodes that have accepted, and have a vote.</summary>
-    public NodeSet FindVoters()
-    {
-        var voters = NodeSet.Empty;
-        foreach (var node in propose.Members)
-            if (_accepts[node.Index] is { IsNew: false })
-                voters += node;
-        return voters;
-    }
+    public NodeSet FindVoters() => propose.Members.Those(node => _accepts[node.Index] is { IsNew: false });
 
     private NodeSet FindWentBack()
     {
@@ -122,7 +114,7 @@ internal sealed class Proposal(Propose propose)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
         var named = NodeSet.Empty;
-        for (var i = 0; i < propose.Lives.Count && propose.Level >= MembershipState.RemotesSince; i++)
+        for (var i = 0; i < propose.Lives.Count && propose.Level >= FeatureLevel.RemoteNodes; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
                 named += new NodeId((byte)i);
         return named - propose.Members;

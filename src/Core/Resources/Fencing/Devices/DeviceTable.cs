@@ -20,7 +20,6 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     public DeviceTable Under(ClusterConfiguration next)
     {
         var table = new DeviceTable(next);
-        Invariant.That(_earlier.Length == configuration.Fencing.Count);
         foreach (var device in next.Fencing)
             if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } known)
                 table._earlier[device.Index] = (DoubtersOf(known) | _earlier[known.Index]) & next.AllNodes;
@@ -67,11 +66,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     private NodeSet DoubtersOf(FencingDevice device)
     {
         Invariant.That(device.Index < _answered.Length);
-        var nodes = NodeSet.Empty;
-        foreach (var node in configuration.AllNodes)
-            if (_problems[device.Index, node.Index] is { Length: > 0 })
-                nodes += node;
-        return nodes;
+        return configuration.AllNodes.Those(node => _problems[device.Index, node.Index] is { Length: > 0 });
     }
 
     private IEnumerable<string> ProblemsOf(FencingDevice device)

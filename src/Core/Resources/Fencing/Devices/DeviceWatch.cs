@@ -94,11 +94,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void AskInTurn(int round, Effects effects)
     {
         Invariant.That(_view is not null && _view.Contains(self));
-        var (members, rank) = (_view.Members.Count, 0);
-        foreach (var member in _view.Nodes)
-            if (member.Index < self.Index)
-                rank++;
-        Invariant.That(rank < members);
+        var (members, rank) = (_view.Members.Count, (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count);
         foreach (var device in configuration.Fencing)
         {
             var isDue = TargetsOf(device).Overlaps(_view.Remotes)
@@ -150,7 +146,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
         _table.Note(now, self, device.Id, problem, effects);
-        if (_view?.Level >= DeviceSeen.Level && (call is not null || !configuration.RemoteNodes.Contains(target)))
+        if (_view?.Level >= FeatureLevel.DeviceChecks
+            && (call is not null || !configuration.RemoteNodes.Contains(target)))
             effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
         if (call is { } asked)
             effects.Answer(asked, new DeviceTested(device.Id, name, problem), isLast: !_open.Values.Any(IsOf(asked)));

@@ -32,7 +32,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
 
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
-        if (view.Id == _view?.Id || view.Level < AbsenceReport.Level || view.Remotes.Contains(self)) return;
+        if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
         // A count from before these votes may be older than a lease by votes that share no majority with them.
         if (view.Votes != _view?.Votes) _absences.Clear();
         if (view.Electorates is not null && (_view?.Id != _quorateIn || view.After != _quorateIn.Packed))
@@ -119,15 +119,13 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
         if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= timeout;
         var mayHaveGranted = configuration.MemberNodes;
-        foreach (var member in absence.Reporters + self)
-            if (absence.WithoutLease[member.Index] >= timeout)
-                mayHaveGranted -= member;
+        mayHaveGranted -= (absence.Reporters + self).Those(member => absence.WithoutLease[member.Index] >= timeout);
         var votes = new Votes(configuration.Nodes);
-        if (configuration.Agreed.Number == 0) return !votes.AreMostlyWith(mayHaveGranted);
+        if (configuration.Agreed.Number == 0) return !votes.IsMajority(mayHaveGranted);
         // The node may count by the last or the next votes. Half of these votes need not block a majority of those.
         return _view?.Votes == VoteChange.HashOf(configuration) && (configuration.Quorum.TwoNode
-            ? !votes.AreMostlyWith(mayHaveGranted)
-            : votes.AreMostlyWith(configuration.MemberNodes - mayHaveGranted));
+            ? !votes.IsMajority(mayHaveGranted)
+            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted));
     }
 
     private Absence? Of(NodeId node) => _absences.Find(each => each.Node == node);

@@ -13,15 +13,12 @@ internal sealed class LogMember(
     NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine, IdentityKeeper identity,
     Mandate mandate)
 {
-    /// <summary>The protocol level since which nodes know of the log.</summary>
-    private const int Level = 2;
-
     /// <summary>
     /// A report that got no answer is repeated ever more slowly: a disk that stalls holds back all of them.
     /// </summary>
     private const int MaxBackoff = 6;
 
-    private readonly CommitRule _rule = new(configuration, mandate);
+    private readonly CommitRule _rule = new(mandate);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
@@ -77,9 +74,6 @@ internal sealed class LogMember(
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now { get; set; }
 
-    /// <summary>This node stops taking part in the cluster.</summary>
-    public bool IsLeaving { get; set; }
-
     /// <summary>Up to that position this node knows the log to be agreed on.</summary>
     public ulong Agreed => Leading?.Agreed ?? _agreed;
 
@@ -88,9 +82,10 @@ internal sealed class LogMember(
     {
         Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
-        if (changed is not VotesChanged votes) return;
-        _rule.Take(votes.Configuration);
-        votes.Configuration.MemberNodes.MakeRoomIn(ref _reports);
+        if (changed is not VotesChanged { Configuration: var votes }) return;
+        // Else one node of a pair would commit alone, and the other could still go on without it.
+        Invariant.That(!votes.Quorum.TwoNode || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
+        votes.MemberNodes.MakeRoomIn(ref _reports);
     }
 
     public void Restore(Started started, Effects effects)
@@ -113,16 +108,16 @@ internal sealed class LogMember(
     public void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(self), view, self);
-        if (view.Level < Level) return;
+        if (view.Level < FeatureLevel.ReplicatedState) return;
         if (_hasCaughtUp || view.Newcomers == view.Nodes) return;
         if (!(view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))) return;
-        var term = _rule.IsTwoNode || view.Level < BehindRecord.TermLevel ? 0 : view.Id.Packed;
+        var term = _rule.IsTwoNode || view.Level < FeatureLevel.ForgottenTerms ? 0 : view.Id.Packed;
         Store(new BehindRecord(true, term), effects);
     }
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var view = decided is { Quorate: true, View.Level: >= Level } ? decided.View : null;
+        var view = decided is { Quorate: true, View.Level: >= FeatureLevel.ReplicatedState } ? decided.View : null;
         if (view is not null && view.Id == View?.Id) return;
         _agreed = Agreed;
         Invariant.That(view is null || view.Contains(self), view, self);
@@ -296,7 +291,7 @@ internal sealed class LogMember(
         foreach (var node in _rule.IsTwoNode ? NodeSet.Empty : behind)
             if (_reports[node.Index] is { ForgotBefore: > 0 and var term } && term <= _reports[leader.Index]?.Last.Term)
                 behind -= node;
-        if (!_rule.KnowsPast(asked, behind, view)) return;
+        if (!_rule.IsReadQuorum(asked, behind, view)) return;
         // If this node leads, the entries that it gives say so.
         if (leader != self) effects.Send(asked - self, new LogLed(view.Id, leader));
         Follow(view, leader, effects);
@@ -335,7 +330,7 @@ internal sealed class LogMember(
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is not { } view || view.Id == _reportedIn) return;
-        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= ClusterIdentity.Level
+        if (!view.Required.IsEmpty || view.Electorates is not null || (view.Level >= FeatureLevel.NewDisks
             && (view.Newcomers.Contains(self) || (_rule.IsTwoNode && view.Members.Count > 1))))
             effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
