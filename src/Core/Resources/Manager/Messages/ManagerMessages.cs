@@ -10,31 +10,11 @@ namespace Ocf.Resources;
 /// <param name="IsDetaching">It probes whether it has to detach, or waits for the members to store that.</param>
 /// <param name="IsDetached">It is ready to end with its resources running.</param>
 /// <param name="Remembered">The nodes that its earlier incarnations have seen, and that may still run.</param>
-[Wire(7, 0)]
+[Wire(7, 0), ReleasedAt(2, 3)]
 public sealed partial record MemberReport(
     ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(FeatureLevel.Detaching)] bool IsDetaching,
     [Since(FeatureLevel.Detaching)] bool IsDetached, [Since(FeatureLevel.RememberedNodes)] NodeSet Remembered) : Message
 {
-    /// <summary>With the fields of protocol level 3.</summary>
-    public MemberReport(
-        ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, bool IsDetaching, bool IsDetached)
-        : this(View, Seen, Leaving, Operator, IsDetaching, IsDetached, default)
-    {
-    }
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public MemberReport(ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator)
-        : this(View, Seen, Leaving, Operator, false, false)
-    {
-    }
-
-    public void Deconstruct(out ViewId View, out NodeSet Seen, out bool Leaving, out OperatorState Operator) =>
-        (View, Seen, Leaving, Operator, _, _) = this;
-
-    public void Deconstruct(
-        out ViewId View, out NodeSet Seen, out bool Leaving, out OperatorState Operator, out bool IsDetaching,
-        out bool IsDetached) => (View, Seen, Leaving, Operator, IsDetaching, IsDetached, _) = this;
-
     public override Channel Channel => Channel.Reliable;
 
     internal override bool IsPlausible => Operator.IsPlausible;
@@ -68,7 +48,7 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// Of a command that was sent in an earlier view: the newest key that the sender knew then. Keys are forgotten in their
 /// order, so a coordinator that has this one has not forgotten that of the command.
 /// </param>
-[Wire(7, 2)]
+[Wire(7, 2), ReleasedAt(2)]
 public sealed partial record OperatorRequest(
     ViewId View,
     long Id,
@@ -84,19 +64,6 @@ public sealed partial record OperatorRequest(
     [Since(FeatureLevel.CommandRetries), Max(OperatorState.MaxOnce)] string? KeyBefore = null) : Message
 {
     public const long MaxSeconds = 3600;
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public OperatorRequest(
-        ViewId View, long Id, OperatorAction Action, NodeId Node, string Subject, long After, string Once, long Until,
-        bool MayBeVetoed, long Seconds)
-        : this(View, Id, Action, Node, Subject, After, Once, Until, MayBeVetoed, Seconds, false, null)
-    {
-    }
-
-    public void Deconstruct(
-        out ViewId View, out long Id, out OperatorAction Action, out NodeId Node, out string Subject, out long After,
-        out string Once, out long Until, out bool MayBeVetoed, out long Seconds) =>
-        (View, Id, Action, Node, Subject, After, Once, Until, MayBeVetoed, Seconds, _, _) = this;
 
     public override Channel Channel => Channel.Repeated;
 }

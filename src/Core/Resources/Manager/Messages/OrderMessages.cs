@@ -27,7 +27,7 @@ namespace Ocf.Resources;
 /// <param name="Lifetime">After which a move or ban ends by itself; zero for never.</param>
 /// <param name="IsForced">Of an order to leave: clients on that node cannot veto it.</param>
 /// <param name="IsForAnyLife">An order to leave without a life means the first that is found. Never repeat it.</param>
-[Wire(7, 11), Since(2)]
+[Wire(7, 11), Since(2), ReleasedAt(2)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
     [Max(255)] string Node,
@@ -44,19 +44,6 @@ public sealed partial record OrderGiven(
     public const int MaxSubject = WireBounds.Id;
 
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
-
-    /// <summary>With the fields of protocol level 2.</summary>
-    public OrderGiven(
-        OperatorAction Action, string Node, string Subject, TimeSpan Patience, bool IsToBeCarriedOut, string Once,
-        ulong Life)
-        : this(Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, false)
-    {
-    }
-
-    public void Deconstruct(
-        out OperatorAction Action, out string Node, out string Subject, out TimeSpan Patience,
-        out bool IsToBeCarriedOut, out string Once, out ulong Life) =>
-        (Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, _, _, _, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Administer;
 

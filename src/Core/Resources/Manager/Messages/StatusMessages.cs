@@ -49,7 +49,7 @@ public sealed partial record GetStatus(
 /// <param name="Nodes">All configured nodes in the first part, and none in the others.</param>
 /// <param name="Resources">The next resources, in the order of the configuration.</param>
 /// <param name="Details">In the parts behind the resources, if the request asked for them.</param>
-[Wire(7, 21), Since(2)]
+[Wire(7, 21), Since(2), ReleasedAt(2)]
 public sealed partial record StatusTold(
     [Max(NodeSet.Capacity)] IReadOnlyList<NodeSummary> Nodes,
     [Max(StatusTold.MaxResources)] IReadOnlyList<ResourceSummary> Resources,
@@ -58,16 +58,7 @@ public sealed partial record StatusTold(
     /// <summary>So many fit a frame even if each has failed on each of 64 nodes.</summary>
     public const int MaxResources = 20;
 
-    /// <summary>With the fields of protocol level 2.</summary>
-    public StatusTold(IReadOnlyList<NodeSummary> Nodes, IReadOnlyList<ResourceSummary> Resources)
-        : this(Nodes, Resources, null)
-    {
-    }
-
     internal override bool IsObservation => true;
-
-    public void Deconstruct(out IReadOnlyList<NodeSummary> Nodes, out IReadOnlyList<ResourceSummary> Resources) =>
-        (Nodes, Resources, _) = this;
 
     /// <summary>The whole status, from all answers to one request.</summary>
     public static StatusTold Join(IReadOnlyList<StatusTold> parts) => new(
@@ -107,18 +98,12 @@ public sealed partial record StatusTold(
 /// <param name="IsUnclean">The node is lost and not confirmed off, so it may still run resources.</param>
 /// <param name="IsPending">This is the node that answers, and it has no view yet.</param>
 /// <param name="IsDetached">Its daemon was stopped and has left resources running.</param>
-[Wire]
+[Wire, ReleasedAt(2)]
 public readonly partial record struct NodeSummary(
     [Max(MemberTold.MaxName)] string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance,
     [Since(3), Max(NodeSet.Capacity - 1)] int Number, [Since(3)] bool IsRemote, [Since(3)] bool IsUnclean,
     [Since(3)] bool IsPending, [Since(3)] bool IsDetached = false)
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public NodeSummary(string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance)
-        : this(Name, IsMember, HasReported, IsStandby, IsInMaintenance, 0, false, false, false)
-    {
-    }
-
     public NodeCondition Condition => this switch
     {
         { IsMember: true, IsInMaintenance: true } => NodeCondition.Maintenance,
@@ -127,10 +112,6 @@ public readonly partial record struct NodeSummary(
         { IsDetached: true } => NodeCondition.Detached,
         _ => IsUnclean ? NodeCondition.Unclean : NodeCondition.Offline,
     };
-
-    public void Deconstruct(
-        out string Name, out bool IsMember, out bool HasReported, out bool IsStandby, out bool IsInMaintenance) =>
-        (Name, IsMember, HasReported, IsStandby, IsInMaintenance, _, _, _, _, _) = this;
 }
 
 /// <summary>The flags of a <see cref="NodeSummary"/> in one of Pacemaker's words.</summary>
@@ -152,7 +133,7 @@ public enum NodeCondition
 /// <param name="Obstacle">What keeps its group from being as operators want it, in a clause; else empty.</param>
 /// <param name="Instances">Members on which the resource is stopped and has not failed are left out.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
-[Wire]
+[Wire, ReleasedAt(2)]
 public sealed partial record ResourceSummary(
     [Max(WireBounds.Id)] string Id,
     [Max(WireBounds.Id)] string Group,
@@ -164,14 +145,6 @@ public sealed partial record ResourceSummary(
     [Since(3)] int MigrationThreshold,
     [Since(3)] CloneSummary? InClone)
 {
-    /// <summary>With the fields of protocol level 2.</summary>
-    public ResourceSummary(
-        string Id, string Group, bool IsDisabled, bool IsManaged, string Obstacle,
-        IReadOnlyList<InstanceSummary> Instances)
-        : this(Id, Group, IsDisabled, IsManaged, Obstacle, Instances, "", 0, null)
-    {
-    }
-
     /// <summary>The names of the nodes on which the resource runs, in any role.</summary>
     public IEnumerable<string> RunsOn => Instances.Where(each => each.State.IsRunning()).Select(each => each.Node);
 
@@ -185,11 +158,6 @@ public sealed partial record ResourceSummary(
 
     /// <summary>Whether that node reports any state but stopped.</summary>
     public bool MayBeOn(string node) => Instances.Any(each => each.Node == node && each.State != ResourceState.Stopped);
-
-    public void Deconstruct(
-        out string Id, out string Group, out bool IsDisabled, out bool IsManaged, out string Obstacle,
-        out IReadOnlyList<InstanceSummary> Instances) =>
-        (Id, Group, IsDisabled, IsManaged, Obstacle, Instances, _, _, _) = this;
 }
 
 /// <summary>The clone or bundle that a resource belongs to.</summary>
@@ -203,7 +171,7 @@ public sealed partial record CloneSummary([Max(2 * WireBounds.Id)] string Id, bo
 /// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
 /// <param name="Failed">The action of the agent that failed last.</param>
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
-[Wire]
+[Wire, ReleasedAt(2)]
 public readonly partial record struct InstanceSummary(
     [Max(MemberTold.MaxName)] string Node,
     ResourceState State,
@@ -211,17 +179,7 @@ public readonly partial record struct InstanceSummary(
     [Max(ResourceStatus.MaxReason * 4)] string Reason,
     [Since(3)] bool IsDegraded,
     [Since(3)] FailedAction? Failed,
-    [Since(3)] long FailedAt = 0)
-{
-    /// <summary>With the fields of protocol level 2.</summary>
-    public InstanceSummary(string Node, ResourceState State, int FailCount, string Reason)
-        : this(Node, State, FailCount, Reason, false, null)
-    {
-    }
-
-    public void Deconstruct(out string Node, out ResourceState State, out int FailCount, out string Reason) =>
-        (Node, State, FailCount, Reason, _, _, _) = this;
-}
+    [Since(3)] long FailedAt = 0);
 
 /// <summary>A client may have waited long enough for the reports of the members.</summary>
 public sealed record StatusOverdue : Alarm;
