@@ -66,4 +66,7 @@ public sealed record RunOptions
 
     /// <summary>Measures each change in place of the meters, and ends the run by <see cref="IsGivenUp"/>.</summary>
     internal Action<World, Scenarios.Aspect>? Observer { get; init; }
+
+    /// <summary>The result has what each node waits for at the end, also if nothing has failed.</summary>
+    internal bool KeepsLastStatus { get; init; }
 }

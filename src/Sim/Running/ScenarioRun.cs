@@ -112,7 +112,8 @@ internal sealed class ScenarioRun
         };
 
         // A claim may fail, or stay open, only when the run ends.
-        if (result.Verdict == Verdict.Undecided) _standstills.Add(Standstill.Of(_world));
+        if (result.Verdict == Verdict.Undecided || (_options.KeepsLastStatus && bug == ""))
+            _standstills.Add(Standstill.Of(_world));
         else if (bug == "") NoteStandstill(_judge.LivenessFailures);
         return result;
     }

@@ -25,6 +25,10 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         return new(new TimeSpan(world.Simulation.Now), nodes);
     }
 
+    /// <summary>What the planner has recorded against that resource or group; null if it does not wait.</summary>
+    public string? ObstacleOf(string id) => Nodes.SelectMany(node => node.Waits)
+        .FirstOrDefault(wait => wait.StartsWith($"{id}: ", StringComparison.Ordinal))?[(id.Length + 2)..];
+
     public IEnumerable<string> Lines()
     {
         yield return string.Create(CultureInfo.InvariantCulture, $"the nodes at {At.TotalSeconds:F3} s:");

@@ -24,6 +24,9 @@ internal sealed record Outage(
 {
     public OutageCause Cause { get; init; }
 
+    /// <summary>What the status says of a service that is still down.</summary>
+    public string? Obstacle { get; init; }
+
     /// <summary>The first safety invariant that the run violated.</summary>
     public PromiseResult? Broken { get; init; }
 

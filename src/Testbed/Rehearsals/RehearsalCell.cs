@@ -82,7 +82,7 @@ internal sealed class RehearsalCell(
     public Outage[] Run(Scenario scenario, ulong seed)
     {
         var meter = new DowntimeMeter(services);
-        var run = ScenarioRunner.Run(scenario, seed, OptionsOf(meter));
+        var run = ScenarioRunner.Run(scenario, seed, OptionsOf(meter) with { KeepsLastStatus = true });
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
@@ -108,6 +108,7 @@ internal sealed class RehearsalCell(
                    Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
                        : end == run.VirtualTime.Ticks ? cause
                        : OutageCause.None,
+                   Obstacle = end == run.VirtualTime.Ticks ? run.Standstills[^1].ObstacleOf(service.Id) : null,
                    Broken = broken,
                    WasFenced = wasFenced,
                    AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),

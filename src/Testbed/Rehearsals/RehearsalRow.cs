@@ -99,7 +99,8 @@ internal sealed class RehearsalRow(
         ("route", _) => "Its rules do not move it to a node with a route.",
         _ when fault.Name.StartsWith("arbiter", StringComparison.Ordinal) =>
             "Its ticket expires without a majority of the arbiters.",
-        _ => "Its constraints or fail counts leave no node that may run it.",
+        _ when Shown?.Obstacle is { } obstacle => $"In the end {obstacle}.",
+        _ => "It does not come back; its timeline shows the last steps.",
     };
 
     private string Share(int count) => count == Runs ? "" : $" in {count} of {Runs} runs";
