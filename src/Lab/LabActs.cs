@@ -99,7 +99,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         new LabCall(then).Ask(lab.Programs, node, request);
     }
 
-    public int LifeOf(NodeId node) => 2 * lab[node].Life + (lab[node].Daemon == 0 ? 1 : 0);
+    public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);
 
     public bool IsWell(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;
 

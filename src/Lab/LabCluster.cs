@@ -129,7 +129,7 @@ internal sealed class LabCluster : IDisposable
             $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
         Truth.Well(node.Id);
         Tell(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
-        _ = WatchAsync(node, node.Life);
+        _ = WatchAsync(node, node.Incarnation);
     }
 
     /// <summary>A node rewrites its cluster file when it applies a change, so each has its own.</summary>
@@ -156,11 +156,11 @@ internal sealed class LabCluster : IDisposable
     }
 
     /// <summary>Follows what the node says of itself, from when it can speak until it ends.</summary>
-    private async Task WatchAsync(LabNode node, int life)
+    private async Task WatchAsync(LabNode node, int incarnation)
     {
         try
         {
-            while (node.Life == life && node.Daemon != 0)
+            while (node.Incarnation == incarnation && node.Daemon != 0)
             {
                 using var client = await ControlClient.ConnectAsync(node.ControlSocket, _ending.Token)
                     .ConfigureAwait(false);
@@ -173,15 +173,15 @@ internal sealed class LabCluster : IDisposable
                 await foreach (var status in client.WatchAsync(_ending.Token).ConfigureAwait(false))
                     Loop.Post(() =>
                     {
-                        if (node.Life == life && node.Daemon != 0) Truth.Heard(node.Id, status);
+                        if (node.Incarnation == incarnation && node.Daemon != 0) Truth.Heard(node.Id, status);
                     });
             }
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
             // The node or the lab has ended; a node that lives on is connected to again.
-            if (!_ending.IsCancellationRequested && node.Life == life && node.Daemon != 0)
-                await WatchAsync(node, life).ConfigureAwait(false);
+            if (!_ending.IsCancellationRequested && node.Incarnation == incarnation && node.Daemon != 0)
+                await WatchAsync(node, incarnation).ConfigureAwait(false);
         }
     }
 }

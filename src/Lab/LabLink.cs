@@ -11,7 +11,7 @@ namespace Ocf.Lab;
 internal sealed class LabLink(LabNode node, ulong session, IProgram program, Action<string> blame) : IProgramLink
 {
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-    private readonly int _life = node.Life;
+    private readonly int _incarnation = node.Incarnation;
     private byte[] _bytes = new byte[4096];
     private int _count;
     private bool _isBroken;
@@ -52,7 +52,7 @@ internal sealed class LabLink(LabNode node, ulong session, IProgram program, Act
     {
         if (IsClosed) return false;
         // A program ends with its machine, before the kernel has closed anything.
-        if (_isBroken || node.Life != _life || node.Daemon == 0)
+        if (_isBroken || node.Incarnation != _incarnation || node.Daemon == 0)
         {
             Close();
             program.Ended();

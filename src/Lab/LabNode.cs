@@ -21,7 +21,7 @@ internal sealed class LabNode(
     private readonly object _gate = new();
     private ManualResetEventSlim _dark = new(true);
     private int _enter;
-    private int _life;
+    private int _incarnation;
 
     public NodeId Id { get; } = id;
 
@@ -52,7 +52,7 @@ internal sealed class LabNode(
     public LabProgram Runs { get; private set; } = installed;
 
     /// <summary>How often the daemon was started, so that what is late about an earlier life is recognised.</summary>
-    public int Life => _life;
+    public int Incarnation => _incarnation;
 
     /// <summary>How the daemon of the last life ended; -1 while it lives, or was killed.</summary>
     public int LastExitCode { get; private set; } = -1;
@@ -109,17 +109,17 @@ internal sealed class LabNode(
         Runs = Installed;
         lock (_gate)
         {
-            _life++;
+            _incarnation++;
             LastExitCode = -1;
         }
 
-        var life = _life;
-        var pidFile = Path.Combine(folder, $"enter-{life}");
+        var incarnation = _incarnation;
+        var pidFile = Path.Combine(folder, $"enter-{incarnation}");
         // The shell has no child before nsenter, or that one would be taken for the daemon.
         shell.Start(
             $"echo $$ > {pidFile}; " +
             $"exec nsenter -t {Machine} -a -- {Runs.NodeCommand(arguments)} 2>> {Path.Combine(folder, "log")}",
-            result => OnDaemonEnded(life, result));
+            result => OnDaemonEnded(incarnation, result));
         _enter = 0;
         var began = Stopwatch.GetTimestamp();
         while (Daemon == 0 && Stopwatch.GetElapsedTime(began) < BootPatience && LastExitCode < 0)
@@ -145,7 +145,7 @@ internal sealed class LabNode(
     /// <summary>Moves the data away, so that a daemon that is still dying writes nothing into the new place.</summary>
     public void ReplaceDisk()
     {
-        if (Directory.Exists(Disk)) Directory.Move(Disk, $"{Disk}-until-{_life}");
+        if (Directory.Exists(Disk)) Directory.Move(Disk, $"{Disk}-until-{_incarnation}");
     }
 
     public void Pause()
@@ -172,11 +172,11 @@ internal sealed class LabNode(
         if (IsPaused && _enter != 0) _ = Libc.Signal(_enter, Libc.Continue);
     }
 
-    private void OnDaemonEnded(int life, ChildResult result)
+    private void OnDaemonEnded(int incarnation, ChildResult result)
     {
         lock (_gate)
         {
-            if (life != _life) return;
+            if (incarnation != _incarnation) return;
             LastExitCode = result.End == ChildEnd.Exited ? result.Code : 128 + result.Code;
             Daemon = 0;
             IsPaused = false;

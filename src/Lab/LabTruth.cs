@@ -24,10 +24,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         [.. lab.Cluster.Resources.Select(_ => new ResourceTruth(lab.Nodes.Length))];
 
     private readonly long?[] _seenPausedAt = new long?[lab.Nodes.Length];
-    private readonly ulong[] _lastLives = new ulong[lab.Nodes.Length];
+    private readonly ulong[] _lastIncarnations = new ulong[lab.Nodes.Length];
 
     // By node: on each disk that it had, the first life that was possible there.
-    private readonly List<ulong>[] _firstLives = [.. lab.Nodes.Select(_ => new List<ulong> { 0 })];
+    private readonly List<ulong>[] _firstIncarnations = [.. lab.Nodes.Select(_ => new List<ulong> { 0 })];
     private readonly bool[] _wasBroken = new bool[lab.Cluster.Resources.Count];
     private readonly List<InstalledView> _installed = [];
     private readonly WitnessLog _log = new(log);
@@ -102,7 +102,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     }
 
     public int DiskOf(NodeId node, ulong incarnation) =>
-        _firstLives[node.Index].FindLastIndex(first => first <= incarnation);
+        _firstIncarnations[node.Index].FindLastIndex(first => first <= incarnation);
 
     public int NewestLevelOf(NodeId node) => lab.Nodes[node.Index].Runs.NewestLevel;
 
@@ -171,10 +171,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void Heard(NodeId node, NodeStatus status)
     {
         _statuses[node.Index] = status;
-        _lastLives[node.Index] = status.Incarnation;
+        _lastIncarnations[node.Index] = status.Incarnation;
         _views[node.Index] = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
         if (_views[node.Index] is { } installed)
-            _installed.Add(new InstalledView(node, lab.Nodes[node.Index].Life, installed));
+            _installed.Add(new InstalledView(node, lab.Nodes[node.Index].Incarnation, installed));
     }
 
     public void Fence(FencingKind kind, NodeId by, NodeId target, PowerOutcome outcome) =>
@@ -203,7 +203,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         Trouble(node);
     }
 
-    public void DiskReplaced(NodeId node) => _firstLives[node.Index].Add(_lastLives[node.Index] + 1);
+    public void DiskReplaced(NodeId node) => _firstIncarnations[node.Index].Add(_lastIncarnations[node.Index] + 1);
 
     public void Trouble(NodeId node) => _troubledSince[node.Index] ??= lab.Loop.Now;
 

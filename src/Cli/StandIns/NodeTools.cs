@@ -61,8 +61,8 @@ internal static class NodeTools
         if (told.Life is not null) told = await TerminateAsync(told.Life);
         if (told.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, told.Why);
 
-        async Task<NodeFenced> TerminateAsync(ulong? life) =>
-            (await store.Cluster.CallAsync<NodeFenced>(new TerminateNode(by, life), limit)).Parts[0];
+        async Task<NodeFenced> TerminateAsync(ulong? incarnation) =>
+            (await store.Cluster.CallAsync<NodeFenced>(new TerminateNode(by, incarnation), limit)).Parts[0];
     }
 
     private static string Answer(ToolCall call, AttributesListed view)

@@ -93,8 +93,8 @@ public sealed class ClusterFencing : IClusterFencing
 
     private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
     {
-        var life = order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
-        switch (await AskAsync(order with { Life = life }, cancellation).ConfigureAwait(false))
+        var incarnation = order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
+        switch (await AskAsync(order with { Life = incarnation }, cancellation).ConfigureAwait(false))
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:
                 return;

@@ -87,9 +87,9 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
         await asking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private static Member MemberOf(string life)
+    private static Member MemberOf(string incarnation)
     {
-        var colon = life.LastIndexOf(':');
-        return new Member(life[..colon], ulong.Parse(life[(colon + 1)..], CultureInfo.InvariantCulture));
+        var colon = incarnation.LastIndexOf(':');
+        return new Member(incarnation[..colon], ulong.Parse(incarnation[(colon + 1)..], CultureInfo.InvariantCulture));
     }
 }

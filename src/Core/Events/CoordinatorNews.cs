@@ -33,7 +33,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     private int _mostDue;
     private Phase _phase;
     private int _underWay;
-    private bool _numbersLives;
+    private bool _numbersIncarnations;
 
     private enum Phase
     {
@@ -106,8 +106,8 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         }
 
         // A topic that was just opened lacks the present members.
-        if (!_numbersLives && topics.IsOpen(Topics.Lives)) Doubt();
-        _numbersLives = topics.IsOpen(Topics.Lives);
+        if (!_numbersIncarnations && topics.IsOpen(Topics.Lives)) Doubt();
+        _numbersIncarnations = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
         if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
         {
@@ -143,7 +143,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     {
         Invariant.That(_due.Count == 0 && _underWay == 0 && view is not null);
         _phase = Phase.Publishing;
-        if (_numbersLives) CompareLives(view);
+        if (_numbersIncarnations) CompareIncarnations(view);
         var published = ViewOf(topics.LastTextOf(Topics.Membership) ?? "");
         foreach (var (id, news) in _views)
             if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
@@ -156,15 +156,15 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     /// <summary>
     /// Earlier views are not made up for. Each half of two nodes has quorum, and only the log tells which could act.
     /// </summary>
-    private void CompareLives(View view)
+    private void CompareIncarnations(View view)
     {
         Invariant.That(view.Coordinator == node.Self);
         // Not by age, because a view that only hands the lead over is no new membership.
-        var lives =
+        var incarnations =
             from member in view.Members
             orderby member.Node.Index
             select $"{node.Configuration.NameOf(member.Node)}:{member.Incarnation}";
-        var line = $"lives={string.Join(',', lives)}";
+        var line = $"lives={string.Join(',', incarnations)}";
         if (topics.LastTextOf(Topics.Lives) != line) _due.Enqueue(new(Topics.Lives, "lives", line));
     }
 

@@ -10,15 +10,15 @@ namespace Ocf.Hosting;
 internal static class StoreOwner
 {
     public static BootRecord Note(
-        BootRecord? last, ulong life, int level, NodeId self, ClusterConfiguration configuration)
+        BootRecord? last, ulong incarnation, int level, NodeId self, ClusterConfiguration configuration)
     {
         // A life that starts below that level cannot write the field, so the next life does.
-        var first = last is null || level < FeatureLevel.StoreNumbers ? life
+        var first = last is null || level < FeatureLevel.StoreNumbers ? incarnation
             : last.FirstLife > 0 ? last.FirstLife
             : last.Incarnation;
         string[] names = [.. configuration.Nodes.Select(node => node.Name)];
         var hadOthers = last is not null && (last.HadOtherNodes || !last.Members.SequenceEqual(names));
-        return new(life, self, names, hadOthers, first);
+        return new(incarnation, self, names, hadOthers, first);
     }
 
     /// <summary>A store that began with life 1 has number 0, which takes no bytes in a message.</summary>

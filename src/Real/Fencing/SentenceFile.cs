@@ -26,22 +26,22 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self, ISh
 
     private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
 
-    /// <param name="life">Registers as the reader of this disk, unless it is zero.</param>
+    /// <param name="incarnation">Registers as the reader of this disk, unless it is zero.</param>
     /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
-    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong life) => DirectFile.Use(path, disk, file =>
+    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, sentence) = Read(file, node);
-        if (life > 0 && present != life) Write(file, node, 0, life);
-        return (life > 0 ? life : present, sentence);
+        if (incarnation > 0 && present != incarnation) Write(file, node, 0, incarnation);
+        return (incarnation > 0 ? incarnation : present, sentence);
     });
 
-    /// <param name="life">Zero for the life that the node has said itself.</param>
+    /// <param name="incarnation">Zero for the life that the node has said itself.</param>
     /// <returns>The life of that node which has registered; zero for none.</returns>
-    public ulong Condemn(NodeId node, ulong life) => DirectFile.Use(path, disk, file =>
+    public ulong Condemn(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, sentence) = Read(file, node);
-        if (life == 0) life = present;
-        if (sentence < life) Write(file, node, 1 + self.Index, life);
+        if (incarnation == 0) incarnation = present;
+        if (sentence < incarnation) Write(file, node, 1 + self.Index, incarnation);
         return present;
     });
 
@@ -51,16 +51,16 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self, ISh
         using var buffer = new AlignedBlocks(Blocks);
         var content = buffer.Bytes;
         // A file system in use has something else in its first block, though its later ones may be empty.
-        LifeIn(content[..file.Read(content[..BlockLength], 0)]);
+        IncarnationIn(content[..file.Read(content[..BlockLength], 0)]);
         var length = file.Read(content, PlaceOf(node, 0));
         var sentence = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
-            sentence = Math.Max(sentence, LifeIn(content[at..Math.Min(length, at + BlockLength)]));
-        return (LifeIn(content[..Math.Min(length, BlockLength)]), sentence);
+            sentence = Math.Max(sentence, IncarnationIn(content[at..Math.Min(length, at + BlockLength)]));
+        return (IncarnationIn(content[..Math.Min(length, BlockLength)]), sentence);
     }
 
     /// <returns>Zero if nothing was written there.</returns>
-    private ulong LifeIn(ReadOnlySpan<byte> block)
+    private ulong IncarnationIn(ReadOnlySpan<byte> block)
     {
         if (!block.ContainsAnyExcept((byte)0)) return 0;
         var end = NameAt + _name.Length;
@@ -72,14 +72,14 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self, ISh
         return BinaryPrimitives.ReadUInt64LittleEndian(block[8..]);
     }
 
-    private void Write(ISharedDisk file, NodeId node, int block, ulong life)
+    private void Write(ISharedDisk file, NodeId node, int block, ulong incarnation)
     {
         using var buffer = new AlignedBlocks(1);
         var content = buffer.Bytes;
         content.Clear();
         var end = NameAt + _name.Length;
         BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
-        BinaryPrimitives.WriteUInt64LittleEndian(content[8..], life);
+        BinaryPrimitives.WriteUInt64LittleEndian(content[8..], incarnation);
         BinaryPrimitives.WriteInt32LittleEndian(content[16..], _name.Length);
         _name.CopyTo(content[NameAt..]);
         BinaryPrimitives.WriteUInt32LittleEndian(content[end..], Crc32.HashToUInt32(content[..end]));

@@ -183,11 +183,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void Start()
     {
         // The host's start is the first thing in the queue, before anything that the network hears.
-        var life = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
+        var incarnation = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         // No life may begin in the unit that its number names, or the next one could have the same number.
         if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.Unit);
         Pump.Start(_host, [Clients, Network], () => _host.Start(
-            _disk.Recovered, life, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
+            _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
         Network.Start(Pump.Poller);

@@ -41,7 +41,7 @@ public static class NodeProcess
                 var settings = read(file, options.ConfigPath);
                 Tell(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-                var life = new NodeLife(options, read, log, signals) { RefusedUpTo = refusedUpTo };
+                var incarnation = new NodeIncarnation(options, read, log, signals) { RefusedUpTo = refusedUpTo };
                 // A member whose new address is missing must not wait for it, since its resources run on.
                 var wait = new AddressWait(early, signals.Asked)
                 {
@@ -50,8 +50,8 @@ public static class NodeProcess
                 };
                 try
                 {
-                    var end = await life.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
-                    hasRun |= life.HasStarted;
+                    var end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
+                    hasRun |= incarnation.HasStarted;
                     if (end.Next is not { } next) return end.Code;
                     if (end.Awaited is { } reserve && !await AwaitSpaceAsync(reserve, signals.Asked, early))
                         return NodeExitCode.Left;

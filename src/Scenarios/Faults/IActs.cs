@@ -101,7 +101,7 @@ internal interface IActs
     void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then);
 
     /// <summary>Another number in each life of the cluster process, and after its end.</summary>
-    int LifeOf(NodeId node);
+    int IncarnationOf(NodeId node);
 
     /// <summary>Its cluster process lives, and nothing hampers it.</summary>
     bool IsWell(NodeId node);

@@ -18,7 +18,7 @@ internal sealed class CommandHistory(Settling settling)
     private readonly RecentNodes _full = new(settling);
     private readonly RecentNodes _leaving = new(settling);
     private readonly RecentNodes _freed = new(settling);
-    private readonly List<(NodeId Node, int Life)> _leaves = [];
+    private readonly List<(NodeId Node, int Incarnation)> _leaves = [];
     private readonly List<(int Group, long Until)> _lifetimes = [];
     private readonly HashSet<int> _unmanaged = [];
 
@@ -48,8 +48,8 @@ internal sealed class CommandHistory(Settling settling)
         if (_lifetimes.Count > 0 && truth is IExactTruth dated) EndLifetimes(dated);
     }
 
-    /// <param name="life">The present one of the node.</param>
-    public void OnNodeCommand(OperatorAction action, NodeId node, int life)
+    /// <param name="incarnation">The present one of the node.</param>
+    public void OnNodeCommand(OperatorAction action, NodeId node, int incarnation)
     {
         if (action is OperatorAction.Standby) _standby.Set(_standby.InForce + node);
         else if (action is OperatorAction.Lock) _locked.Set(_locked.InForce + node);
@@ -58,7 +58,7 @@ internal sealed class CommandHistory(Settling settling)
         if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
             _freed.Mark(NodeSet.Of(node));
         if (action is not OperatorAction.Leave) return;
-        _leaves.Add((node, life));
+        _leaves.Add((node, incarnation));
         _leaving.Set(_leaving.InForce + node);
     }
 
@@ -127,7 +127,7 @@ internal sealed class CommandHistory(Settling settling)
 
     private void EndLeaves(IExactTruth truth)
     {
-        _leaves.RemoveAll(each => !truth.IsUp(each.Node) || truth.LifeOf(each.Node) != each.Life);
+        _leaves.RemoveAll(each => !truth.IsUp(each.Node) || truth.LifeOf(each.Node) != each.Incarnation);
         _leaving.Set(_leaves.Aggregate(NodeSet.Empty, (all, each) => all + each.Node));
     }
 

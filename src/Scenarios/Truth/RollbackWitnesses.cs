@@ -38,9 +38,9 @@ internal sealed class RollbackWitnesses
 
         foreach (var node in truth.Cluster.MemberNodes - rolledBack)
         {
-            if (!_snapshots.TryGetValue(node, out var life)) continue;
-            if (life is null) _snapshots[node] = truth.LifeOf(node);
-            else if (truth.LifeOf(node) > life) Meet(truth, node);
+            if (!_snapshots.TryGetValue(node, out var incarnation)) continue;
+            if (incarnation is null) _snapshots[node] = truth.LifeOf(node);
+            else if (truth.LifeOf(node) > incarnation) Meet(truth, node);
         }
     }
 

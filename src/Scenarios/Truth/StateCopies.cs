@@ -96,8 +96,8 @@ internal sealed class StateCopies(Settling settling)
 
     private void Take(InstalledView installed, ITruth truth)
     {
-        var (node, life, view) = installed;
-        if ((truth is IExactTruth && _currentIn[node.Index] == life) || view.Newcomers == view.Nodes) return;
+        var (node, incarnation, view) = installed;
+        if ((truth is IExactTruth && _currentIn[node.Index] == incarnation) || view.Newcomers == view.Nodes) return;
         var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayBePair(truth.Cluster);
         if (meetsPeer || view.Newcomers.Contains(node)) _behind += node;
     }

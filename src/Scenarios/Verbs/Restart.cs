@@ -85,13 +85,13 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             return;
         }
 
-        var life = stage.Acts.LifeOf(node);
+        var incarnation = stage.Acts.IncarnationOf(node);
         stage.Tell(node, new LeaveWanted());
         stage.Acts.Command(OperatorAction.Leave, node, 0);
-        stage.When(() => stage.Acts.LifeOf(node) != life, () => StartAgain(stage, node, downFor, done));
+        stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.After(StopPatience, () =>
         {
-            if (stage.Acts.LifeOf(node) == life) stage.Acts.Kill(node, "did not end in time and is killed");
+            if (stage.Acts.IncarnationOf(node) == incarnation) stage.Acts.Kill(node, "did not end in time and is killed");
         });
     }
 

@@ -35,7 +35,7 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         var undo = Nothing;
         foreach (var node in stage.Targets(Nodes, Word.Name))
         {
-            var (life, isRefused) = (stage.Acts.LifeOf(node), false);
+            var (incarnation, isRefused) = (stage.Acts.IncarnationOf(node), false);
             stage.Tell("command", node, "is to be fenced, as an agent there has asked");
             stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
             {
@@ -44,7 +44,7 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
                 else isRefused = true;
             });
             undo += () => stage.When(
-                () => isRefused || !stage.Facts.IsUp(node) || stage.Acts.LifeOf(node) != life,
+                () => isRefused || !stage.Facts.IsUp(node) || stage.Acts.IncarnationOf(node) != incarnation,
                 () => Restart.SwitchOn(stage, node));
         }
 

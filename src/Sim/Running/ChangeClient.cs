@@ -132,8 +132,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         foreach (var id in nodes)
         {
             var node = world.Nodes[id.Index];
-            if (!node.IsWell || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.Life) continue;
-            _toldToLeave[id.Index] = node.Life;
+            if (!node.IsWell || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.IncarnationCount) continue;
+            _toldToLeave[id.Index] = node.IncarnationCount;
             world.Operators.Give(node, OperatorAction.Leave, id, 0);
         }
     }

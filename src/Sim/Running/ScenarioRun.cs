@@ -184,7 +184,7 @@ internal sealed class ScenarioRun
     // Claims skip the boot with which a run begins, so that 'always: up(n1)' can hold. That boot is over for a node
     // that a step has powered off, and for all as soon as the cluster starts or fences anything.
     private bool HasBegun() => _hasBegun = _hasBegun
-        || !_world.Nodes.Any(node => node is { IsBooting: true, PowerLife: 1, Life: 1 })
+        || !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
         || _world.Truth.Touched.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
 
     // Time alone decides some claims: an observation is due then although nothing happens.

@@ -151,7 +151,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public Action CopyCluster(CopyKind how) => ClusterCopy.Start(world, how) + world.Sites?.Copy();
 
-    public int LifeOf(NodeId node) => Machine(node).Life;
+    public int IncarnationOf(NodeId node) => Machine(node).IncarnationCount;
 
     public bool IsWell(NodeId node) => Machine(node).IsWell;
 
@@ -169,7 +169,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
             return;
         }
 
-        world.Truth.Orders.Fenced.Add((target, LifeOf(target)));
+        world.Truth.Orders.Fenced.Add((target, IncarnationOf(target)));
         world.Truth.Orders.Add(OperatorAction.Leave, target, 0);
     }
 

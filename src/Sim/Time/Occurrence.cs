@@ -16,13 +16,13 @@ internal interface IWorldPart
 
 /// <summary>
 /// Something that will happen to a part of the world. <see cref="Code"/>, <see cref="Number"/> and
-/// <see cref="Content"/> mean what that part says; <see cref="Life"/> is the life of the node that it is for, so that
+/// <see cref="Content"/> mean what that part says; <see cref="Incarnation"/> is the life of the node that it is for, so that
 /// what was meant for a dead one is recognised.
 /// </summary>
 internal readonly record struct Occurrence(
     IWorldPart Part,
     int Code,
-    int Life = 0,
+    int Incarnation = 0,
     long Number = 0,
     object? Content = null,
     ulong Digest = 0);

@@ -46,7 +46,7 @@ internal sealed class Beliefs(World world)
         {
             case ResourcesLeftRunning { Instances: not null }:
                 Detached += node;
-                _departedIn[node.Index] = world.Nodes[node.Index].Life;
+                _departedIn[node.Index] = world.Nodes[node.Index].IncarnationCount;
                 world.Truth.Changed |= Aspect.Views;
                 break;
             case Reattached:
@@ -54,11 +54,11 @@ internal sealed class Beliefs(World world)
                 break;
             case LeftCluster:
                 // Its goodbye counts, also if it is killed before it has repeated that.
-                _departedIn[node.Index] = world.Nodes[node.Index].Life;
+                _departedIn[node.Index] = world.Nodes[node.Index].IncarnationCount;
                 world.Truth.Changed |= Aspect.Views;
                 break;
             case NodeDeparted departed:
-                _departedIn[departed.Node.Index] = world.Nodes[departed.Node.Index].Life;
+                _departedIn[departed.Node.Index] = world.Nodes[departed.Node.Index].IncarnationCount;
                 world.Truth.Changed |= Aspect.Views;
                 world.Watcher.Coverage.Count(ManagerProbes.NodeLetGo);
                 break;
@@ -108,7 +108,7 @@ internal sealed class Beliefs(World world)
         world.Watcher.Installed(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
         _views[node.Index] = decided.View;
         _quorate[node.Index] = decided.Quorate;
-        NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].Life, decided.View));
+        NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
         world.Truth.Changed |= Aspect.Views;
         world.Tell(node, new ViewChanged(decided.View, decided.Quorate, isNew));
     }

@@ -65,7 +65,7 @@ internal sealed class CommittedAttributes(World world)
 
     private int BootOf(AttributeName name) =>
         name.Scope == AttributeName.Transient && world.Configuration.FindNode(name.Owner) is { } owner
-            ? world.Nodes[owner.Index].PowerLife
+            ? world.Nodes[owner.Index].PowerGeneration
             : 0;
 
     private readonly record struct Write(string? Value, ViewId View, long Time, int Boot);

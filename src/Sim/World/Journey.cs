@@ -8,10 +8,10 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Journey(World world, int resource, NodeId source, NodeId target)
 {
-    private readonly int _life = world.Nodes[target.Index].PowerLife;
+    private readonly int _generation = world.Nodes[target.Index].PowerGeneration;
 
     public bool CanArrive => world.Truth.IsActive(resource, source)
-        && world.Nodes[target.Index] is { HasBooted: true } there && there.PowerLife == _life
+        && world.Nodes[target.Index] is { HasBooted: true } there && there.PowerGeneration == _generation
         && world.Network.AreConnected(source, target);
 
     public void Begin()

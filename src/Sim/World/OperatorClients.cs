@@ -41,7 +41,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
             Until = until,
             IsForced = action == OperatorAction.Leave,
         };
-        var given = new GivenCommand(command, listener, listener.Life);
+        var given = new GivenCommand(command, listener, listener.IncarnationCount);
         AnyGiven = true;
         _open.Add(command, given);
         Confirmed.OnGiven(given);
@@ -144,8 +144,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
 }
 
 /// <summary>A command and what its client has heard of it.</summary>
-/// <param name="Life">The life of the listener that was given it.</param>
-internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, int Life)
+/// <param name="Incarnation">The life of the listener that was given it.</param>
+internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, int Incarnation)
 {
     /// <summary>When it must have been answered, by the listener's clock. Null until the node can hear it.</summary>
     public long? Due { get; set; }
@@ -154,7 +154,7 @@ internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, i
     public OperatorOutcome? Outcome { get; set; }
 
     /// <summary>The daemon has ended: no answer will come.</summary>
-    public bool IsLost => Listener.Life != Life;
+    public bool IsLost => Listener.IncarnationCount != Incarnation;
 
     public bool IsOver => IsLost || Outcome is not null;
 

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 internal sealed class OrdersGiven(World world)
 {
     /// <summary>The incarnations that operators wanted fenced.</summary>
-    public HashSet<(NodeId Node, int Life)> Fenced { get; } = [];
+    public HashSet<(NodeId Node, int Incarnation)> Fenced { get; } = [];
 
     /// <summary>The groups that an operator has ever unmanaged.</summary>
     public HashSet<int> Unmanaged { get; } = [];
@@ -68,7 +68,7 @@ internal sealed class OrdersGiven(World world)
         var (cluster, about) = (world.Configuration, OperatorActionKind.Of(action).Subject);
         if (about == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
-        if (about == OperatorSubject.Node) History.OnNodeCommand(action, node, world.Nodes[node.Index].Life);
+        if (about == OperatorSubject.Node) History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
         else History.OnGroupCommand(action, subject, node, All, until);
     }
 

@@ -17,7 +17,7 @@ internal sealed class PeerWord(World world, int resource)
     public void Hears(NodeId node, PeerNews news)
     {
         var instance = _instances[node.Index];
-        instance.Life = world.Nodes[node.Index].Life;
+        instance.Incarnation = world.Nodes[node.Index].IncarnationCount;
         instance.Before = news.IsBefore ? news : null;
         if (!news.IsBefore)
         {
@@ -27,7 +27,7 @@ internal sealed class PeerWord(World world, int resource)
         else if (!instance.Owed.IsEmpty && instance.OwedIn == ViewOf(node))
         {
             // A failed instance is notified of nothing but its own stop.
-            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Life);
+            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
             if (!isFailed || news.Action != AgentAction.Stop || !news.Subjects.Contains(node)) Missed++;
         }
     }
@@ -80,9 +80,9 @@ internal sealed class PeerWord(World world, int resource)
         var truth = world.Truth.Resource(resource);
         foreach (var peer in truth.ActiveOn - node)
         {
-            var life = world.Nodes[peer.Index].Life;
-            var isWell = _instances[peer.Index] is { ChangesIn: null } known && known.Life == life;
-            if (isWell && ViewOf(peer) == ViewOf(node) && !truth.HasFailedIn(peer, life)) peers += peer;
+            var incarnation = world.Nodes[peer.Index].IncarnationCount;
+            var isWell = _instances[peer.Index] is { ChangesIn: null } known && known.Incarnation == incarnation;
+            if (isWell && ViewOf(peer) == ViewOf(node) && !truth.HasFailedIn(peer, incarnation)) peers += peer;
         }
 
         return peers;
@@ -93,7 +93,7 @@ internal sealed class PeerWord(World world, int resource)
         /// <summary>
         /// The life of its node in which it last heard of others. Before that it may still be starting, or probed.
         /// </summary>
-        public int Life { get; set; }
+        public int Incarnation { get; set; }
 
         /// <summary>What is about to change, as it was told last; null once it was told that it has.</summary>
         public PeerNews? Before { get; set; }

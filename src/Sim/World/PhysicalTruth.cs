@@ -332,7 +332,7 @@ internal sealed class PhysicalTruth
         FaultChanged();
         Touch(resource);
         var machine = _world.Nodes[node.Index];
-        _resources[resource].Failed(node, machine.Life, machine.Boots, exitCode);
+        _resources[resource].Failed(node, machine.IncarnationCount, machine.Boots, exitCode);
         if (bans) _resources[resource].Bar(node, machine.Boots);
         Machines[node.Index].HasFailedAction = true;
     }
@@ -343,7 +343,7 @@ internal sealed class PhysicalTruth
         var bans = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         Failed(call.Resource, node, bans, exitCode);
-        if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].Life;
+        if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].IncarnationCount;
         _world.Tell(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }
 

@@ -162,7 +162,7 @@ internal sealed class PowerDevice : IWorldPart
             reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _sentences.ReaderFor(session, fault) };
         var answer = new Occurrence(
-            session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
+            session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckTakes).Ticks, answer);
     }
 
@@ -312,7 +312,7 @@ internal sealed class PowerDevice : IWorldPart
         reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
         if (!session.Call.Device.IsHeuristic) Tell(session, reply.Outcome);
         var answer = new Occurrence(
-            session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
+            session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(_dice.Draw(AnswerTravels), answer);
     }
 
@@ -340,7 +340,7 @@ internal sealed class PowerDevice : IWorldPart
     private void Note(PowerSession session, FencingKind kind, NodeId target, PowerOutcome outcome) => _world.Truth.Note(
         new FencingEntry(_world.Simulation.Now, kind, session.Requester.Id, target, outcome)
         {
-            ByLife = session.Life,
+            ByLife = session.Incarnation,
         });
 
     private void Leave(PowerSession session)

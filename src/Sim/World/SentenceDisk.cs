@@ -69,7 +69,7 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
         if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
             (takes, reply) = (call.Timeout.Ticks, new PowerReply(call.Id, PowerOutcome.Unknown, "no answer in time"));
         world.Simulation.Schedule(takes, new Occurrence(
-            session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome));
+            session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome));
     }
 
     public void Happen(in Occurrence occurrence)
@@ -83,7 +83,7 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
 
     private int CountUnderWay(SimNode node, DeviceFault? fault)
     {
-        _underWay.RemoveAll(each => each.Session.Requester == node && (each.Session.Life != node.Life
+        _underWay.RemoveAll(each => each.Session.Requester == node && (each.Session.Incarnation != node.IncarnationCount
             || (each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault)));
         return _underWay.Count(each => each.Session.Requester == node);
     }

@@ -76,7 +76,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (call.Former is { } former && !RunningCopies.AreSameCopy(former, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, "");
-            _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.Life, component, reply));
+            _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
             return;
         }
 
@@ -107,14 +107,14 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         _world.Simulation.Schedule(
             hangs ? call.Timeout.Ticks + (neverEnds ? GivesUp : 0) : duration,
-            new Occurrence(this, hangs ? TimedOut : Ended, _node.Life, 0, run));
+            new Occurrence(this, hangs ? TimedOut : Ended, _node.IncarnationCount, 0, run));
     }
 
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Content is not AgentRun run) return;
-        if (occurrence.Life != _node.Life && _leftovers.Remove(run) && !_node.IsSuspended) TakeEffect(run);
-        if (occurrence.Life != _node.Life || !_running.Remove(run)) return;
+        if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended) TakeEffect(run);
+        if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
         else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
         else OnEnded(run);
@@ -173,7 +173,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             if (isDone) run.Unprepared = null;
             var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOut;
-            _world.Simulation.Schedule(isDone ? 0 : RetryPause, new Occurrence(this, code, _node.Life, 0, run));
+            _world.Simulation.Schedule(isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
         });
     }
 
@@ -332,7 +332,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (!expected) _world.Truth.ActionFailed(run.Call, _node.Id, outcome, exitCode);
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
-        _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.Life, run.Component, reply, digest));
+        _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
         if (!SimService.IsNeeded(resource)) return;
         _services ??= new SimService?[_world.Configuration.Resources.Count];
         (_services[resource.Index] ??= new SimService(_world, _node, resource)).AgentEnded(run.Call, reply);

@@ -31,7 +31,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
         if (call is InstallRevision or KeepEvidence or PrepareRevision)
         {
-            world.Simulation.Schedule(takes, new(this, 0, node.Life, component, call));
+            world.Simulation.Schedule(takes, new(this, 0, node.IncarnationCount, component, call));
             return;
         }
 
@@ -47,7 +47,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Life != node.Life || occurrence.Content is not ConfigurationCall call) return;
+        if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
         var fault = node.Disk.Fault;
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
         if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
@@ -77,8 +77,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         if (install.IsLive)
         {
             // Not through the queue of the simulation, which may reorder what is due at one moment.
-            node.Happen(new(node, NodeInput.Command, occurrence.Life, 0, new Reconfigured(next, node.Date)));
-            node.Happen(new(node, NodeInput.Reply, occurrence.Life, occurrence.Number, new RevisionInstalled(id)));
+            node.Happen(new(node, NodeInput.Command, occurrence.Incarnation, 0, new Reconfigured(next, node.Date)));
+            node.Happen(new(node, NodeInput.Reply, occurrence.Incarnation, occurrence.Number, new RevisionInstalled(id)));
         }
         else
         {

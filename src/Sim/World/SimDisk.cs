@@ -41,7 +41,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     // As in the real store, one slow sync covers all writes that waited for it. Else a backlog would grow for ever.
     private (int Attempt, int Left) _batch;
-    private int _cacheLife;
+    private int _cacheGeneration;
     private bool _busy;
 
     public SimDisk(World world, SimNode node)
@@ -120,12 +120,12 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (occurrence.Code == Drained)
         {
-            if (occurrence.Life == _cacheLife && _cache.TryDequeue(out var late)) _image.Append(late.Change);
+            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var late)) _image.Append(late.Change);
             return;
         }
 
         // After an error the disk stays busy for ever: nothing more is confirmed in this life.
-        if (occurrence.Life != _attempt) return;
+        if (occurrence.Incarnation != _attempt) return;
         if (_how is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
             _node.Schedule(0, NodeInput.StoreFailed, 0, $"ends itself: the store failed: {Error}");
@@ -243,7 +243,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         {
             _cache.Enqueue(done);
             if (_drain != SpanDistribution.Zero)
-                _world.Simulation.Schedule(_faultDice.Draw(_drain), new Occurrence(this, Drained, _cacheLife));
+                _world.Simulation.Schedule(_faultDice.Draw(_drain), new Occurrence(this, Drained, _cacheGeneration));
         }
         else if (_misdirects)
         {
@@ -261,7 +261,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     private void EmptyCache(long kept)
     {
-        _cacheLife++;
+        _cacheGeneration++;
         for (; kept > 0; kept--)
         {
             var pending = _cache.Dequeue();

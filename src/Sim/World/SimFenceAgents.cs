@@ -50,7 +50,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// <summary>It is time to ask the agents again that have failed.</summary>
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Life != node.Life) return;
+        if (occurrence.Incarnation != node.IncarnationCount) return;
         var doubted = node.Program.File.Fencing
             .Where(device => AgentScopes.IsAssumed(device) && _failed.Contains(device.Agent));
         if (node.IsRunning && !node.StandsStill && doubted.Any(device => Describe(device, isUrgent: false).Unfences))
@@ -108,7 +108,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (world.Power.Find(device.Id)?.Take(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)
             return SimulatedCluster.Describe(device);
         if (_failed.Add(device.Agent) && _failed.Count == 1)
-            world.Simulation.Schedule(NextRetry(), new Occurrence(this, 0, node.Life));
+            world.Simulation.Schedule(NextRetry(), new Occurrence(this, 0, node.IncarnationCount));
         _dice ??= new Dice(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
         _delay = Math.Max(_delay, Math.Min(MaxTime, _dice.Value.Draw(fault.Takes)));
         return null;

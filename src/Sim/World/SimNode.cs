@@ -71,10 +71,10 @@ internal sealed class SimNode : IWorldPart, IClock
     public bool HasPower { get; private set; }
 
     /// <summary>Grows each time that it gets power.</summary>
-    public int PowerLife { get; private set; }
+    public int PowerGeneration { get; private set; }
 
     /// <summary>Grows when nothing can run here any more that ran before.</summary>
-    public int Boots => PowerLife + _departures;
+    public int Boots => PowerGeneration + _departures;
 
     public bool IsRunning => _host is not null;
 
@@ -95,7 +95,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public bool StandsStill => IsPaused || IsSuspended;
 
     /// <summary>Grows with every end of the daemon, so that what was under way for it is recognised as stale.</summary>
-    public int Life { get; private set; } = 1;
+    public int IncarnationCount { get; private set; } = 1;
 
     /// <summary>The digest of the message that is being handled, for the trace.</summary>
     public ulong Digest { get; private set; }
@@ -123,17 +123,17 @@ internal sealed class SimNode : IWorldPart, IClock
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm)
     {
         var due = Clock.Read(_world.Simulation.Now) + delay.Ticks;
-        _alarms.Set(new Occurrence(this, NodeInput.Alarm, Life, component, alarm, (ulong)due));
+        _alarms.Set(new Occurrence(this, NodeInput.Alarm, IncarnationCount, component, alarm, (ulong)due));
     }
 
     public void Schedule(long delay, int code, long number, object? content = null) =>
-        _world.Simulation.Schedule(delay, new Occurrence(this, code, Life, number, content));
+        _world.Simulation.Schedule(delay, new Occurrence(this, code, IncarnationCount, number, content));
 
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Code == NodeInput.Boot)
         {
-            if (occurrence.Life != PowerLife || !HasPower) return;
+            if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
             if (_awaitsSpace && !Disk.Space.Measured.AllowsReturn)
             {
                 _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
@@ -147,7 +147,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (_host is null && occurrence.Code == NodeInput.Message && HasBooted && !IsSuspended)
             _world.Network.AnswerClosed(Id, new NodeId((byte)occurrence.Number));
-        if (_host is null || (occurrence.Code != NodeInput.Message && occurrence.Life != Life)) return;
+        if (_host is null || (occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount)) return;
         if (_inbox.IsOpen) Handle(_host, occurrence);
         else if (!IsSuspended || occurrence.Code != NodeInput.Message) _inbox.Add(occurrence);
     }
@@ -158,10 +158,10 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (HasPower) return;
         HasPower = true;
-        PowerLife++;
+        PowerGeneration++;
         _world.Power.GotPower(Id);
         _world.Truth.PowerChanged(Id, true, "gets power and boots");
-        _world.Simulation.Schedule(_dice.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerLife));
+        _world.Simulation.Schedule(_dice.Draw(bootTime), new Occurrence(this, NodeInput.Boot, PowerGeneration));
     }
 
     public void PowerOff(string why)
@@ -169,9 +169,9 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!HasPower) return;
         HasPower = false;
         HasBooted = _awaitsSpace = false;
-        PowerLife++;
+        PowerGeneration++;
         _sleep.Break();
-        if (IsRunning) EndLife(why);
+        if (IsRunning) EndIncarnation(why);
         Disk.LosePower();
         Agents.LosePower();
         Watchdog.LosePower();
@@ -195,7 +195,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var store = Disk.Open();
         if (store.Fault != "")
         {
-            Life++;
+            IncarnationCount++;
             _world.Tell(Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
             return;
         }
@@ -214,12 +214,12 @@ internal sealed class SimNode : IWorldPart, IClock
             Speaks = Program.Start(), Evidence = Program.Evidence, RefusedUpTo = _refusedUpTo,
 
             // No choice, so that a shrunk run has different identities too.
-            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)Life), (ulong)now),
+            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
         _refusedUpTo = 0;
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
         var byClock = Incarnations.ByClock(Clock.ExactDate(now));
-        host.Start(_world.Records.Decode(store), byClock, $"{PowerLife}.{_departures}", Date);
+        host.Start(_world.Records.Decode(store), byClock, $"{PowerGeneration}.{_departures}", Date);
         Disk.NoteStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id)) Schedule(0, NodeInput.Command, 0, new CarrierChanged(false));
@@ -230,7 +230,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>Ends the daemon and nothing else: what the resource agents started goes on running.</summary>
     public void StopDaemon(string why)
     {
-        if (IsRunning && !_sleep.Postpones(() => StopDaemon(why))) EndLife(why);
+        if (IsRunning && !_sleep.Postpones(() => StopDaemon(why))) EndIncarnation(why);
     }
 
     /// <summary>An operator ends the daemon, if it runs, and puts another disk in the place of the old one.</summary>
@@ -311,12 +311,12 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_host is not null) Handle(_host, occurrence);
     }
 
-    public void EndLife(string why)
+    public void EndIncarnation(string why)
     {
         _host?.Halt(why);
         _host = null;
         IsPaused = false;
-        Life++;
+        IncarnationCount++;
         _inbox.Clear();
         Disk.Crash();
         Agents.LoseDaemon();
@@ -339,7 +339,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private void StartAfter(long delay)
     {
         _isRestarting = true;
-        _world.Simulation.Schedule(delay, new Occurrence(this, NodeInput.Boot, PowerLife));
+        _world.Simulation.Schedule(delay, new Occurrence(this, NodeInput.Boot, PowerGeneration));
     }
 
     private void Handle(NodeHost host, in Occurrence occurrence)
@@ -356,7 +356,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (HasLeft)
         {
             var (detaches, endsBoot) = (Departure is { Detaches: true }, Departure is not { EndsBoot: false });
-            EndLife(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
+            EndIncarnation(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.Watcher.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
             if (endsBoot) _departures++;
@@ -366,7 +366,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (!host.IsHalted || _host != host) return;
         if (_world.Options.CrashAt is { PowerToo: true }) PowerOff("loses its power in the middle of a step");
-        else EndLife(host.HaltReason);
+        else EndIncarnation(host.HaltReason);
         _world.Watcher.Coverage.Count(HostingProbes.GaveUp);
     }
 }

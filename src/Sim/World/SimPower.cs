@@ -100,7 +100,7 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
     public SimNode Requester { get; } = requester;
 
     /// <summary>The life of the daemon that asked; the answer is for no other.</summary>
-    public int Life { get; } = requester.Life;
+    public int Incarnation { get; } = requester.IncarnationCount;
 
     public int Component { get; } = component;
 

@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimService(World world, SimNode node, Resource resource) : IWorldPart
 {
-    private readonly int _life = node.Life;
+    private readonly int _incarnation = node.IncarnationCount;
     private long _call;
     private bool _beats;
 
@@ -41,9 +41,9 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
 
     public void Happen(in Occurrence occurrence)
     {
-        _beats = _life == node.Life && world.Truth.IsActive(resource.Index, node.Id);
+        _beats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);
         if (!_beats) return;
         node.Schedule(0, NodeInput.Command, 0, new ReportHealth(resource.Id, 0, ResourceHealth.Ok, "", ""));
-        world.Simulation.Schedule(resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _life, 0, null));
+        world.Simulation.Schedule(resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _incarnation, 0, null));
     }
 }

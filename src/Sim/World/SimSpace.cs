@@ -55,7 +55,7 @@ internal sealed class SimSpace(World world, SimNode node, Dice dice) : IWorldPar
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Code == Measure) Report();
-        else if (occurrence.Life == _fault) Spend(Math.Max(0, _reserve - Half));
+        else if (occurrence.Incarnation == _fault) Spend(Math.Max(0, _reserve - Half));
     }
 
     private void Spend(long bytes)

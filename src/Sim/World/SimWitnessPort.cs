@@ -42,8 +42,8 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
 /// <summary>One call, which gets exactly one reply. It has a timer only if it needs one: most polls do not.</summary>
 internal sealed class WitnessExchange(World world, SimNode node, int component, TimeSpan timeout, Reply timedOut)
 {
-    private readonly int _life = node.Life;
-    private readonly int _powerLife = node.PowerLife;
+    private readonly int _incarnation = node.IncarnationCount;
+    private readonly int _powerGeneration = node.PowerGeneration;
     private readonly long _deadline = world.Simulation.Now + timeout.Ticks;
     private bool _hasTimer;
     private bool _isReplied;
@@ -51,10 +51,10 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     public NodeId Node => node.Id;
 
     /// <summary>The process that made the call has ended, and its machine has closed its connections.</summary>
-    public bool IsClosed => node.Life != _life && node.PowerLife == _powerLife;
+    public bool IsClosed => node.IncarnationCount != _incarnation && node.PowerGeneration == _powerGeneration;
 
     /// <summary>Nobody waits for its reply any more.</summary>
-    public bool IsOver => _isReplied || node.Life != _life;
+    public bool IsOver => _isReplied || node.IncarnationCount != _incarnation;
 
     private long Left => Math.Max(0, _deadline - world.Simulation.Now);
 
@@ -91,6 +91,6 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
         if (_isReplied) return;
         _isReplied = true;
         if (delay > Left) (delay, reply) = (Left, timedOut);
-        world.Simulation.Schedule(delay, new Occurrence(node, NodeInput.Reply, _life, component, reply));
+        world.Simulation.Schedule(delay, new Occurrence(node, NodeInput.Reply, _incarnation, component, reply));
     }
 }

@@ -70,7 +70,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     {
         if (occurrence.Code == Returns)
         {
-            if (occurrence.Life == node.Life) End(isFailed: false);
+            if (occurrence.Incarnation == node.IncarnationCount) End(isFailed: false);
             return;
         }
 
@@ -98,7 +98,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         _dice ??= new Dice(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
         var takes = _dice.Value.Draw(fault.Takes);
         _wasSlow = takes > Quick;
-        world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.Life));
+        world.Simulation.Schedule(takes, new Occurrence(this, Returns, node.IncarnationCount));
     }
 
     private void End(bool isFailed)

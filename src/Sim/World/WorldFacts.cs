@@ -166,7 +166,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
         var machine = world.Nodes[node.Index];
         var truth = world.Truth.Resource(resource);
         return !truth.IsHopeless && !truth.HasFailedSince(node, machine.Boots)
-            && world.Truth.Machines[node.Index].StopFailedIn != machine.Life;
+            && world.Truth.Machines[node.Index].StopFailedIn != machine.IncarnationCount;
     }
 
     public bool IsBarred(int resource, NodeId node) => Resource(resource)
@@ -198,9 +198,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool MayBeStuck(int resource, NodeId node)
     {
-        var life = world.Nodes[node.Index].Life;
-        return world.Truth.Machines[node.Index].StopFailedIn == life
-            && world.Truth.Resource(resource).HasFailedIn(node, life);
+        var incarnation = world.Nodes[node.Index].IncarnationCount;
+        return world.Truth.Machines[node.Index].StopFailedIn == incarnation
+            && world.Truth.Resource(resource).HasFailedIn(node, incarnation);
     }
 
     public string? WrongAnswer => world.Operators.Offence ?? world.WrongAnswer;
@@ -281,10 +281,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
         return nodes;
     }
 
-    public int LifeOf(NodeId node) => world.Nodes[node.Index].Life;
+    public int LifeOf(NodeId node) => world.Nodes[node.Index].IncarnationCount;
 
     public bool IsLetGo(NodeId node) => world.Nodes[node.Index].LeftCleanly
-        || world.Truth.Beliefs.DepartedIn(node) == world.Nodes[node.Index].Life;
+        || world.Truth.Beliefs.DepartedIn(node) == world.Nodes[node.Index].IncarnationCount;
 
     public long? SoundSince(NodeId node)
     {

@@ -55,7 +55,7 @@ public sealed class ReplacedDiskTests
         var doubting = FormAloneOnThird(cluster);
         cluster.Lose = (_, to, message) => to == partner.Id && message is Data { Payload: PrimaryKnown };
         Join(partner, "", cluster, LastView);
-        for (var life = 0; life < 2; life++)
+        for (var incarnation = 0; incarnation < 2; incarnation++)
         {
             partner.Restart();
             cluster.RunSeconds(5);

@@ -11,7 +11,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 {
     private readonly WireWriter _writer = new() { Level = 0 };
     private StoredRecords _disk = new();
-    private ulong _leastLife = 1;
+    private ulong _leastIncarnation = 1;
     private NodeHost? _host;
     private long _strikeAfter = long.MaxValue;
     private Action? _strike;
@@ -88,7 +88,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],
-            _leastLife, Machine, StartDate);
+            _leastIncarnation, Machine, StartDate);
     }
 
     /// <summary>Ends the node once, right after that effect and before the next.</summary>
@@ -109,7 +109,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     public void ReplaceDisk(params IEnumerable<StoreChange> changes)
     {
         _disk = new StoredRecords();
-        _leastLife = 1 + (ulong)((IClock)this).Date; // As on a real node: else the others take it for its first life.
+        _leastIncarnation = 1 + (ulong)((IClock)this).Date; // As on a real node: else the others take it for its first life.
         foreach (var change in changes) _disk.Apply(change);
     }
 

@@ -99,7 +99,7 @@ public sealed class NodeHostTests
     }
 
     [Fact]
-    public void Nothing_leaves_before_the_number_of_this_life_is_durable()
+    public void Nothing_leaves_before_the_number_of_this_incarnation_is_durable()
     {
         var world = new RecordingPorts();
         var host = world.Start((_, effects) => effects.Send(Peer, new Said(1)));

@@ -158,7 +158,7 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var cluster = Formed(1);
         var node = cluster.Nodes[0];
-        for (var life = 0; life <= GroupVote.MaxTried; life++)
+        for (var incarnation = 0; incarnation <= GroupVote.MaxTried; incarnation++)
         {
             Assert.EndsWith("yes", Told(node, Join(node, cluster, GroupQuorumRule.LastView)));
             node.Crash();

@@ -24,7 +24,7 @@ public sealed class ViewCountPlugin : ITestbedPlugin
         Observes = [typeof(ViewCounted)],
         Facts =
         [
-            Fact.OfNode("lives_of", "lives_of(alice): how many lives it has counted, this one included", LivesOf),
+            Fact.OfNode("lives_of", "lives_of(alice): how many lives it has counted, this one included", IncarnationsOf),
             Fact.OfNode("views_of", "views_of(alice): how many views it has counted", CountOf),
             Fact.OfNode(
                 "views_heard_by", "views_heard_by(alice): the most views that a member has told it of", MostHeardBy),
@@ -49,7 +49,7 @@ public sealed class ViewCountPlugin : ITestbedPlugin
         Workloads = [Anew.Workload],
     };
 
-    private static int? LivesOf(IFacts facts, NodeId node) => Told(facts, node, "lives");
+    private static int? IncarnationsOf(IFacts facts, NodeId node) => Told(facts, node, "lives");
 
     private static int? CountOf(IFacts facts, NodeId node) => Told(facts, node, "views");
 

@@ -10,7 +10,7 @@ namespace Ocf.ViewCount;
 /// </summary>
 public sealed class ViewTally : IComponent, IReported
 {
-    private int _lives;
+    private int _incarnations;
     private int _count;
     private int _mostHeard;
     private NodeSet _members;
@@ -26,15 +26,15 @@ public sealed class ViewTally : IComponent, IReported
     };
 
     public IEnumerable<StatusValue> Status =>
-        [new("lives", _lives), new("views", _count), new("most-heard", _mostHeard)];
+        [new("lives", _incarnations), new("views", _count), new("most-heard", _mostHeard)];
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case Started started:
-                _lives = 1 + (started.Records is [LifeCounted last] ? last.Lives : 0);
-                effects.Write(new LifeCounted(_lives));
+                _incarnations = 1 + (started.Records is [LifeCounted last] ? last.Lives : 0);
+                effects.Write(new LifeCounted(_incarnations));
                 break;
             case ViewInstalled installed:
                 _members = installed.View.Nodes;

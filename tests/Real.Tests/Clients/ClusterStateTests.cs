@@ -155,9 +155,9 @@ public sealed class ClusterStateTests : IDisposable
                 Interlocked.Increment(ref done);
             }
         })));
-        for (var life = 1; life <= 3; life++)
+        for (var incarnation = 1; incarnation <= 3; incarnation++)
         {
-            while (done < 200 * life && !writing.IsCompleted) await Task.Delay(1);
+            while (done < 200 * incarnation && !writing.IsCompleted) await Task.Delay(1);
             _local.Crash();
             _local.Start();
         }

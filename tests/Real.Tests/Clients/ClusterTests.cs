@@ -25,7 +25,7 @@ public sealed class ClusterTests : IDisposable
         await told.MoveNextAsync();
         Assert.Same(Membership.Unknown, told.Current);
         ulong view = 0;
-        for (var life = 0; life < 3; life++)
+        for (var incarnation = 0; incarnation < 3; incarnation++)
         {
             _local.Start();
             do await told.MoveNextAsync();
@@ -43,7 +43,7 @@ public sealed class ClusterTests : IDisposable
 
     /// <summary>MB3: a later program begins with the present membership, under the same number.</summary>
     [Fact]
-    public async Task Numbered_memberships_go_on_in_the_next_life_of_the_node()
+    public async Task Numbered_memberships_go_on_in_the_next_incarnation_of_the_node()
     {
         _local.Start();
         var watch = new Cluster(_local.Socket).WatchNumberedMembershipAsync(_patience.Token);

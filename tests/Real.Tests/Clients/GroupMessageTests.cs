@@ -42,7 +42,7 @@ public sealed class GroupMessageTests : IDisposable
 
     /// <summary>X12: only the life that has ended knew whether the message was heard.</summary>
     [Fact]
-    public async Task A_key_of_an_earlier_life_of_the_node_says_nothing()
+    public async Task A_key_of_an_earlier_incarnation_of_the_node_says_nothing()
     {
         var key = await MessageKey.CreateAsync(Cluster, "a");
         _local.Crash();

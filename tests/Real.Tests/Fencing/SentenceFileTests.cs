@@ -46,9 +46,9 @@ public sealed class SentenceFileTests : IDisposable
     [Fact]
     public void Of_two_that_condemn_at_once_neither_undoes_the_other()
     {
-        for (var life = 1UL; life < 400; life += 2)
+        for (var incarnation = 1UL; incarnation < 400; incarnation += 2)
         {
-            var (older, newer) = (life, life + 1);
+            var (older, newer) = (incarnation, incarnation + 1);
             Parallel.Invoke(
                 () => new SentenceFile(_path, "demo", Alice).Condemn(Bob, older),
                 () => new SentenceFile(_path, "demo", new NodeId(1)).Condemn(Bob, newer));
@@ -57,7 +57,7 @@ public sealed class SentenceFileTests : IDisposable
     }
 
     [Fact]
-    public void Of_a_node_that_was_never_seen_the_life_that_it_wrote_itself_is_to_end()
+    public void Of_a_node_that_was_never_seen_the_incarnation_that_it_wrote_itself_is_to_end()
     {
         var disk = new SentenceFile(_path, "demo", Alice);
         disk.ReadSentence(Bob, 9);

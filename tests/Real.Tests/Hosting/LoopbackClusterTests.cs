@@ -62,7 +62,7 @@ public sealed class LoopbackClusterTests
     }
 
     [Fact]
-    public async Task A_node_that_lost_its_store_is_taken_for_a_newer_life_not_an_older_one()
+    public async Task A_node_that_lost_its_store_is_taken_for_a_newer_incarnation_not_an_older_one()
     {
         using var cluster = new LoopbackCluster(3, IPAddress.Loopback);
         cluster.StartAll();

@@ -30,7 +30,7 @@ public sealed class LabPowerTests
 
     /// <summary>The kernel removes the links of a namespace some time after its last use.</summary>
     [Fact]
-    public async Task A_machine_boots_while_the_network_of_its_last_life_is_still_there()
+    public async Task A_machine_boots_while_the_network_of_its_last_incarnation_is_still_there()
     {
         using var run = new OcfProgram("real", "run", LabRuns.Scenario("crash.yaml"));
         var (end, held) = (run.EndAsync(80), new Dictionary<string, SafeFileHandle>());

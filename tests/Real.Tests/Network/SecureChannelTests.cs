@@ -202,7 +202,7 @@ public sealed class SecureChannelTests
     }
 
     [Fact]
-    public void What_was_recorded_in_an_earlier_life_is_never_heard_again()
+    public void What_was_recorded_in_an_earlier_incarnation_is_never_heard_again()
     {
         var wire = new Wire(2);
         var recorded = new List<(int To, byte[] Frame)>();

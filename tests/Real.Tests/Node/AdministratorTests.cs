@@ -102,7 +102,7 @@ public sealed class AdministratorTests : ChangingCluster
     }
 
     [Fact]
-    public async Task X12_An_order_to_fence_names_the_life_of_its_target()
+    public async Task X12_An_order_to_fence_names_the_incarnation_of_its_target()
     {
         await StartAsync("alice bob");
         // The usual agent never says that a node is off. A running agent keeps its file, because this one is renamed.
@@ -115,8 +115,8 @@ public sealed class AdministratorTests : ChangingCluster
         File.Move(agent, Folder.At("fence/fence_test"), overwrite: true);
         await RunAsync("resource", "move", "web", "bob");
         var fencing = new Cluster(Socket).Fencing;
-        var life = await fencing.LifeOfAsync("bob");
-        var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => fencing.FenceAsync("bob", life - 1, "x"));
+        var incarnation = await fencing.LifeOfAsync("bob");
+        var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => fencing.FenceAsync("bob", incarnation - 1, "x"));
         Assert.Equal("bob has started again", refused.Message);
         Assert.False(File.Exists(Folder.At("fenced")));
         await fencing.FenceAsync("bob", "x");

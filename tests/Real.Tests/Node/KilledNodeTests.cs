@@ -8,7 +8,7 @@ public sealed class KilledNodeTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_start_of_the_last_life_never_ends_behind_the_back_of_the_next_one()
+    public async Task A_start_of_the_last_incarnation_never_ends_behind_the_back_of_the_next_one()
     {
         var log = _folder.At("agent.log");
         // The first start lasts until it is killed: a busy machine takes seconds to start the next life.

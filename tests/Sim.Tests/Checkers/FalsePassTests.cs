@@ -99,9 +99,9 @@ public sealed class FalsePassTests
     {
         var text = TicketBugTests.Text(
             "{at: 10s, other-site: crash}, {at: 11s, crash: {node: all, down-for: 1s}}");
-        var lives = 0;
+        var incarnations = 0;
         var bug = Planting.In("tickets", site =>
-            ++lives > site.Cluster.Nodes.Count ? Planting.Deaf<QuorumDecided>(site.Sound, _ => null) : site.Sound);
+            ++incarnations > site.Cluster.Nodes.Count ? Planting.Deaf<QuorumDecided>(site.Sound, _ => null) : site.Sound);
         Assert.Equal(Judgement.Held, Judge("L7", text));
         Assert.Equal(Judgement.Failed, Judge("L7", text, bug));
     }

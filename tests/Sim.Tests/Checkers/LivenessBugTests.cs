@@ -57,7 +57,7 @@ public sealed class LivenessBugTests
         "reported");
 
     [Fact]
-    public void A_network_that_is_blamed_for_the_beats_of_an_earlier_life_is_noticed() => AssertFails(
+    public void A_network_that_is_blamed_for_the_beats_of_an_earlier_incarnation_is_noticed() => AssertFails(
         "liveness/a-silent-node-is-not-blamed-on-a-network",
         Planting.Does<NetworkBeat>("liveness", beat => beat.Network == 0 ? beat : beat with { Incarnation = 1 }),
         "false-alarm");

@@ -27,7 +27,7 @@ public sealed class MembershipSequenceTests
         }));
 
     [Fact]
-    public void A_coordinator_that_overlooks_new_lives_is_caught() => AssertCaught(
+    public void A_coordinator_that_overlooks_new_incarnations_is_caught() => AssertCaught(
         "still waits for event .* of 'cluster/lives'",
         Planting.Hears<QuorumDecided>("events", decided => decided with
         {

@@ -129,10 +129,10 @@ public sealed class PlantedBugTests
     [Fact]
     public void Wait_for_all_that_is_forgotten_in_a_restart_is_caught_by_one_primary()
     {
-        var lives = new int[2];
+        var incarnations = new int[2];
         RunOptions Forgetful() => new()
         {
-            BuildStack = Alter("quorum", (configuration, self) => inner => lives[self.Index]++ % 10 == 0
+            BuildStack = Alter("quorum", (configuration, self) => inner => incarnations[self.Index]++ % 10 == 0
                 ? inner
                 : new NodeQuorum(configuration.AllNodes, new TwoNodeRule(), waitForAll: false)),
         };
@@ -158,7 +158,7 @@ public sealed class PlantedBugTests
             """,
             () =>
             {
-                lives = new int[2];
+                incarnations = new int[2];
                 return Forgetful();
             },
             "S3");
@@ -268,8 +268,8 @@ public sealed class PlantedBugTests
             if (input.Event is QuorumDecided decided) _view = decided.View;
             if (input.Event is FenceDue due && _view is { } view && view.Contains(due.Target))
             {
-                var life = view.IncarnationOf(due.Target);
-                effects.Send(self, new FenceExecute(view.Id, due.Id, due.Target, life, "pdu", 1));
+                var incarnation = view.IncarnationOf(due.Target);
+                effects.Send(self, new FenceExecute(view.Id, due.Id, due.Target, incarnation, "pdu", 1));
                 return;
             }
 

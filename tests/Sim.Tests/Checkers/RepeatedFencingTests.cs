@@ -19,7 +19,7 @@ public sealed class RepeatedFencingTests
         """;
 
     /// <summary>Before n4 is cut off, n2 has met its second life and n3 its third. They join one by one.</summary>
-    private const string HiddenLives = """
+    private const string HiddenIncarnations = """
         ocf: 1
         name: hidden-lives
         limit: 90s
@@ -48,9 +48,9 @@ public sealed class RepeatedFencingTests
     }
 
     [Fact]
-    public void Each_later_life_is_a_reason_to_fence_again()
+    public void Each_later_incarnation_is_a_reason_to_fence_again()
     {
-        var run = ScenarioRunner.Run(ScenarioTexts.Read(HiddenLives), 1);
+        var run = ScenarioRunner.Run(ScenarioTexts.Read(HiddenIncarnations), 1);
         Assert.Equal(Verdict.Held, run.Verdict);
         Assert.Equal(3, run.Story.Count(told => told.Text == "is told that n4 is off"));
     }

@@ -20,13 +20,13 @@ internal static class MembershipBugs
             Planting.Does<ViewInstalled>("membership", installed => new ViewInstalled(
                 installed.View with { Id = new ViewId(installed.View.Id.Epoch, default) }))),
         Bug("an-answer-of-another-life-counts", "A member may start again between a proposal and its answer.",
-            Planting.In("membership", site => new TakesAnyLife(site.Sound))) with { Swarm = MuseumSwarm.Moves },
+            Planting.In("membership", site => new TakesAnyIncarnation(site.Sound))) with { Swarm = MuseumSwarm.Moves },
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) => new(id, "membership", story, options);
 
     /// <summary>Completes a proposal with whatever life of a member answers it.</summary>
-    private sealed class TakesAnyLife(IComponent sound) : IComponent
+    private sealed class TakesAnyIncarnation(IComponent sound) : IComponent
     {
         private readonly Effects _own = new();
         private readonly Dictionary<NodeId, ulong> _answered = [];

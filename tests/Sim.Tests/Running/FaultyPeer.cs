@@ -34,9 +34,9 @@ internal sealed class FaultyPeer(int seed)
     private Stack Build(ClusterConfiguration cluster, NodeId self)
     {
         var faulty = new NodeId((byte)(seed / 2 % 3 % cluster.Nodes.Count));
-        var life = new Life();
+        var incarnation = new Incarnation();
         return Composition.Build(cluster, self, (_, sound) => self == faulty
-            ? new Faulty(sound, this, cluster, self, life)
+            ? new Faulty(sound, this, cluster, self, incarnation)
             : new Healthy(sound, this, report => Note(self, faulty, report)));
     }
 
@@ -123,12 +123,12 @@ internal sealed class FaultyPeer(int seed)
         public int Faults { get; set; }
     }
 
-    private sealed class Life
+    private sealed class Incarnation
     {
         public bool IsOver { get; set; }
     }
 
-    private sealed class Faulty(IComponent sound, FaultyPeer peer, ClusterConfiguration cluster, NodeId self, Life life)
+    private sealed class Faulty(IComponent sound, FaultyPeer peer, ClusterConfiguration cluster, NodeId self, Incarnation incarnation)
         : IComponent
     {
         private readonly Effects _own = new();
@@ -138,17 +138,17 @@ internal sealed class FaultyPeer(int seed)
             _own.Clear();
             try
             {
-                if (!life.IsOver) sound.Step(input, _own);
+                if (!incarnation.IsOver) sound.Step(input, _own);
             }
             catch (Exception failure) when (failure is InvariantViolation or SystemException)
             {
-                life.IsOver = true; // It falls silent, as a daemon that has crashed.
+                incarnation.IsOver = true; // It falls silent, as a daemon that has crashed.
             }
 
-            for (var i = 0; i < _own.Count && !life.IsOver; i++)
+            for (var i = 0; i < _own.Count && !incarnation.IsOver; i++)
                 if (_own[i].Kind == EffectKind.Send) peer.Send(_own[i], cluster, self, effects);
                 else if (_own[i].Event is Request asked) effects.Ask((Request)peer.SpoilInner(asked), _own[i].Delay);
-                else if (_own[i].Event is PeerMisbehaved report && report.Node == self) life.IsOver = true;
+                else if (_own[i].Event is PeerMisbehaved report && report.Node == self) incarnation.IsOver = true;
                 else Altered.Repeat(_own[i], effects);
         }
     }

@@ -50,7 +50,7 @@ public sealed class HamperedNodeTests
     }
 
     [Fact]
-    public void A_life_that_ends_takes_its_slow_work_with_it()
+    public void An_incarnation_that_ends_takes_its_slow_work_with_it()
     {
         var toys = Begin();
         toys.Node(0).Slow(SpanDistribution.Fixed(TimeSpan.FromMilliseconds(10)));

@@ -29,7 +29,7 @@ public sealed class SimDiskTests
     }
 
     [Fact]
-    public void The_next_life_reads_the_last_record_of_each_key()
+    public void The_next_incarnation_reads_the_last_record_of_each_key()
     {
         var toys = Begin();
         toys.Poke(0, new Do(effects =>

@@ -111,7 +111,7 @@ public sealed class SimNetworkTests
     }
 
     [Fact]
-    public void What_is_under_way_reaches_the_next_life_of_its_receiver()
+    public void What_is_under_way_reaches_the_next_incarnation_of_its_receiver()
     {
         var toys = Quiet(2);
         Say(toys, 0, 1, 1);

@@ -46,7 +46,7 @@ public sealed class SimNodeTests
     }
 
     [Fact]
-    public void An_alarm_of_a_dead_life_does_not_ring_in_the_next()
+    public void A_timer_of_a_dead_incarnation_does_not_ring_in_the_next()
     {
         var toys = new ToyWorld(1, RingEverySecond).Begin();
         toys.Run(TimeSpan.FromSeconds(0.9));

@@ -91,7 +91,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Life, effects) is { } speech) _programs.Speakers.Say(say, speech, effects);
+                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _programs.Speakers.Say(say, speech, effects);
                 SendSoon(effects);
                 break;
             case RestDue due:
@@ -116,7 +116,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 _programs.Quorum.Decide(decided, effects);
                 break;
             case Started started:
-                _own.Life = started.Incarnation;
+                _own.Incarnation = started.Incarnation;
                 break;
             case ViewInstalled { View: { Level: >= FeatureLevel.ProcessGroups } view }:
                 OnViewInstalled(view, effects);

@@ -31,10 +31,10 @@ internal static class OrderScreen
             _ => true,
         };
 
-    private static bool AreAllOf(NodeId node, ulong life, IReadOnlyList<GroupItem> items)
+    private static bool AreAllOf(NodeId node, ulong incarnation, IReadOnlyList<GroupItem> items)
     {
         for (var i = 0; i < items.Count; i++)
-            if (items[i].From.Node != node || items[i].From.Life != life)
+            if (items[i].From.Node != node || items[i].From.Life != incarnation)
                 return false;
         return true;
     }

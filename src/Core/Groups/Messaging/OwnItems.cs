@@ -24,7 +24,7 @@ internal sealed class OwnItems(NodeId self)
     private long _bytes;
 
     /// <summary>Which life of this node it is.</summary>
-    public ulong Life { get; set; }
+    public ulong Incarnation { get; set; }
 
     public bool IsEmpty => Count == 0;
 
@@ -40,12 +40,12 @@ internal sealed class OwnItems(NodeId self)
 
     private int Count => _sent.Count + _new.Count + _held.Count;
 
-    public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Life;
+    public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Incarnation;
 
     public ProgramCall NextCall()
     {
-        Invariant.That(Life > 0);
-        return new ProgramCall(self, Life, ++_last);
+        Invariant.That(Incarnation > 0);
+        return new ProgramCall(self, Incarnation, ++_last);
     }
 
     /// <param name="item">Its number is given here.</param>

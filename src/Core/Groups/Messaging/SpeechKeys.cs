@@ -15,11 +15,11 @@ internal sealed class SpeechKeys(string node)
     private readonly Queue<string> _inOrder = new();
 
     /// <returns>Null if the request is answered here, and nothing is to be said.</returns>
-    public Speech? Admit(SayInGroup say, ulong life, Effects effects)
+    public Speech? Admit(SayInGroup say, ulong incarnation, Effects effects)
     {
         var speech = new Speech(say.Call, say.Messages.Count, say.NeedsQuorum);
         if (say.Once == "") return speech;
-        if (say.Node != node || say.Life != life)
+        if (say.Node != node || say.Life != incarnation)
         {
             speech.End(say.Node == "" || say.Life == 0 ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
             return null;

@@ -19,7 +19,7 @@ internal sealed class LocalState(ComponentContext node)
     private readonly List<ChangeState> _waiting = [];
     private bool _isWriting;
     private int _level;
-    private ulong _life;
+    private ulong _incarnation;
 
     // Null until there is an entry, or a program asks for one.
     private StateMachine? _machine;
@@ -41,7 +41,7 @@ internal sealed class LocalState(ComponentContext node)
         switch (happened)
         {
             case Started started:
-                (_life, _level) = (started.Incarnation, started.Level);
+                (_incarnation, _level) = (started.Incarnation, started.Level);
                 for (var i = 0; i < started.Records.Count; i++)
                     if (started.Records[i] is LocalRecord(var head, var piece))
                         Machine.Restore(new StateSnapshot(head, [piece]));
@@ -117,12 +117,12 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateResult Apply(StateCommand command, Effects effects)
     {
-        Invariant.That(_life > 0 && _level >= FeatureLevel.ReplicatedState, _life, _level);
+        Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
         if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
         command = command with { MaxSessions = ClientSessions.InPiece };
         var position = Machine.At.Position + 1;
-        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _life, position), command);
+        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _incarnation, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, node));
         Readers.OnApplied(effects);
         return result;

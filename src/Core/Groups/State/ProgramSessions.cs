@@ -55,8 +55,8 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     {
         foreach (var notice in notices)
         {
-            var (node, life, number) = notice.To;
-            if (node != self || life != requests.Life || !_calls.TryGetValue(number, out var call)) continue;
+            var (node, incarnation, number) = notice.To;
+            if (node != self || incarnation != requests.Incarnation || !_calls.TryGetValue(number, out var call)) continue;
             Invariant.That(!requests.IsUnderWay(number), number); // A procedure knows only of calls that were applied.
             switch (notice)
             {

@@ -193,7 +193,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         switch (happened)
         {
             case Started started:
-                (_requests.Life, _level) = (started.Incarnation, started.Level);
+                (_requests.Incarnation, _level) = (started.Incarnation, started.Level);
                 _identity.Restore(_member.Now, started);
                 _member.Restore(started, effects);
                 StateNews.TellAll(_machine, isCurrent: false, effects);
@@ -247,7 +247,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void OnProgram(Event happened, Effects effects)
     {
-        Invariant.That(_requests.Life > 0, _requests.Life);
+        Invariant.That(_requests.Incarnation > 0, _requests.Incarnation);
         switch (happened)
         {
             case OpenClientSession open:
@@ -320,7 +320,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             effects.Dispute(_member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, 0));
         var result = _machine.Apply(entry, _editor);
         StateNews.TellChanges(_machine, effects);
-        if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Life)
+        if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);
             _components.OnApplied(caller.Number, result, effects);
@@ -336,7 +336,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private void OnReplaced(Effects effects)
     {
         Invariant.That(_machine.At == _log.Snapshot.At, _machine.At, _log.Snapshot.At);
-        if (_machine.LastOf(_self) is var last && last.Life == _requests.Life)
+        if (_machine.LastOf(_self) is var last && last.Life == _requests.Incarnation)
         {
             _requests.OnReplaced(last.Number, effects);
             _components.OnReplaced(last.Number, effects);

@@ -24,7 +24,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     private bool _isAsking;
 
     /// <summary>Which life of this node it is.</summary>
-    public ulong Life { get; set; }
+    public ulong Incarnation { get; set; }
 
     /// <summary>Where commands go; null while the log has no leader.</summary>
     public (ViewId View, NodeId Node, LogLeader? Here)? Leader { get; private set; }
@@ -177,7 +177,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <returns>Its number.</returns>
     public ulong Give(StateCommand command, ClientCall? call, Effects effects, ViewId onlyIn = default)
     {
-        Invariant.That(Life > 0, Life);
+        Invariant.That(Incarnation > 0, Incarnation);
         var number = ++_last;
         var given = new Command(command) { Call = call, OnlyIn = onlyIn };
         _commands.Add(number, given);
@@ -193,7 +193,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(command.Previous < number, command.Previous, number);
         // The next command names the number of this one, so the number is given also without its content.
         var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;
-        if (here is not null) here.Take(new ProgramCall(self, Life, number), command.Previous, content, effects);
+        if (here is not null) here.Take(new ProgramCall(self, Incarnation, number), command.Previous, content, effects);
         else effects.Send(node, new CommandGiven(view, number, content, command.Previous));
     }
 

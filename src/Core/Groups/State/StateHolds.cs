@@ -111,13 +111,13 @@ internal sealed class StateHolds(
         var (actions, afterwards) = (new List<StateAction>(), new List<StateAction>());
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
-            var life = view.IncarnationOf(node);
-            var over = new StateAction(StateActionKind.NodeOver, Node: node, Life: life > 0 ? life - 1 : newest);
-            if (life > oldest || tenure.Fenced.Contains(node) && tenure.IsOverFor(node))
+            var incarnation = view.IncarnationOf(node);
+            var over = new StateAction(StateActionKind.NodeOver, Node: node, Life: incarnation > 0 ? incarnation - 1 : newest);
+            if (incarnation > oldest || tenure.Fenced.Contains(node) && tenure.IsOverFor(node))
             {
                 actions.Add(over);
             }
-            else if (life == 0)
+            else if (incarnation == 0)
             {
                 if (!isOnlyExclusive) actions.Add(over with { Kind = StateActionKind.NodeLeft });
                 if (tenure.IsOverFor(node)) afterwards.Add(over);
@@ -146,7 +146,7 @@ internal sealed class StateHolds(
     private void Look(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
         Invariant.That(caller.Number > 0, caller.Number);
-        if (caller.Node == self && caller.Life == requests.Life && _holds.TryGetValue(caller.Number, out var hold))
+        if (caller.Node == self && caller.Life == requests.Incarnation && _holds.TryGetValue(caller.Number, out var hold))
             Look(caller.Number, hold, outcome, effects);
     }
 
@@ -154,7 +154,7 @@ internal sealed class StateHolds(
     /// <param name="outcome">Why it does not hold the entry, if it neither does nor waits.</param>
     private void Look(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
-        var caller = new ProgramCall(self, requests.Life, number);
+        var caller = new ProgramCall(self, requests.Incarnation, number);
         var entry = machine.Find(hold.Key);
         var isWaiting = entry?.Waiting.Any(each => each.Caller == caller) == true;
         if (entry?.Holder != caller && !isWaiting)

@@ -20,7 +20,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
     private readonly DoubtfulTransactions _doubtful = new();
-    private ulong _life;
+    private ulong _incarnation;
     private ulong _last;
     private long _committed;
     private bool _isQuorate;
@@ -101,7 +101,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 _isQuorate = !decided.IsLost && decided.View.Level >= FeatureLevel.Transactions;
                 break;
             case Started started:
-                _life = started.Incarnation;
+                _incarnation = started.Incarnation;
                 break;
         }
 
@@ -132,7 +132,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private void Begin(BeginTransaction begin, Effects effects)
     {
-        Invariant.That(_life > 0);
+        Invariant.That(_incarnation > 0);
         var isSound = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience
             && !begin.QuorumOf.Contains(StateTopic.Separator);
         if (!isSound || !_isQuorate || _transactions.Count >= MaxTransactions)
@@ -142,7 +142,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         }
 
         var number = ++_last;
-        var name = TransactionEntries.NameOf(new ProgramCall(self, _life, number));
+        var name = TransactionEntries.NameOf(new ProgramCall(self, _incarnation, number));
         _transactions.Add(number, new Transaction(number, begin, name));
         effects.Raise(TransactionCommands.Begin(number, name, begin.Text));
         effects.After(begin.Patience, new TransactionDue(number));
@@ -157,7 +157,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnHeld(begun.Number, revision, domain.Value, effects);
                 break;
             case Beginning begun when outcome == StateOutcome.Done:
-                var name = string.Create(CultureInfo.InvariantCulture, $"{_life:x}");
+                var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
                 effects.Raise(TransactionCommands.NameDomain(begun.Number, revision, name));
                 break;
             case Beginning begun:

@@ -45,7 +45,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
         var votes = level < FeatureLevel.VoteChanges ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
-        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
+        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.IncarnationsWith(members), level, votes));
         _promised = members;
         GivePromise(Proposal.Propose, state.Self, effects);
         state.Tell(promise.Level, effects);
@@ -326,7 +326,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
     private void ReportIncarnations(IReadOnlyList<ulong> lastSeen, Effects effects)
     {
-        if (lastSeen.Index().Any(each => each.Item > state.LifeOf(new NodeId((byte)each.Index))))
+        if (lastSeen.Index().Any(each => each.Item > state.IncarnationOf(new NodeId((byte)each.Index))))
             effects.Raise(new IncarnationsKnown(lastSeen));
     }
 

@@ -47,7 +47,7 @@ internal sealed class Complaints(MembershipState state)
             if (_open.Count == 0 || state is not { View: { } view, Connectivity: { } picture }) return NodeSet.Empty;
             var nodes = NodeSet.Empty;
             foreach (var each in _open)
-                if (each.ExcludedUntil is not null && each.Incarnation == state.LifeOf(each.Node))
+                if (each.ExcludedUntil is not null && each.Incarnation == state.IncarnationOf(each.Node))
                     nodes += each.Node;
             return state.Contacts.WinsOutright((view.Nodes & picture.Reachable) - nodes) ? nodes : NodeSet.Empty;
         }
@@ -74,7 +74,7 @@ internal sealed class Complaints(MembershipState state)
     public void Take(Instant now, NodeId from, PeerAccused accused, Effects effects)
     {
         if (state.View?.Contains(from) != true || accused.Node == from || accused.Node == state.Self) return;
-        if (accused.Incarnation > 0 && accused.Incarnation == state.LifeOf(accused.Node))
+        if (accused.Incarnation > 0 && accused.Incarnation == state.IncarnationOf(accused.Node))
             AddWitness(now, Open(now, accused.Node, effects), from, effects);
     }
 
@@ -94,7 +94,7 @@ internal sealed class Complaints(MembershipState state)
         {
             var each = _open[i];
             if (now >= each.ExcludedUntil) each.ExcludedUntil = null;
-            var hasRestarted = each.Incarnation != state.LifeOf(each.Node);
+            var hasRestarted = each.Incarnation != state.IncarnationOf(each.Node);
             if (now >= each.Until || (hasRestarted && !_isRenewalWanted)) _open.RemoveAt(i);
             else if (now >= each.AlarmAt) Arm(now, each, effects);
         }
@@ -104,9 +104,9 @@ internal sealed class Complaints(MembershipState state)
 
     private Complaint Open(Instant now, NodeId node, Effects effects)
     {
-        _open.RemoveAll(each => each.Node == node && each.Incarnation != state.LifeOf(node));
+        _open.RemoveAll(each => each.Node == node && each.Incarnation != state.IncarnationOf(node));
         var complaint = _open.Find(each => each.Node == node);
-        if (complaint is null) _open.Add(complaint = new Complaint(node, state.LifeOf(node)));
+        if (complaint is null) _open.Add(complaint = new Complaint(node, state.IncarnationOf(node)));
         complaint.Until = now + Memory;
         if (now >= complaint.AlarmAt) Arm(now, complaint, effects);
         return complaint;

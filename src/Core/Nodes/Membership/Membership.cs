@@ -305,7 +305,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             // Its view would not come through (a-node-that-loses-large-packets-stays-out-after-a-reboot).
             waits &= isLeftOver || group.Contains(founder)
                 || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
-            if (waits && _state.LifeOf(founder) == _promise.FounderLife) return;
+            if (waits && _state.IncarnationOf(founder) == _promise.FounderIncarnation) return;
             _state.Phase = MembershipPhase.Stable;
         }
 

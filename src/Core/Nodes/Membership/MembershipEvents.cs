@@ -32,7 +32,7 @@ public sealed partial record Propose(
         return named;
     }
 
-    internal override bool IsPlausible => Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(life => life > 0)
+    internal override bool IsPlausible => Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(incarnation => incarnation > 0)
         && Lives.All(Incarnations.IsPlausible);
 }
 
@@ -167,7 +167,7 @@ public sealed record LookDue : Alarm
 public sealed record RepeatDue(ulong Epoch) : Alarm;
 
 /// <summary>Lives (incarnations) by node index, as they stand in messages and records.</summary>
-internal static class LifeList
+internal static class IncarnationList
 {
     /// <summary>Takes the newer of both for each node.</summary>
     public static void Merge(ulong[] into, IReadOnlyList<ulong> from)

@@ -175,20 +175,20 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>By node index: the lives of these members, and of the remote nodes that could work for them.</summary>
-    public ulong[] LivesWith(NodeSet members)
+    public ulong[] IncarnationsWith(NodeSet members)
     {
-        var lives = new ulong[AllNodes.IndexLimit];
+        var incarnations = new ulong[AllNodes.IndexLimit];
         foreach (var member in members)
         {
-            lives[member.Index] = LifeOf(member);
-            Invariant.That(lives[member.Index] > 0, member); // Zero stands for a node that is no member.
+            incarnations[member.Index] = IncarnationOf(member);
+            Invariant.That(incarnations[member.Index] > 0, member); // Zero stands for a node that is no member.
         }
 
         if (Latest.Quorum.TwoNode || Contacts.WinsOutright(members) || Contacts.CanFound(members)
             || Electorates.Quorum?.Decide(members).IsLost == false)
             foreach (var remote in _remotes & RemotesFor(members))
-                lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
-        return lives;
+                incarnations[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
+        return incarnations;
     }
 
     /// <returns>Whether nodes weigh differently now.</returns>
@@ -237,7 +237,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
-    public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
+    public ulong IncarnationOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
     /// <summary>
     /// Whether the proposal means the present incarnation of each member, no unknown node, and votes that each can
@@ -247,7 +247,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public bool AreCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
-            if (propose.LifeOf(member) != LifeOf(member))
+            if (propose.LifeOf(member) != IncarnationOf(member))
                 return false;
         if (propose.Votes != 0 && View?.Nodes.Contains(propose.Members) != true
             && propose.Votes != Votes.For(propose.Members - self, Connectivity)) return false;
@@ -260,7 +260,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(group.Contains(self), group, self);
         if (View is not { } view || view.Nodes != group) return false;
         for (var i = 0; i < view.Members.Count; i++)
-            if (view.Members[i].Incarnation != LifeOf(view.Members[i].Node))
+            if (view.Members[i].Incarnation != IncarnationOf(view.Members[i].Node))
                 return false;
         return true;
     }

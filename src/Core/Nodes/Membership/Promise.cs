@@ -41,7 +41,7 @@ internal sealed class Promise(NodeSet configured)
     public ViewId Before { get; private set; }
 
     /// <summary>The life in which it proposed. On an empty disk a node may propose in the same epoch again.</summary>
-    public ulong FounderLife { get; private set; }
+    public ulong FounderIncarnation { get; private set; }
 
     /// <summary>A copy, which messages and records share until a life changes.</summary>
     public IReadOnlyList<ulong> LastSeen => _told.AsSpan().SequenceEqual(_lastSeen) ? _told : _told = [.. _lastSeen];
@@ -71,7 +71,7 @@ internal sealed class Promise(NodeSet configured)
             Founder = promise.Founder;
             Before = View;
             (IsNew, Memory, _hasMetCluster) = (promise.IsNew, promise.Memory, promise.HasMetCluster);
-            LifeList.Merge(_lastSeen, promise.LastSeen);
+            IncarnationList.Merge(_lastSeen, promise.LastSeen);
         }
 
         Hear(EpochGaps.FirstEpochOf(started.Generation));
@@ -87,7 +87,7 @@ internal sealed class Promise(NodeSet configured)
 
     /// <summary>Whether it is the very proposal that was promised last.</summary>
     public bool IsFor(Propose propose, NodeId founder) =>
-        propose.Epoch == Epoch && founder == Founder && propose.LifeOf(founder) == FounderLife;
+        propose.Epoch == Epoch && founder == Founder && propose.LifeOf(founder) == FounderIncarnation;
 
     public void Hear(ulong epoch) => Highest = Math.Max(Highest, epoch);
 
@@ -104,11 +104,11 @@ internal sealed class Promise(NodeSet configured)
         Invariant.That(propose.Epoch > Epoch, propose.Epoch, Epoch);
         Invariant.That(
             configured.Contains(founder) && configured.Contains(propose.Members), configured, founder, propose.Members);
-        if (founder != Founder || propose.LifeOf(founder) != FounderLife) Before = View;
+        if (founder != Founder || propose.LifeOf(founder) != FounderIncarnation) Before = View;
         Epoch = propose.Epoch;
         Founder = founder;
-        FounderLife = propose.LifeOf(founder);
-        LifeList.Merge(_lastSeen, propose.Lives);
+        FounderIncarnation = propose.LifeOf(founder);
+        IncarnationList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
         if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.Initial;
         if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
@@ -151,7 +151,7 @@ internal sealed class Promise(NodeSet configured)
         if ((IsNew, _hasMetCluster) != before) Write(effects);
     }
 
-    public void Learn(IReadOnlyList<ulong> lastSeen) => LifeList.Merge(_lastSeen, lastSeen);
+    public void Learn(IReadOnlyList<ulong> lastSeen) => IncarnationList.Merge(_lastSeen, lastSeen);
 
     public void Write(Effects effects) =>
         effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, IsNew, Memory, _hasMetCluster));

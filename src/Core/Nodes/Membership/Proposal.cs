@@ -49,7 +49,7 @@ internal sealed class Proposal(Propose propose)
         {
             var accept = _accepts[node.Index];
             Invariant.That(accept is not null, propose.Members, Missing);
-            LifeList.Merge(lastSeen, accept.LastSeen);
+            IncarnationList.Merge(lastSeen, accept.LastSeen);
             isNext &= accept.Before <= kept;
             if (!HasPairEnded(accept)) required |= accept.Required;
             var stays = accept.View == kept && accept.Born > 0 && !yielding.Contains(node);

@@ -65,7 +65,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             case Started started:
                 OnStarted(started, effects);
                 break;
-            case Attach attach when IsForThisLife(input.From, attach.View):
+            case Attach attach when IsForThisIncarnation(input.From, attach.View):
                 OnAttach(attach.View, effects);
                 break;
             case ConnectivityChanged changed:
@@ -107,7 +107,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         effects.Raise(new QuorumDecided(alone, false));
     }
 
-    private bool IsForThisLife(NodeId from, View view) =>
+    private bool IsForThisIncarnation(NodeId from, View view) =>
         from == view.Coordinator && configuration.MemberNodes.Contains(view.Nodes)
         && !_dismissed.Overlaps(view.Nodes | view.Remotes)
         && configuration.RemoteNodes.Contains(view.Remotes) && view.Remotes.Contains(self)

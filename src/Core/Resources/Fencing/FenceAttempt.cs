@@ -13,7 +13,7 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// The newest life of the target that was known when the order was given. A node that boots again before the answer
     /// comes has a newer one, of which the answer says nothing.
     /// </summary>
-    public ulong Life { get; set; }
+    public ulong Incarnation { get; set; }
 
     /// <summary>Names the present try, so that answers to and alarms of an earlier one are recognised.</summary>
     public ulong Id { get; set; } = id;

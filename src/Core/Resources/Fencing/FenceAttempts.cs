@@ -148,7 +148,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         foreach (var attempt in _attempts)
         {
             if (attempt is not { IsExecuting: true } || attempt.Id != executed.Id || attempt.Executor != from) continue;
-            attempt.Life = Math.Max(attempt.Life, executed.Life);
+            attempt.Incarnation = Math.Max(attempt.Incarnation, executed.Life);
             End(now, attempt, executed.Outcome, executed.Text, effects, executed.At);
             Reconcile(now, effects);
             return;
@@ -220,7 +220,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         }
 
         // Each try is an order of its own, against the lives that are known when it is given.
-        attempt.Life = view.LastLifeOf(attempt.Target);
+        attempt.Incarnation = view.LastLifeOf(attempt.Target);
         attempt.Since = now;
         attempt.Reason = ReasonFor(attempt.Target);
         attempt.Number++;
@@ -247,7 +247,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
-            view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, attempt.Reason);
+            view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.Number, attempt.Reason);
         effects.Send(executor, order, staleAfter: configuration.Timing.Heartbeat);
         var limit = level.AttemptTimeout + configuration.Timing.Token;
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
@@ -267,7 +267,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;
-            off.Learn(new OffFact(attempt.Target, attempt.Life, OffReason.Fenced), effects);
+            off.Learn(new OffFact(attempt.Target, attempt.Incarnation, OffReason.Fenced), effects);
             return;
         }
 

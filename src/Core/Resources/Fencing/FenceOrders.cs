@@ -35,24 +35,24 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         Invariant.That(off.View is not null);
         var target = configuration.FindNode(request.Node) ?? default;
         Invariant.That(target != off.Self);
-        var life = off.View.LastLifeOf(target);
-        if (AnswerWithoutAction(request, target, life) is { } answer)
+        var incarnation = off.View.LastLifeOf(target);
+        if (AnswerWithoutAction(request, target, incarnation) is { } answer)
         {
             effects.Answer(request.Call, answer);
             return null;
         }
 
-        Invariant.That(request.Life == life);
+        Invariant.That(request.Life == incarnation);
         if (request.IsOff)
         {
-            off.Learn(new OffFact(target, life, OffReason.Fenced), effects);
+            off.Learn(new OffFact(target, incarnation, OffReason.Fenced), effects);
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, ""));
             return new FenceEntry(
                 target, off.Self, off.Self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero,
-                $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: life + 1);
+                $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
         }
 
-        _waiting.Add(new Order(++_last, request, target, life));
+        _waiting.Add(new Order(++_last, request, target, incarnation));
         effects.After(request.Patience, new OrderOverdue(_last));
         Forward(effects);
         return null;
@@ -60,16 +60,16 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
 
     public void OnTerminate(TerminateNode request, Effects effects)
     {
-        var life = off.View?.LastLifeOf(off.Self);
+        var incarnation = off.View?.LastLifeOf(off.Self);
         var refusal = configuration.LevelsOf(off.Self).Count == 0 ? "no fence device reaches this node"
             : (configuration.MemberNodes - off.Self).IsEmpty ? "there is no other node that could fence this one"
             : off.View is null ? "this node has just started; try again in a moment"
             : off.View.Level < FeatureLevel.FenceCommands ? "a member runs an older release, which lacks this command"
             : null;
-        if (refusal is not null || request.Life != life)
+        if (refusal is not null || request.Life != incarnation)
         {
             effects.Answer(request.Call, refusal is null
-                ? new NodeFenced(FenceOutcome.Failed, $"name the incarnation of this node: {life}", life)
+                ? new NodeFenced(FenceOutcome.Failed, $"name the incarnation of this node: {incarnation}", incarnation)
                 : new NodeFenced(FenceOutcome.Failed, refusal));
             return;
         }
@@ -100,7 +100,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         Invariant.That(_waiting.Count <= MaxWaiting && off.View is not null);
         foreach (var order in _waiting.ToArray())
             foreach (var fact in off.Facts)
-                if (fact.Node == order.Target && fact.Life >= order.Life)
+                if (fact.Node == order.Target && fact.Life >= order.Incarnation)
                     End(order, FenceOutcome.Confirmed, "", effects);
     }
 
@@ -115,7 +115,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
             effects.Send(view.Coordinator, new FenceOrdered(view.Id, off.Self, view.LastLifeOf(off.Self), by));
         foreach (var order in _waiting)
             effects.Send(
-                view.Coordinator, new FenceOrdered(view.Id, order.Target, order.Life, order.Request.Operator));
+                view.Coordinator, new FenceOrdered(view.Id, order.Target, order.Incarnation, order.Request.Operator));
     }
 
     private string? Objection(FenceNode request)
@@ -143,10 +143,10 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
     /// <summary>An order acts on the life that it names, and only until that life is off (X12).</summary>
     private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
     {
-        if (request.Life is not { } life)
+        if (request.Life is not { } incarnation)
             return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newest}", newest);
         // A confirmation would be taken for the node, which is on again.
-        if (life < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
+        if (incarnation < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
         return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, "") : null;
     }
 
@@ -156,5 +156,5 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         if (_waiting.Remove(order)) effects.Answer(order.Request.Call, new NodeFenced(outcome, why));
     }
 
-    private sealed record Order(ulong Number, FenceNode Request, NodeId Target, ulong Life);
+    private sealed record Order(ulong Number, FenceNode Request, NodeId Target, ulong Incarnation);
 }

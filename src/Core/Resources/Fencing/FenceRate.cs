@@ -14,14 +14,14 @@ internal sealed class FenceRate(int nodes)
 
     // Null for a node of which no life has been ended.
     private Queue<Instant>?[] _times = new Queue<Instant>?[nodes];
-    private ulong[] _lives = new ulong[nodes];
+    private ulong[] _incarnations = new ulong[nodes];
 
     /// <summary>The nodes of which there were too many.</summary>
     public NodeSet Unsteady { get; private set; }
 
     public void Take(NodeSet configured)
     {
-        configured.MakeRoomIn(ref _lives);
+        configured.MakeRoomIn(ref _incarnations);
         configured.MakeRoomIn(ref _times);
         for (var i = 0; i < _times.Length; i++)
             if (!configured.Contains(new NodeId((byte)i)))
@@ -30,11 +30,11 @@ internal sealed class FenceRate(int nodes)
     }
 
     /// <summary>True if the node is unsteady now, and for another <see cref="Window"/>.</summary>
-    /// <param name="life">The last one of the node that is known.</param>
-    public bool Note(Instant now, NodeId node, ulong life)
+    /// <param name="incarnation">The last one of the node that is known.</param>
+    public bool Note(Instant now, NodeId node, ulong incarnation)
     {
-        if (_lives[node.Index] == life) return false; // Another attempt.
-        _lives[node.Index] = life;
+        if (_incarnations[node.Index] == incarnation) return false; // Another attempt.
+        _incarnations[node.Index] = incarnation;
         var times = _times[node.Index] ??= new Queue<Instant>();
         times.Enqueue(now);
         if (times.Count > Most) times.Dequeue();

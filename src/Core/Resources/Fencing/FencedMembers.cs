@@ -23,9 +23,9 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
         var (unaware, youngest) = (NodeSet.Empty, NodeSet.Empty);
         for (var i = 0; i < facts.Count; i++)
         {
-            var (node, life, reason) = facts[i];
+            var (node, incarnation, reason) = facts[i];
             if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunOn(node, cluster)) continue;
-            if (life >= view.LastLifeOf(node)) unaware += node;
+            if (incarnation >= view.LastLifeOf(node)) unaware += node;
             if (youngest.IsEmpty || view.PlaceOf(node) > view.PlaceOf(youngest.Lowest)) youngest = NodeSet.Of(node);
         }
 

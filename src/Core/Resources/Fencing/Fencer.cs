@@ -55,7 +55,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _reboots = new();
     private ClusterConfiguration _configuration;
-    private ulong _life;
+    private ulong _incarnation;
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
     {
@@ -132,7 +132,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _attempts.OnExecuted(input.Now, input.From, executed, effects);
                 break;
             case OffNotice notice:
-                if (IsAboutThisLife(notice)) effects.Raise(new DeclaredOff());
+                if (IsAboutThisIncarnation(notice)) effects.Raise(new DeclaredOff());
                 NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
                 if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
@@ -221,7 +221,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         foreach (var attempt in _attempts.All)
             state.Add(
                 $"attempt on {state.NameOf(attempt.Target)}",
-                $"number {attempt.Number}, id {attempt.Id}, life {attempt.Life}, "
+                $"number {attempt.Number}, id {attempt.Id}, life {attempt.Incarnation}, "
                 + (attempt.IsExecuting ? $"executing on {state.NameOf(attempt.Executor)}" : "waiting"));
         foreach (var fact in _off.Facts)
             state.Add($"off: {state.NameOf(fact.Node)}", $"every life up to {fact.Life} ({fact.Reason})");
@@ -239,9 +239,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
 
     private void OnStarted(Started started, Effects effects)
     {
-        _life = started.Incarnation;
+        _incarnation = started.Incarnation;
         Invariant.That(_off.View is null);
-        _attempts.Begin(_life);
+        _attempts.Begin(_incarnation);
         _off.Restore(started, effects);
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord past)
@@ -290,13 +290,13 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         if (_off.View is not { } view) return;
         Invariant.That(view.Contains(_self));
         for (var i = 0; i < notice.Facts.Count; i++)
-            if (notice.Facts[i] is (var node, var life, OffReason.Fenced) && _configuration.AllNodes.Contains(node)
-                && life >= view.LastLifeOf(node) && !_off.IsOver(node))
+            if (notice.Facts[i] is (var node, var incarnation, OffReason.Fenced) && _configuration.AllNodes.Contains(node)
+                && incarnation >= view.LastLifeOf(node) && !_off.IsOver(node))
                 NoteRate(now, node, effects);
     }
 
-    private bool IsAboutThisLife(OffNotice notice) =>
-        notice.Facts.Any(fact => fact is (var of, var life, OffReason.Fenced) && of == _self && life >= _life);
+    private bool IsAboutThisIncarnation(OffNotice notice) =>
+        notice.Facts.Any(fact => fact is (var of, var incarnation, OffReason.Fenced) && of == _self && incarnation >= _incarnation);
 
     private void OnFenceExecute(Instant now, NodeId from, FenceExecute execute, Effects effects)
     {
@@ -356,7 +356,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private void Report(Instant now, FenceResult? result, Effects effects)
     {
         if (result is not { Order: var order }) return;
-        Invariant.That(order.Target != _self && _life > 0);
+        Invariant.That(order.Target != _self && _incarnation > 0);
         if (result.Outcome == FenceOutcome.Confirmed)
         {
             _off.Learn(new OffFact(order.Target, order.Life, OffReason.Fenced), effects);

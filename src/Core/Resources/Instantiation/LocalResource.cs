@@ -246,9 +246,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
             role, Generation, staggers: before == ResourceState.Unknown || before == state, isDue, isPrompt, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
         if (state == ResourceState.Starting) StartToken = Token;
-        var lives = state.IsRunning()
+        var incarnations = state.IsRunning()
             || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
-        Health = lives ? Health ?? new InstanceHealth(Definition, number) : null;
+        Health = incarnations ? Health ?? new InstanceHealth(Definition, number) : null;
         if (state.IsRunning()) Health?.Begin(Generation, before == ResourceState.Starting, effects);
     }
 

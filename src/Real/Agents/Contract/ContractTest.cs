@@ -37,7 +37,7 @@ public static class ContractTest
         if (!await trial.HoldsAsync("not-running", idle, first, Step.FindStopped)) return trial.Results;
         try
         {
-            if (await LifeRules.RunAsync(trial, first))
+            if (await LifecycleRules.RunAsync(trial, first))
             {
                 if (trial.HasRoles) await PromotionRules.RunAsync(trial, first);
                 await InterruptionRules.RunAsync(trial, first);

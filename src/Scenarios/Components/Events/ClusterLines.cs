@@ -24,7 +24,7 @@ internal sealed class ClusterLines(ITruth truth)
     public bool Has(string topic, ulong number) => _events.ContainsKey((topic, number));
 
     /// <summary>Whether the reader has come to the end of the sequence, and no node is in that membership.</summary>
-    public bool LacksLives(ReadEvents read)
+    public bool LacksIncarnations(ReadEvents read)
     {
         if (read.Topic != Topics.Lives) return false;
         if (!_events.TryGetValue((read.Topic, read.After), out var last)) return true;

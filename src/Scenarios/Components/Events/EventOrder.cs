@@ -26,7 +26,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
     protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
         from place in read.Places
         where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
-            || _cluster.LacksLives(read)
+            || _cluster.LacksIncarnations(read)
         select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
 
     protected override string? Judge(User program, Message what)

@@ -17,8 +17,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private readonly NodeSet[] _heardOff = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
     private readonly NodeSet[] _repeated = new NodeSet[truth.Cluster.Nodes.Count];
-    private readonly int[] _lives = new int[truth.Cluster.Nodes.Count];
-    private readonly int[] _cutLives = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _cutIncarnations = new int[truth.Cluster.Nodes.Count];
     private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
 
     // By asker and target: the last life of the target in the view of the asker, when it asked last.
@@ -62,9 +62,9 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var target = truth.Cluster.NameOf(entry.Target);
         Refresh(entry.By);
         ref var askedFor = ref _askedFor[entry.By.Index, entry.Target.Index];
-        var life = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
-        if (life > askedFor) _repeated[entry.By.Index] -= entry.Target;
-        askedFor = Math.Max(askedFor, life);
+        var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
+        if (incarnation > askedFor) _repeated[entry.By.Index] -= entry.Target;
+        askedFor = Math.Max(askedFor, incarnation);
         var isRepeated = _heardOff[entry.By.Index].Contains(entry.Target);
         if (_repeated[entry.By.Index].Contains(entry.Target)
             || (isRepeated && !truth.Exemptions.Grant(ThriftExemptions.FencedOnceMore)))
@@ -108,10 +108,10 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var (by, target) = (entry.By.Index, entry.Target.Index);
         // One that was cut off in an earlier life and has no power now has lost it by something else, and what an
         // earlier life asked for, which a late device carries out now, is no answer to this cut.
-        var life = truth.LifeOf(entry.By);
-        var isStillCut = _cutLives[by] == life && entry.ByLife == life && !truth.HasPower(entry.By);
+        var incarnation = truth.LifeOf(entry.By);
+        var isStillCut = _cutIncarnations[by] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
         var mutual = isStillCut && _cutBy[by] == entry.Target;
-        _cutLives[target] = truth.LifeOf(entry.Target);
+        _cutIncarnations[target] = truth.LifeOf(entry.Target);
         _cutBy[target] = entry.By;
         return mutual ? $"{truth.Cluster.NamesOf(NodeSet.Of(entry.By) + entry.Target)} cut each other off" : null;
     }
@@ -145,8 +145,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     // What an earlier life was told is forgotten with it.
     private void Refresh(NodeId by)
     {
-        if (_lives[by.Index] == truth.LifeOf(by)) return;
-        _lives[by.Index] = truth.LifeOf(by);
+        if (_incarnations[by.Index] == truth.LifeOf(by)) return;
+        _incarnations[by.Index] = truth.LifeOf(by);
         foreach (var target in _heardOff[by.Index]) Forget(by.Index, target);
     }
 

@@ -17,7 +17,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
 
     private readonly Dictionary<(ViewId Id, int Disk), View> _views = [];
     private readonly ViewId[] _last = new ViewId[truth.Cluster.Nodes.Count];
-    private readonly int[] _lives = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
 
@@ -35,7 +35,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
 
     private string? Judge(InstalledView installed)
     {
-        var (node, life, view) = installed;
+        var (node, incarnation, view) = installed;
         var name = truth.Cluster.NameOf(node);
         if (!view.Contains(node)) return $"{name} installs {view}, of which it is no member";
 
@@ -44,10 +44,10 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         if (_disks[node.Index] != disk) (last, _levels[node.Index]) = (ViewId.None, 0);
         _disks[node.Index] = disk;
         var order = view.Id.CompareTo(last);
-        if (order < 0 || (order == 0 && _lives[node.Index] != life))
+        if (order < 0 || (order == 0 && _incarnations[node.Index] != incarnation))
             return $"{name} installs {view} after view {last}";
         last = view.Id;
-        _lives[node.Index] = life;
+        _incarnations[node.Index] = incarnation;
         if (JudgeLevel(node, view) is { } offence) return offence;
         for (var i = 0; i < view.Members.Count; i++)
             if (view.Members[i] is var member && view.LastLifeOf(member.Node) < member.Incarnation)

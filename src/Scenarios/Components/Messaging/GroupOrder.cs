@@ -14,7 +14,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
 
     // By the lives of a hearer and of a sender: the number of the last message.
-    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Life), ulong> _heard = [];
+    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _heard = [];
 
     // The last items that were put into words, each in the place that its sender and number give it. Most runs
     // have no groups, and a short run allocates little else.
@@ -83,7 +83,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     private string[] NamesOf(NodeSet nodes, View view) =>
         nodes.Select(node => NameOf(node, view.IncarnationOf(node)));
 
-    private string NameOf(NodeId node, ulong life) => $"{truth.Cluster.NameOf(node)}/{life}";
+    private string NameOf(NodeId node, ulong incarnation) => $"{truth.Cluster.NameOf(node)}/{incarnation}";
 
     /// <summary>Each node tells of the same item, and to write it costs more than to judge it.</summary>
     private (string Name, string Content) WordsFor(GroupItem item)

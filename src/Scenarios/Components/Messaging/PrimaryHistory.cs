@@ -10,7 +10,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private readonly Dictionary<string, GroupPrimary> _last = [];
 
     // The last primary that a node has seen formed, and in which life and on which disk.
-    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Life, int Disk)> _seen = [];
+    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)> _seen = [];
 
     // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.
     private NodeSet _newcomers;
@@ -63,7 +63,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
             if (hasSameNodes && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
             if (!_seen.TryGetValue((group, node), out var seen)) continue;
             if (seen.Disk == DiskOf(node)) remembering += node;
-            if (seen.Life == truth.LifeOf(node)) known = Math.Max(known, seen.Number);
+            if (seen.Incarnation == truth.LifeOf(node)) known = Math.Max(known, seen.Number);
         }
 
         var voters = truth.Cluster.MemberNodes;

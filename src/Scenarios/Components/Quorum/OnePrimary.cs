@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 internal sealed class OnePrimary(IExactTruth truth) : IChecker
 {
     // The life in which each node, or a member of its view, saw all others; 0 for none.
-    private readonly int[] _lives = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
 
     // The last life in which each node had seen all others, and since which view: it may have told that, and crashed.
     private readonly (ulong Incarnation, ViewId Since)[] _sawAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
@@ -23,7 +23,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     // The last incarnation of each node that was fenced while it had quorum. It keeps that for a moment after
     // unfencing, until it restarts.
-    private readonly int[] _fencedLife = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _fencedIncarnation = new int[truth.Cluster.Nodes.Count];
 
     // When each node last had quorum, in any life; null for never.
     private readonly long?[] _quorateAt = new long?[truth.Cluster.Nodes.Count];
@@ -87,7 +87,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         foreach (var node in truth.Cluster.AllNodes)
         {
             Follow(node);
-            if (truth.ViewOf(node) is not { } view) _lives[node.Index] = 0;
+            if (truth.ViewOf(node) is not { } view) _incarnations[node.Index] = 0;
             else if (HasSeenAll(view) || NeedNotWait(node)) Remember(node, view);
         }
     }
@@ -96,7 +96,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     {
         foreach (var node in truth.Cluster.AllNodes)
         {
-            if (!truth.Quorate(node) || _lives[node.Index] == truth.LifeOf(node)) continue;
+            if (!truth.Quorate(node) || _incarnations[node.Index] == truth.LifeOf(node)) continue;
             if (truth.ViewOf(node) is not { } view) continue;
             // A node that has not applied a change of the quorum options goes by its own.
             if (!truth.FileOn(node).Quorum.Waits) continue;
@@ -121,7 +121,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     private void Remember(NodeId node, View view)
     {
-        _lives[node.Index] = truth.LifeOf(node);
+        _incarnations[node.Index] = truth.LifeOf(node);
         var incarnation = view.IncarnationOf(node);
         if (_sawAll[node.Index].Incarnation != incarnation) _sawAll[node.Index] = (incarnation, view.Id);
     }
@@ -130,8 +130,8 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     {
         // One that was let go may freeze, or lose its power, before it has heard so: it is gone all the same.
         if (truth.IsLetGo(node) || truth.Fencing.IsConfirmed(node)) _gone += node;
-        else if (truth.Quorate(node) && _fencedLife[node.Index] != truth.LifeOf(node)) _gone -= node;
-        if (truth.Fencing.IsConfirmed(node) && truth.Quorate(node)) _fencedLife[node.Index] = truth.LifeOf(node);
+        else if (truth.Quorate(node) && _fencedIncarnation[node.Index] != truth.LifeOf(node)) _gone -= node;
+        if (truth.Fencing.IsConfirmed(node) && truth.Quorate(node)) _fencedIncarnation[node.Index] = truth.LifeOf(node);
     }
 
     /// <summary>
@@ -142,7 +142,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     {
         if (_gone.Contains(MissingIn(view))) return true;
         foreach (var member in view.Nodes)
-            if (_lives[member.Index] == truth.LifeOf(member) || HadSeenAll(member, view))
+            if (_incarnations[member.Index] == truth.LifeOf(member) || HadSeenAll(member, view))
                 return true;
         return false;
     }

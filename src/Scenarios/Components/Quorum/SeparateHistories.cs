@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 internal sealed class SeparateHistories(IServiceTruth truth)
 {
     // By node: the cluster to which its store belongs, and since when its present daemon has known that.
-    private readonly (ulong Cluster, int Life, long Since)[] _stores =
+    private readonly (ulong Cluster, int Incarnation, long Since)[] _stores =
         new (ulong, int, long)[truth.Cluster.Nodes.Count];
 
     public string? Look()
@@ -18,8 +18,8 @@ internal sealed class SeparateHistories(IServiceTruth truth)
         foreach (var node in truth.Cluster.MemberNodes)
         {
             ref var store = ref _stores[node.Index];
-            var (cluster, life) = (truth.ClusterOf(node), truth.LifeOf(node));
-            if ((store.Cluster, store.Life) != (cluster, life)) store = (cluster, life, truth.Now);
+            var (cluster, incarnation) = (truth.ClusterOf(node), truth.LifeOf(node));
+            if ((store.Cluster, store.Incarnation) != (cluster, incarnation)) store = (cluster, incarnation, truth.Now);
             if (cluster != 0 && truth.Quorate(node) && IsKnownToPeers(node)) known += node;
         }
 

@@ -15,7 +15,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
 
     // By node: the last of its lives in which it had quorum; zero if there is none.
-    private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
     // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
@@ -121,8 +121,8 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     {
         ref var since = ref _unquorateSince[node.Index];
         var hasWaited = truth.Now - since > truth.Cluster.Timing.Patience.Ticks;
-        if (truth.Quorate(node)) (_quorateLife[node.Index], since) = (truth.LifeOf(node), null);
-        else if (_quorateLife[node.Index] > 0) since ??= truth.Now;
+        if (truth.Quorate(node)) (_quorateIncarnation[node.Index], since) = (truth.LifeOf(node), null);
+        else if (_quorateIncarnation[node.Index] > 0) since ??= truth.Now;
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
 
@@ -152,7 +152,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
             && (!view.Nodes.Contains(view.Required)
                 || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
             yield return SharedExemptions.VotesInTransition;
-        if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
+        if (truth.Cluster.Quorum.WaitForAll && _quorateIncarnation[node.Index] != truth.LifeOf(node)
             && !well.Contains(truth.Cluster.MemberNodes)) yield return RecoveryExemptions.WaitsForAll;
         if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.DegradedMember;
     }

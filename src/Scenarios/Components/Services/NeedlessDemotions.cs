@@ -13,7 +13,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
     private readonly long?[] _rejoinBy = new long?[truth.Cluster.Nodes.Count];
-    private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
     private readonly StopCauses _causes = new(truth);
 
     // The nodes that have started while a fence device could not say whether they have their storage.
@@ -58,10 +58,10 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         {
             ref var deadline = ref _rejoinBy[node.Index];
             if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
-            if (_quorateLife[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
+            if (_quorateIncarnation[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
                 && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _unchecked.Mark(NodeSet.Of(node));
-            if (truth.Quorate(node)) (_quorateLife[node.Index], deadline) = (truth.LifeOf(node), null);
-            else if (_quorateLife[node.Index] == truth.LifeOf(node)) nodes += node;
+            if (truth.Quorate(node)) (_quorateIncarnation[node.Index], deadline) = (truth.LifeOf(node), null);
+            else if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) nodes += node;
             else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.TimingOf(node).Patience.Ticks : null;
         }
 

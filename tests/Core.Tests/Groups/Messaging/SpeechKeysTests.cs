@@ -28,7 +28,7 @@ public sealed class SpeechKeysTests
     }
 
     [Fact]
-    public void Another_node_or_life_does_not_say_it_again()
+    public void Another_node_or_incarnation_does_not_say_it_again()
     {
         Assert.Equal(GroupOutcome.Done, OutcomeOf(1, Hello));
         Assert.Equal(GroupOutcome.Unknown, OutcomeOf(2, Hello));

@@ -21,7 +21,7 @@ public sealed class LinkTests
         }, iter: 200);
 
     [Fact]
-    public void What_was_meant_for_an_earlier_life_never_arrives()
+    public void What_was_meant_for_an_earlier_incarnation_never_arrives()
     {
         var pair = new LinkPair(1, lossPercent: 100);
         for (var i = 1; i <= 10; i++) pair.Send(i);
@@ -62,7 +62,7 @@ public sealed class LinkTests
         private readonly Link _sender;
         private Link _receiver;
         private ulong _random;
-        private ulong _receiverLife = 1;
+        private ulong _receiverIncarnation = 1;
         private long _now;
         private long _sequence;
 
@@ -88,7 +88,7 @@ public sealed class LinkTests
         public void RestartReceiver()
         {
             _queue.Clear();
-            _receiver = Create(Receiver, ++_receiverLife);
+            _receiver = Create(Receiver, ++_receiverIncarnation);
             Meet();
         }
 
@@ -106,23 +106,23 @@ public sealed class LinkTests
             _now = end;
         }
 
-        private static Link Create(NodeId self, ulong life)
+        private static Link Create(NodeId self, ulong incarnation)
         {
             var link = new Link(self, NodeSet.FirstNodes(2), TimingOptions.Default);
-            link.Step(new Input(default, self, new Started(life, [])), new Effects());
+            link.Step(new Input(default, self, new Started(incarnation, [])), new Effects());
             return link;
         }
 
         private void Meet()
         {
-            StepSender(new ConnectivityChanged(Seen(Sender, Receiver, _receiverLife)), Sender);
+            StepSender(new ConnectivityChanged(Seen(Sender, Receiver, _receiverIncarnation)), Sender);
             StepReceiver(new ConnectivityChanged(Seen(Receiver, Sender, 1)), Receiver);
         }
 
-        private static Connectivity Seen(NodeId self, NodeId other, ulong life)
+        private static Connectivity Seen(NodeId self, NodeId other, ulong incarnation)
         {
             var picture = TestPictures.Of(self, NodeSet.FirstNodes(2) - new NodeId(0), NodeSet.FirstNodes(1));
-            return picture.With((said, node) => node == other.Index ? said with { Incarnation = life } : said);
+            return picture.With((said, node) => node == other.Index ? said with { Incarnation = incarnation } : said);
         }
 
         private void StepSender(Event happened, NodeId from) => Step(_sender, Sender, happened, from);

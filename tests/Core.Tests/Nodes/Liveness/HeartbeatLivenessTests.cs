@@ -58,7 +58,7 @@ public sealed class HeartbeatLivenessTests
     }
 
     [Fact]
-    public void A_packet_of_an_earlier_life_is_ignored()
+    public void A_packet_of_an_earlier_incarnation_is_ignored()
     {
         Beat(0, incarnation: 7);
         Beat(900, incarnation: 6);
@@ -165,7 +165,7 @@ public sealed class HeartbeatLivenessTests
 
     /// <summary>LV6: a new life refutes what was held against the old one.</summary>
     [Fact]
-    public void A_restarted_peer_need_not_wait_for_the_flaps_of_its_earlier_life()
+    public void A_restarted_peer_need_not_wait_for_the_flaps_of_its_earlier_incarnation()
     {
         var now = Flap(0);
         Beat(now, incarnation: 2);

@@ -52,7 +52,7 @@ public sealed class PeerNetworksTests
     }
 
     [Fact]
-    public void A_reboot_of_the_peer_mends_no_network_and_its_earlier_life_is_not_heard()
+    public void A_reboot_of_the_peer_mends_no_network_and_its_earlier_incarnation_is_not_heard()
     {
         Beats("--------");
         Hear(new NetworkBeat(0, 2, 1, []));

@@ -51,7 +51,7 @@ public sealed class PeerLeavesTests
     }
 
     [Fact]
-    public void A_new_life_that_installs_its_view_last_knows_of_the_program()
+    public void A_new_incarnation_that_installs_its_view_last_knows_of_the_client()
     {
         _cluster.Lose = (_, to, message) => to.Index == 2 && message is Install;
         _cluster.Nodes[2].Restart();

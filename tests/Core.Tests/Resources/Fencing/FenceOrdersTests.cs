@@ -74,7 +74,7 @@ public sealed class FenceOrdersTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void X12_A_repeated_order_is_carried_out_once_and_spares_the_next_life(bool isOff)
+    public void X12_A_repeated_order_is_carried_out_once_and_spares_the_next_incarnation(bool isOff)
     {
         var cluster = Cluster();
         if (isOff)
@@ -103,10 +103,10 @@ public sealed class FenceOrdersTests
     [Theory]
     [InlineData(null, "name the incarnation of n2: 1", 1UL)]
     [InlineData(2UL, "unknown incarnation 2 of n2", null)]
-    public void An_order_that_names_no_known_life_does_nothing(ulong? life, string why, ulong? told)
+    public void An_order_that_names_no_known_incarnation_does_nothing(ulong? incarnation, string why, ulong? told)
     {
         var cluster = Cluster();
-        Order(cluster.Nodes[1], "n2", isOff: false, life);
+        Order(cluster.Nodes[1], "n2", isOff: false, incarnation);
         cluster.RunSeconds(5);
         Assert.Equal(new NodeFenced(FenceOutcome.Failed, why, told), AnswerOf(cluster.Nodes[1]));
         Assert.True(cluster.Nodes[2].IsOn);
@@ -119,10 +119,10 @@ public sealed class FenceOrdersTests
         return cluster;
     }
 
-    private static void Order(MiniNode node, string target, bool isOff, ulong? life = 1)
+    private static void Order(MiniNode node, string target, bool isOff, ulong? incarnation = 1)
     {
         node.Answers.Clear();
-        node.Raise(new FenceNode(target, "jane", isOff, Patience, life) { Call = new ClientCall(1, 1) });
+        node.Raise(new FenceNode(target, "jane", isOff, Patience, incarnation) { Call = new ClientCall(1, 1) });
     }
 
     private static NodeFenced AnswerOf(MiniNode node) =>

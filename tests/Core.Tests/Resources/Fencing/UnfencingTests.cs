@@ -13,7 +13,7 @@ public sealed class UnfencingTests
     private static readonly NodeId Self = new(0);
 
     [Fact]
-    public void Storage_is_given_back_when_nothing_is_left_and_used_by_the_next_life()
+    public void Storage_is_given_back_when_nothing_is_left_and_used_by_the_next_incarnation()
     {
         var node = Start();
         Answer(node, PowerOutcome.Off);
@@ -31,7 +31,7 @@ public sealed class UnfencingTests
 
     /// <summary>An order to cut it off may be carried out after the coordinator has given it up.</summary>
     [Fact]
-    public void A_life_that_loses_its_storage_ends()
+    public void An_incarnation_that_loses_its_storage_ends()
     {
         var node = Start();
         Answer(node, PowerOutcome.On);

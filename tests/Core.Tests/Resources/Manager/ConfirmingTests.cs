@@ -195,7 +195,7 @@ public sealed class ConfirmingTests
     }
 
     [Fact]
-    public void An_answer_to_an_earlier_life_confirms_nothing()
+    public void An_answer_to_an_earlier_incarnation_confirms_nothing()
     {
         var led = View(5, 1, 0, 2);
         var command = new OperatorCommand(OperatorAction.Standby, Two, 0) { IsToBeCarriedOut = false };

@@ -16,7 +16,7 @@ public sealed class LostNodesTests
     public LostNodesTests()
     {
         (_reports, _lost) = (new MemberReports(_view), new LostNodes(_view));
-        Begin(life: 1);
+        Begin(incarnation: 1);
         Report(ResourceState.Stopped);
     }
 
@@ -24,10 +24,10 @@ public sealed class LostNodesTests
     [InlineData(1, true, false)]
     [InlineData(2, true, true)]
     [InlineData(1, false, true)]
-    public void A_node_stays_idle_only_in_the_same_life_and_without_a_view_between(ulong life, bool isNext, bool mayRun)
+    public void A_node_stays_idle_only_in_the_same_incarnation_and_without_a_view_between(ulong incarnation, bool isNext, bool mayRun)
     {
-        Begin(life, isNext);
-        Begin(life: 0);
+        Begin(incarnation, isNext);
+        Begin(incarnation: 0);
         Assert.Equal(mayRun, _lost.MayRun[0].Contains(Silent));
     }
 
@@ -36,18 +36,18 @@ public sealed class LostNodesTests
     [InlineData(false)]
     public void A_later_report_counts_also_if_it_is_incomplete(bool isComplete)
     {
-        Begin(life: 1);
+        Begin(incarnation: 1);
         Report(ResourceState.Started, isComplete);
-        Begin(life: 0);
+        Begin(incarnation: 0);
         Assert.True(_lost.MayRun[0].Contains(Silent));
     }
 
-    /// <param name="life">That of n2; zero for a view without it.</param>
-    private void Begin(ulong life, bool isNext = true)
+    /// <param name="incarnation">That of n2; zero for a view without it.</param>
+    private void Begin(ulong incarnation, bool isNext = true)
     {
-        Member[] members = [new(new NodeId(0), 1, 1), new(new NodeId(1), 1, 1), new(Silent, life, 1)];
+        Member[] members = [new(new NodeId(0), 1, 1), new(new NodeId(1), 1, 1), new(Silent, incarnation, 1)];
         var view = new View(
-            new ViewId(_view.Id.Epoch + 1, default), life == 0 ? members[..2] : members, new ulong[3], 2,
+            new ViewId(_view.Id.Epoch + 1, default), incarnation == 0 ? members[..2] : members, new ulong[3], 2,
             isNext ? _view.Id.Packed : 0);
         _view.Take(new QuorumDecided(view, true));
         _lost.Begin(view, _reports, new OrderedActions(_view, _reports));

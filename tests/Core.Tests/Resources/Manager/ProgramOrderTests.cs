@@ -57,10 +57,10 @@ public sealed class ProgramOrderTests
     [Theory]
     [InlineData("a", 1)]
     [InlineData("", 0)]
-    public void An_order_to_leave_names_a_life_and_no_key(string once, ulong life)
+    public void An_order_to_leave_names_an_incarnation_and_no_key(string once, ulong incarnation)
     {
         var cluster = Formed();
-        Give(cluster, 0, OperatorAction.Leave, "n1", "", once, life);
+        Give(cluster, 0, OperatorAction.Leave, "n1", "", once, incarnation);
         var why = "'leave' takes no key, but the incarnation of the node";
         Assert.Equal(new OrderAnswered(OperatorOutcome.Refused, why), Assert.Single(cluster.Nodes[0].Answers).Answer);
     }
@@ -68,15 +68,15 @@ public sealed class ProgramOrderTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)] // The node itself.
-    public void X12_A_repeated_order_to_leave_spares_the_next_life(int asked)
+    public void X12_A_repeated_order_to_leave_spares_the_next_incarnation(int asked)
     {
         var cluster = Formed();
-        Give(cluster, asked, OperatorAction.Leave, "n1", "", life: 1);
+        Give(cluster, asked, OperatorAction.Leave, "n1", "", incarnation: 1);
         Assert.Equal(new OrderAnswered(OperatorOutcome.Done, ""), cluster.Nodes[asked].Answers[^1].Answer);
         cluster.Nodes[1].Crash();
         cluster.Nodes[1].Boot();
         cluster.RunSeconds(5);
-        Give(cluster, asked, OperatorAction.Leave, "n1", "", life: 1);
+        Give(cluster, asked, OperatorAction.Leave, "n1", "", incarnation: 1);
         Assert.Equal(
             new OrderAnswered(OperatorOutcome.Refused, "that node has started again"),
             cluster.Nodes[asked].Answers[^1].Answer);
@@ -91,10 +91,10 @@ public sealed class ProgramOrderTests
 
     private static void Give(
         MiniCluster cluster, int node, OperatorAction action, string target, string subject, string once = "",
-        ulong life = 0)
+        ulong incarnation = 0)
     {
         var order = new OrderGiven(action, target, subject, TimeSpan.FromSeconds(5), IsToBeCarriedOut: true, once);
-        cluster.Nodes[node].Raise(order with { Call = Call, Life = life });
+        cluster.Nodes[node].Raise(order with { Call = Call, Life = incarnation });
         cluster.RunSeconds(7);
     }
 }

@@ -15,8 +15,8 @@ internal static class CommandRules
         for (var i = 0; i < command.Actions.Count; i++)
         {
             var action = command.Actions[i];
-            var endsLife = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
-            if (endsLife ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine)) return false;
+            var endsIncarnation = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
+            if (endsIncarnation ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine)) return false;
         }
 
         return true;

@@ -242,12 +242,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Release(known, (caller with { Number = action.Number }).Equals, StateChangeReason.Released);
                 break;
             default:
-                EndLife(action);
+                EndIncarnation(action);
                 break;
         }
     }
 
-    private void EndLife(StateAction action)
+    private void EndIncarnation(StateAction action)
     {
         var isOver = action.Kind == StateActionKind.NodeOver;
         var reason = isOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;

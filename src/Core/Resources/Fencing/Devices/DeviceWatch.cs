@@ -131,13 +131,13 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnReply(Instant now, Question question, PowerReply reply, Effects effects)
     {
-        var (device, target, life, call) = question;
+        var (device, target, incarnation, call) = question;
         Invariant.That(target != self && device.Targets.Contains(target));
         var name = configuration.NameOf(target);
         var isMember = _view is not null && (_view.Nodes | _view.Remotes).Contains(target);
         var problem = reply.Outcome switch
         {
-            PowerOutcome.On when device.IsPoisonPill && reply.Reader < life =>
+            PowerOutcome.On when device.IsPoisonPill && reply.Reader < incarnation =>
                 $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
             PowerOutcome.On => "",
             // A member may have yet to get its storage back.
@@ -172,5 +172,5 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private sealed record RecheckDue : Alarm;
 
-    private readonly record struct Question(FencingDevice Device, NodeId Target, ulong Life, ClientCall? Call);
+    private readonly record struct Question(FencingDevice Device, NodeId Target, ulong Incarnation, ClientCall? Call);
 }

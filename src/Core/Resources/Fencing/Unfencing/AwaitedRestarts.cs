@@ -14,22 +14,22 @@ internal sealed class AwaitedRestarts
     private NodeSet _nodes;
 
     // By node index: the last life that has announced its end.
-    private ulong[] _lives = [];
+    private ulong[] _incarnations = [];
 
-    public void OnAnnounced(NodeId node, ulong life, View view, Effects effects)
+    public void OnAnnounced(NodeId node, ulong incarnation, View view, Effects effects)
     {
-        NodeSet.Of(node).MakeRoomIn(ref _lives);
-        if (life <= _lives[node.Index] || life < view.LastLifeOf(node)) return;
-        _lives[node.Index] = life;
-        effects.After(Patience, new RestartOverdue(node, life));
+        NodeSet.Of(node).MakeRoomIn(ref _incarnations);
+        if (incarnation <= _incarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
+        _incarnations[node.Index] = incarnation;
+        effects.After(Patience, new RestartOverdue(node, incarnation));
         Tell(_nodes + node, effects);
     }
 
     public void OnView(View view, Effects effects)
     {
-        Invariant.That(_nodes.IndexLimit <= _lives.Length);
+        Invariant.That(_nodes.IndexLimit <= _incarnations.Length);
         foreach (var node in _nodes)
-            if (view.LastLifeOf(node) > _lives[node.Index])
+            if (view.LastLifeOf(node) > _incarnations[node.Index])
                 Tell(_nodes - node, effects);
     }
 
@@ -47,8 +47,8 @@ internal sealed class AwaitedRestarts
 
     public void OnOverdue(RestartOverdue overdue, Effects effects)
     {
-        Invariant.That(overdue.Life <= _lives[overdue.Node.Index]);
-        if (overdue.Life == _lives[overdue.Node.Index]) Tell(_nodes - overdue.Node, effects);
+        Invariant.That(overdue.Life <= _incarnations[overdue.Node.Index]);
+        if (overdue.Life == _incarnations[overdue.Node.Index]) Tell(_nodes - overdue.Node, effects);
     }
 
     private void Tell(NodeSet nodes, Effects effects)

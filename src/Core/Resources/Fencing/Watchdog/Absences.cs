@@ -40,7 +40,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
                 (absence.IsCounting, absence.WithoutLease[self.Index]) = (false, TimeSpan.Zero);
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
-        _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Life != view.LastLifeOf(each.Node));
+        _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Incarnation != view.LastLifeOf(each.Node));
         foreach (var node in lost)
             if (Of(node) is null && configuration.WatchdogOf(node) is { } device)
             {
@@ -91,9 +91,9 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>This node has written the pill for that incarnation, on the disk that the victim reads.</summary>
-    public void OnPillWritten(NodeId node, ulong life, Effects effects)
+    public void OnPillWritten(NodeId node, ulong incarnation, Effects effects)
     {
-        if (Of(node) is not { PillAge: null } absence || life < absence.Life) return;
+        if (Of(node) is not { PillAge: null } absence || incarnation < absence.Incarnation) return;
         absence.NotePill(TimeSpan.Zero);
         Report(absence, effects);
     }
@@ -141,7 +141,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>All its times are lower bounds, as of the start of the current period.</summary>
-    private sealed record Absence(long Id, NodeId Node, ulong Life, FencingDevice Device)
+    private sealed record Absence(long Id, NodeId Node, ulong Incarnation, FencingDevice Device)
     {
         /// <summary>Names its timer.</summary>
         public long Id { get; set; } = Id;

@@ -27,7 +27,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private QuorumDecided? _decided;
     private (ulong Hash, Votes Of) _votes;
     private ViewQuorum? _quorum;
-    private ulong _life;
+    private ulong _incarnation;
     private ulong _number;
     private NodeSet _granted;
     private bool _isFed;
@@ -123,7 +123,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 else _device.LetExpire(effects);
                 if (_sentence.HasJustRecognised) _sentence.Ask(++_lastCall, effects);
                 break;
-            case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _life:
+            case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _incarnation:
             case DeclaredOff or ResetOverdue:
                 _device.Reset(effects);
                 break;
@@ -143,7 +143,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(_decided is null);
-        _life = started.Incarnation;
+        _incarnation = started.Incarnation;
         _device.OnStarted(started);
         if (_watchdog is null) return;
         effects.Raise(new LeaseChanged(false));

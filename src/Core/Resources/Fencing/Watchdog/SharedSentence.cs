@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class SharedSentence(NodeId self, FencingDevice device)
 {
-    private ulong _life;
+    private ulong _incarnation;
     private WatchedBoot? _boot;
     private ulong _firstOfBoot;
     private long _call;
@@ -37,12 +37,12 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     /// <param name="hasChanged">The watchdog that runs has another timeout or disk.</param>
     public void OnStarted(Started started, bool hasChanged)
     {
-        Invariant.That(_life == 0 && started.Incarnation > 0);
-        _life = started.Incarnation;
+        Invariant.That(_incarnation == 0 && started.Incarnation > 0);
+        _incarnation = started.Incarnation;
         var last = started.Records.OfType<WatchedBoot>().SingleOrDefault();
         IsSameBoot = last?.Boot == started.Boot;
         // On an empty disk nothing says since when the machine runs, so any sentence may concern it.
-        _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _life;
+        _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _incarnation;
         if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
         (_isTrusted, _hasChanged) = (!IsSameBoot && !hasChanged, hasChanged);
     }
@@ -69,25 +69,25 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         _call = call;
         var timeout = WatchdogTimes.Of(device).Fires;
         // The next incarnation would take a registration for the proof that this is the right disk.
-        var life = IsRegistered || !(_isTrusted || _hasChanged) ? 0 : _life;
-        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = life });
+        var incarnation = IsRegistered || !(_isTrusted || _hasChanged) ? 0 : _incarnation;
+        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = incarnation });
     }
 
     /// <summary>True if this node may go on, false if it must end; null if this is no answer to that.</summary>
     public bool? OnReply(PowerReply reply)
     {
-        IsRegistered |= reply.Reader == _life; // Also by an answer that is too late to feed the watchdog.
+        IsRegistered |= reply.Reader == _incarnation; // Also by an answer that is too late to feed the watchdog.
         HasJustRecognised = false;
         if (reply.Id != _call) return null;
         Problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
         if (reply.Outcome != PowerOutcome.On) return null;
-        if (IsRegistered && reply.Reader != _life)
+        if (IsRegistered && reply.Reader != _incarnation)
         {
             Problem = "the disk has been replaced or erased; restore it, or restart this node";
             return null;
         }
 
-        Invariant.That(_firstOfBoot <= _life);
+        Invariant.That(_firstOfBoot <= _incarnation);
         if (reply.Life > 0 && reply.Life >= _firstOfBoot) return false;
         HasJustRecognised = !_isTrusted && !_hasChanged && reply.Reader >= Math.Max(1, _firstOfBoot);
         _isTrusted |= HasJustRecognised;

@@ -225,8 +225,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         Invariant.That(waiting.IsLeave);
         var node = waiting.Command.Node;
-        var life = view.Current?.IncarnationOf(node) ?? 0;
-        if (node != view.Self && life == 0)
+        var incarnation = view.Current?.IncarnationOf(node) ?? 0;
+        if (node != view.Self && incarnation == 0)
         {
             if (!_ended.Nodes.Contains(node)) return;
             waiting.WasSoAlready = !waiting.IsSent;
@@ -234,8 +234,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             return;
         }
 
-        if (waiting.Life == 0) waiting.Life = life;
-        if (waiting.Life != life) GiveUp(waiting, "that node has started again", effects);
+        if (waiting.Incarnation == 0) waiting.Incarnation = incarnation;
+        if (waiting.Incarnation != incarnation) GiveUp(waiting, "that node has started again", effects);
         else if (!waiting.IsKept) Send(node, waiting, effects);
     }
 
@@ -298,6 +298,6 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         public bool IsKept { get; set; }
 
         /// <summary>The life of the node that is to leave; 0 before it was a member.</summary>
-        public ulong Life { get; set; } = command.Life;
+        public ulong Incarnation { get; set; } = command.Life;
     }
 }

@@ -5,12 +5,12 @@ using Ocf.Plugins;
 namespace Ocf.Tests;
 
 /// <summary>CF10: which changes of the configuration start the nodes again.</summary>
-public sealed class LifeSettingsTests
+public sealed class IncarnationSettingsTests
 {
     private static readonly ClusterConfiguration Plain = TestResources.Cluster(3, 1);
 
     [Fact]
-    public void Resources_switches_timeouts_addresses_and_votes_change_within_a_life() =>
+    public void Resources_switches_timeouts_addresses_and_votes_change_within_an_incarnation() =>
         Assert.Empty(LifeSettings.Between(Plain, TestResources.Cluster(3, 2, 1) with
         {
             Nodes = [.. Plain.Nodes.Select(node => node with { Votes = 2, Address = "10.0.0.1" })],
@@ -42,7 +42,7 @@ public sealed class LifeSettingsTests
     }
 
     [Fact]
-    public void A_new_node_needs_another_life_where_it_cannot_be_taken_up()
+    public void A_new_node_needs_another_incarnation_where_it_cannot_be_taken_up()
     {
         var four = TestResources.Cluster(4, 1);
         var plugIn = NodeQuorum.Majority with { Name = "other" };
@@ -57,7 +57,7 @@ public sealed class LifeSettingsTests
     [Theory]
     [InlineData(FencingDevice.WatchdogAgent, FencingScope.Power)]
     [InlineData("fence_scsi", FencingScope.Storage)]
-    public void A_device_that_a_node_itself_depends_on_is_kept_for_life(string agent, FencingScope cuts)
+    public void A_device_that_a_node_itself_depends_on_is_kept_for_incarnation(string agent, FencingScope cuts)
     {
         var device = Plain.Fencing[0] with { Id = "own", Agent = agent, Cuts = cuts };
         var now = Plain with { Fencing = [device] };

@@ -3,7 +3,7 @@ namespace Ocf.Real;
 /// <summary>
 /// A resource from its first start to its end, with each action once more where nothing is left to do.
 /// </summary>
-internal static class LifeRules
+internal static class LifecycleRules
 {
     /// <returns>Whether the resource starts at all.</returns>
     public static async Task<bool> RunAsync(Trial trial, TestedInstance resource)

@@ -9,7 +9,7 @@ namespace Ocf.Real;
 /// <summary>How a life of a node ended.</summary>
 /// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
 /// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
-internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
+internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
 {
     /// <summary>The next life waits until this reserve is back; null if it begins at once.</summary>
     public StoreReserve? Awaited { get; init; }
@@ -23,14 +23,14 @@ internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 }
 
 /// <summary>One life of the node of this process.</summary>
-internal sealed class NodeLife(
+internal sealed class NodeIncarnation(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
 {
     /// <summary>For a write of the cluster file that is under way when the life ends.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(10);
 
     // Null: the next life has the configuration that this one has at its end.
-    private readonly TaskCompletionSource<LifeEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<IncarnationEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Departing? _departure;
     private ulong _refusedUpTo;
 
@@ -43,7 +43,7 @@ internal sealed class NodeLife(
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">What it says.</param>
     /// <param name="agreed">The change that the file comes from; null if that is to be found out.</param>
-    public async Task<LifeEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed, AddressWait wait)
+    public async Task<IncarnationEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed, AddressWait wait)
     {
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
         if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
@@ -52,7 +52,7 @@ internal sealed class NodeLife(
         var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
         if (agreed is null && files.ReadInsteadOf(file) is { } kept)
-            return new LifeEnd(0, kept with { Fallback = file });
+            return new IncarnationEnd(0, kept with { Fallback = file });
         configuration = configuration with { Agreed = agreed ?? files.Read(file) };
         var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
@@ -103,13 +103,13 @@ internal sealed class NodeLife(
     }
 
     /// <summary>A write that hangs could land in the files of the next life, so the process ends instead.</summary>
-    private async Task<LifeEnd> StopFilesAsync(LifeEnd? said, ClusterFilePort port, NodeLog log)
+    private async Task<IncarnationEnd> StopFilesAsync(IncarnationEnd? said, ClusterFilePort port, NodeLog log)
     {
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (stopped.IsCompleted) return said ?? new LifeEnd(0, port.Running, _refusedUpTo);
+        if (stopped.IsCompleted) return said ?? new IncarnationEnd(0, port.Running, _refusedUpTo);
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
-        return said is { Next: null } last ? last : new LifeEnd(NodeExitCode.Store, null);
+        return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, null);
     }
 
     private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
@@ -143,7 +143,7 @@ internal sealed class NodeLife(
         events.Left += departure =>
         {
             _departure = departure;
-            _ended.TrySetResult(departure.Restarts ? null : new LifeEnd(NodeExitCode.Left, null));
+            _ended.TrySetResult(departure.Restarts ? null : new IncarnationEnd(NodeExitCode.Left, null));
         };
         events.Overruled += over =>
         {
@@ -157,7 +157,7 @@ internal sealed class NodeLife(
             : (Math.Max(0, edited), "");
         _ = Task.Run(() => WatchSecretsAsync(node, log));
         port.Installed += _ => TellFaults(node, log);
-        port.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));
+        port.RestartDue += next => _ended.TrySetResult(new IncarnationEnd(0, next));
         node.Ended += (why, reason) =>
         {
             log.Error("end", reason);
@@ -227,7 +227,7 @@ internal sealed class NodeLife(
         await control.UntilAnsweredAsync().ConfigureAwait(false);
     }
 
-    private void End(int code) => _ended.TrySetResult(new LifeEnd(code, null));
+    private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, null));
 
     private void Stop(NodeLog log, ControlCommands commands)
     {
