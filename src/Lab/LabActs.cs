@@ -96,7 +96,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         if (request is FenceNode { IsOff: true, Life: not null } word
             && lab.Cluster.FindNode(word.Node) is { } target && !lab[target].HasPower)
             lab.Truth.Fencing.Confirm(target);
-        new LabCall(then).Ask(lab.Programs, node, request);
+        new LabCall(then).Ask(lab.Clients, node, request);
     }
 
     public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);

@@ -5,13 +5,13 @@ namespace Ocf.Lab;
 
 /// <summary>One request of a client to a real node, with its one answer.</summary>
 /// <param name="then">Gets null if no answer will come.</param>
-internal sealed class LabCall(Action<ClientAnswer?> then) : IProgram
+internal sealed class LabCall(Action<ClientAnswer?> then) : IClient
 {
-    private IProgramLink? _link;
+    private IClientLink? _link;
 
-    public void Ask(LabPrograms programs, NodeId node, ClientRequest request)
+    public void Ask(LabClients clients, NodeId node, ClientRequest request)
     {
-        _link = programs.Connect(node, this);
+        _link = clients.Connect(node, this);
         _link.Ask(1, request);
     }
 

@@ -37,7 +37,7 @@ internal sealed class LabCluster : IDisposable
         Operator = new LabOperator(this, _ending.Token);
         Changes = new LabChanges(this, shell, folder);
         Recovery = new LabRecovery(this, shell, folder);
-        Programs = new LabPrograms(this);
+        Clients = new LabClients(this);
         Switches = new LabSwitches(this, scenario);
         _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
         var key = Path.Combine(folder, "key");
@@ -71,7 +71,7 @@ internal sealed class LabCluster : IDisposable
 
     public LabRecovery Recovery { get; }
 
-    public LabPrograms Programs { get; }
+    public LabClients Clients { get; }
 
     public LabNetwork Network { get; }
 
@@ -114,7 +114,7 @@ internal sealed class LabCluster : IDisposable
     {
         _ending.Cancel();
         _switch.Dispose();
-        Programs.Dispose();
+        Clients.Dispose();
         foreach (var node in Nodes) node.PowerOff();
         _children.Dispose();
     }

@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 
 /// <summary>The connection of a program to a real node. Nothing here waits, because the node may be frozen.</summary>
 /// <param name="blame">Is told of an answer that the node must not give.</param>
-internal sealed class LabLink(LabNode node, ulong session, IProgram program, Action<string> blame) : IProgramLink
+internal sealed class LabLink(LabNode node, ulong session, IClient client, Action<string> blame) : IClientLink
 {
     private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly int _incarnation = node.Incarnation;
@@ -55,7 +55,7 @@ internal sealed class LabLink(LabNode node, ulong session, IProgram program, Act
         if (_isBroken || node.Incarnation != _incarnation || node.Daemon == 0)
         {
             Close();
-            program.Ended();
+            client.Ended();
             return true;
         }
 
@@ -96,7 +96,7 @@ internal sealed class LabLink(LabNode node, ulong session, IProgram program, Act
 
     private void Tell(ClientTold told)
     {
-        if (told.Answer is ClientAnswer answer) program.Told(answer, told.IsLast);
+        if (told.Answer is ClientAnswer answer) client.Told(answer, told.IsLast);
         else if (told.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
         else blame($"a program on {node.Name} is refused: {told.Why}");
     }

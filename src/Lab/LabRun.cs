@@ -14,7 +14,7 @@ public sealed class LabRun
     private readonly LabCluster _lab;
     private readonly StepDriver _steps;
     private readonly CommandClients _commands;
-    private readonly IClientWorkload[] _programs;
+    private readonly IClientWorkload[] _clients;
     private readonly ClaimJudge _judge;
     private readonly PromiseJudge _promises;
     private readonly MeterPanel _meters;
@@ -35,14 +35,14 @@ public sealed class LabRun
         {
             LogFormat = logs,
         };
-        _programs =
+        _clients =
         [
             .. from workload in scenario.Workloads
                where workload.Kind.Command is null
-               select PortableWorkloads.Make(_lab.Programs, workload, keepsLatencies: true),
+               select PortableWorkloads.Make(_lab.Clients, workload, keepsLatencies: true),
         ];
-        _lab.Truth.Clients = [.. _programs.Select(workload => workload.Seen).OfType<IClientTimes>()];
-        _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_programs) };
+        _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
+        _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
         _promises = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
@@ -69,7 +69,7 @@ public sealed class LabRun
         loop.RestartClock();
         _steps.Begin();
         _commands.Begin();
-        foreach (var workload in _programs) workload.Begin();
+        foreach (var workload in _clients) workload.Begin();
         loop.Run(IsOver, _lab.Truth.Look, Judge);
         var values = _meters.Finish();
         // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
@@ -94,7 +94,7 @@ public sealed class LabRun
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }
 
-    private bool AreClientsDone => _commands.AreOver && _programs.All(workload => workload.IsOver);
+    private bool AreClientsDone => _commands.AreOver && _clients.All(workload => workload.IsOver);
 
     private bool IsOver()
     {

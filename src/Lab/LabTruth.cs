@@ -46,11 +46,11 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public IReadOnlyList<IClientTimes> Clients { get; set; } = [];
 
-    public IReadOnlyList<RaisedEvent> NewlyRaised => lab.Programs.Talk;
+    public IReadOnlyList<RaisedEvent> NewlyRaised => lab.Clients.Talk;
 
-    public IReadOnlyDictionary<string, List<EntryHolder>> Holders => lab.Programs.Holders;
+    public IReadOnlyDictionary<string, List<EntryHolder>> Holders => lab.Clients.Holders;
 
-    public string? WrongAnswer => lab.Operator.Offence ?? lab.Programs.Offence;
+    public string? WrongAnswer => lab.Operator.Offence ?? lab.Clients.Offence;
 
     public bool AreSwitchesHealthy => lab.Switches.AreHealthy;
 
@@ -212,7 +212,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     /// <summary>Reads the log and looks at every state file; true if anything is not as it was.</summary>
     public bool Look()
     {
-        var changed = lab.Programs.Look() || _installed.Count > 0;
+        var changed = lab.Clients.Look() || _installed.Count > 0;
         foreach (var entry in _log.ReadNew())
         {
             Apply(entry);
@@ -241,7 +241,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void Observed()
     {
         _installed.Clear();
-        lab.Programs.Talk.Clear();
+        lab.Clients.Talk.Clear();
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }

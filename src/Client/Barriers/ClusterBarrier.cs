@@ -12,11 +12,11 @@ public sealed class ClusterBarrier : IClusterBarrier
     private static readonly TimeSpan WithdrawalPatience = TimeSpan.FromSeconds(10);
 
     private readonly Cluster _cluster;
-    private readonly ProgramSession _session;
+    private readonly ServiceSession _session;
     private readonly string _name;
     private readonly BarrierOptions _options;
 
-    private ClusterBarrier(Cluster cluster, ProgramSession session, string name, BarrierOptions options) =>
+    private ClusterBarrier(Cluster cluster, ServiceSession session, string name, BarrierOptions options) =>
         (_cluster, _session, _name, _options) = (cluster, session, name, options);
 
     /// <summary>Waits until all parties have entered.</summary>
@@ -59,7 +59,7 @@ public sealed class ClusterBarrier : IClusterBarrier
             : options.Nodes.Count > 0 ? BarrierParties.Nodes
             : BarrierParties.Joined;
         var join = new JoinBarrier(name, parties, options.Parties ?? 0, options.Nodes, options.OnLoss);
-        var session = await ProgramSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false);
+        var session = await ServiceSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false);
         return new ClusterBarrier(cluster, session, name, options);
     }
 
@@ -69,7 +69,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         using var patience = new CancellationTokenSource();
         var orders = new List<Task>();
         var refusal = default(string);
-        var enter = new EnterBarrier(ProgramSession.Place, new(text, _options.Timeout, _options.OnTimeout));
+        var enter = new EnterBarrier(ServiceSession.Place, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
             var told = await _session

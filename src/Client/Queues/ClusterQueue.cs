@@ -33,7 +33,7 @@ public sealed class ClusterQueue : IClusterQueue
 
     /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
     public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
-        new(await ProgramSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
+        new(await ServiceSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
 
     async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
         await JoinAsync(cancellation).ConfigureAwait(false);
@@ -45,20 +45,20 @@ public sealed class ClusterQueue : IClusterQueue
 /// </summary>
 public sealed class QueueWorker : IQueueWorker
 {
-    private readonly ProgramSession _session;
+    private readonly ServiceSession _session;
 
-    internal QueueWorker(ProgramSession session) => _session = session;
+    internal QueueWorker(ServiceSession session) => _session = session;
 
     internal Connection Connection => _session.Connection;
 
     /// <summary>Waits for a message. The last one goes back into the queue, unless it was finished.</summary>
     public Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default) =>
-        _session.AskAsync<QueuedMessage>(new TakeFromQueue(ProgramSession.Place), cancellation);
+        _session.AskAsync<QueuedMessage>(new TakeFromQueue(ServiceSession.Place), cancellation);
 
     /// <summary>Removes the message from the queue. No worker gets it again.</summary>
     /// <exception cref="RequestRefusedException">The worker does not have that message any more.</exception>
     public Task FinishAsync(QueuedMessage message, CancellationToken cancellation = default) =>
-        _session.AskAsync<QueueTold>(new FinishInQueue(ProgramSession.Place, message.Token), cancellation);
+        _session.AskAsync<QueueTold>(new FinishInQueue(ServiceSession.Place, message.Token), cancellation);
 
     /// <summary>Leaves the queue, and gives back a message that is not finished.</summary>
     public ValueTask DisposeAsync() => _session.DisposeAsync();

@@ -49,9 +49,9 @@ public sealed class ClusterTransactions : IClusterTransactions
     public async Task<ClusterTransaction> BeginAsync(
         TimeSpan? patience = null, string? text = null, CancellationToken cancellation = default)
     {
-        var program = text ?? $"{Path.GetFileName(Environment.ProcessPath)} (process {Environment.ProcessId})";
+        var client = text ?? $"{Path.GetFileName(Environment.ProcessPath)} (process {Environment.ProcessId})";
         var begin = new BeginTransaction(
-            patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(program), _quorumOf);
+            patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(client), _quorumOf);
         while (true)
         {
             var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);

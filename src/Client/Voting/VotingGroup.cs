@@ -10,9 +10,9 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class VotingGroup : IVotingGroup
 {
-    private readonly ProgramSession _session;
+    private readonly ServiceSession _session;
 
-    private VotingGroup(ProgramSession session) => _session = session;
+    private VotingGroup(ServiceSession session) => _session = session;
 
     /// <summary>The voters and the state value when this program joined, and its own id.</summary>
     public VotersTold Joined => (VotersTold)_session.First;
@@ -30,7 +30,7 @@ public sealed class VotingGroup : IVotingGroup
     {
         TextLimit.Check(proposal.Text, SessionLimits.Text, "the text of a proposal");
         TextLimit.Check(proposal.State, SessionLimits.Text, "a state value");
-        return _session.AskAsync<VoteDecided>(new ProposeVote(ProgramSession.Place, proposal), cancellation);
+        return _session.AskAsync<VoteDecided>(new ProposeVote(ServiceSession.Place, proposal), cancellation);
     }
 
     /// <summary>Votes in a phase. False if the vote does not count, because it is late or a second one.</summary>
@@ -44,7 +44,7 @@ public sealed class VotingGroup : IVotingGroup
         TextLimit.Check(ballot.State, SessionLimits.Text, "a state value");
         try
         {
-            var cast = new CastVote(ProgramSession.Place, ballot);
+            var cast = new CastVote(ServiceSession.Place, ballot);
             await _session.AskAsync<VoteTaken>(cast, cancellation).ConfigureAwait(false);
             return true;
         }
@@ -72,6 +72,6 @@ public sealed class VotingGroup : IVotingGroup
     {
         TextLimit.Check(join.Group, SessionLimits.Name, "the name of a group");
         TextLimit.Check(join.Text, SessionLimits.Text, "the text of a voter");
-        return new VotingGroup(await ProgramSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false));
+        return new VotingGroup(await ServiceSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false));
     }
 }

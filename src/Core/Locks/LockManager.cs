@@ -22,7 +22,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly MasterSearch _search;
     private readonly OwnLocks _locks = new();
     private readonly LockWishes _wishes;
-    private readonly LockPrograms _programs;
+    private readonly LockClients _clients;
     private readonly PendingReleases _releases;
     private readonly LockPurges _purges;
     private readonly LockReport _report;
@@ -42,7 +42,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         _search = new MasterSearch();
         _wishes = new LockWishes(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
         _releases = new PendingReleases(_post);
-        _programs = new LockPrograms(_locks, _wishes, _releases, _node);
+        _clients = new LockClients(_locks, _wishes, _releases, _node);
         _purges = new LockPurges(_locks, _wishes, _releases, _node);
         _report = new LockReport(self, _locks, _delegated, _node);
     }
@@ -118,7 +118,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 OnMessage(input.Now, input.From, message, effects);
                 break;
             case ClientRequest or CallEnded or LockPatienceOver or LongWaitDue:
-                OnProgram(input.Now, input.Event, effects);
+                OnClient(input.Now, input.Event, effects);
                 break;
             case Reconfigured changed:
                 _node.Configuration = changed.Next;
@@ -137,7 +137,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _term.OnDue(due, effects);
                 break;
             case LeaveBegun:
-                _programs.Leave(effects);
+                _clients.Leave(effects);
                 break;
             case QuorumDecided { View.Level: >= FeatureLevel.Locks } decided:
                 (_isQuorate, _isTooEarly) = (decided.Quorate, false);
@@ -202,7 +202,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         _releases.OnNewView(effects);
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
         // The others may have granted locks without a node that leaves, or whose lease has ended.
-        var legacy = _programs.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
+        var legacy = _clients.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
         _wishes.Begin(view, now, effects);
@@ -321,7 +321,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (news.Delegated != "") _wishes.Follow(news.Delegated, now, effects);
     }
 
-    private void OnProgram(Instant now, Event happened, Effects effects)
+    private void OnClient(Instant now, Event happened, Effects effects)
     {
         switch (happened)
         {
@@ -329,7 +329,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _purges.Begin(purge, _term?.View, effects);
                 break;
             case LockRequest request:
-                _programs.OnRequest(request, now, effects);
+                _clients.OnRequest(request, now, effects);
                 break;
             case ListLocks list:
                 _lists.Begin(list, effects);
@@ -341,7 +341,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _wishes.OnLongWait(due, now, effects);
                 break;
             case CallEnded ended:
-                _programs.End(ended, effects);
+                _clients.End(ended, effects);
                 _lists.End(ended.Call);
                 break;
         }

@@ -62,15 +62,15 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     /// <summary>Talks with one program until it goes, reads nothing for too long or the node ends.</summary>
     public async Task ServeAsync(
-        Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
+        Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
         var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote)
         {
-            Caller = PeerAccess.Describe(program),
+            Caller = PeerAccess.Describe(client),
         };
-        using var watched = new WatchedSocket(poller, program, stopping);
-        var session = new ClientSession(this, program, watched, calls, onAsked)
+        using var watched = new WatchedSocket(poller, client, stopping);
+        var session = new ClientSession(this, client, watched, calls, onAsked)
         {
             MayUse = access >= ClientAccess.Use,
             MayAdminister = access >= ClientAccess.Administer,

@@ -18,7 +18,7 @@ internal sealed class NodePump : IDisposable
     /// <summary>
     /// What programs ask gets so long in a turn. A count is not enough, because one request may read the whole state.
     /// </summary>
-    public static readonly TimeSpan ProgramShare = TimeSpan.FromMilliseconds(2);
+    public static readonly TimeSpan ClientShare = TimeSpan.FromMilliseconds(2);
 
     /// <summary>With so many requests in the queue, each connection adds only one until the queue has passed.</summary>
     public const int MaxAsked = 1024;
@@ -133,7 +133,7 @@ internal sealed class NodePump : IDisposable
         }
 
         Array.Clear(_batch, 0, count);
-        ServePrograms(host);
+        ServeClients(host);
         Flush();
         _clock.Fire(host);
         Flush();
@@ -141,14 +141,14 @@ internal sealed class NodePump : IDisposable
         return true;
     }
 
-    private void ServePrograms(NodeHost host)
+    private void ServeClients(NodeHost host)
     {
         var began = _clock.Now;
         for (var i = 0; i < BatchSize && !host.IsHalted && _mailbox.TryTakeAsked(out var asked); i++)
         {
             Flush();
             Deliver(host, asked);
-            if (_clock.Now - began >= ProgramShare) return;
+            if (_clock.Now - began >= ClientShare) return;
         }
     }
 

@@ -42,9 +42,9 @@ internal sealed class ControlCommands
     public WatchedSocket Watch(Socket client, CancellationToken ending) => new(_node.Pump.Poller, client, ending);
 
     /// <summary>Takes over a connection on which a program talks in frames, not in lines.</summary>
-    public Task ServeProgramAsync(
-        Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
-        _node.Clients.ServeAsync(program, access, onAsked, stopping);
+    public Task ServeClientAsync(
+        Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
+        _node.Clients.ServeAsync(client, access, onAsked, stopping);
 
     public Task<ControlAnswer> DoAsync(ControlRequest request, string caller) => request.Do switch
     {

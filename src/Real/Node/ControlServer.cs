@@ -20,13 +20,13 @@ internal sealed class ControlServer : IDisposable
     /// So many clients with the same rights always have room, with those that hold something. These are never sent away
     /// to make room.
     /// </summary>
-    private const int MinPrograms = 1024;
+    private const int MinClientSessions = 1024;
 
     /// <summary>
     /// Administrators have room up to so many in all, because a .NET program has a connection for each barrier. With
     /// so many connections another user could open a million calls, and stall the node by ending them at once.
     /// </summary>
-    private const int MaxPrograms = 16_384;
+    private const int MaxClientSessions = 16_384;
 
     /// <summary>So many refused clients are waited for, to be told why. Each has a descriptor of the reserve.</summary>
     private const int MaxRefusals = 32;
@@ -112,7 +112,7 @@ internal sealed class ControlServer : IDisposable
     /// <param name="alike">How many clients have these rights.</param>
     /// <param name="spare">For how many more clients the node has room.</param>
     internal static bool IsFull(ClientAccess? access, int alike, long spare) =>
-        alike >= MinPrograms && (spare <= 0 || access != ClientAccess.Administer);
+        alike >= MinClientSessions && (spare <= 0 || access != ClientAccess.Administer);
 
     private static UnixFileMode ModeFor(PeerAccess access)
     {
@@ -172,7 +172,7 @@ internal sealed class ControlServer : IDisposable
             return $"the node has {_sessions.Count} connections, and keeps the rest of its {DescriptorLimit.Current} "
                 + "descriptors for agents and fencing; close connections, or raise LimitNOFILE of its unit";
         var alike = _sessions.Count(each => each.Access == session.Access);
-        var isFull = IsFull(session.Access, alike, spare: MaxPrograms - _sessions.Count);
+        var isFull = IsFull(session.Access, alike, spare: MaxClientSessions - _sessions.Count);
         var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
         if (isFull || rivals.Count >= MaxClients)
         {

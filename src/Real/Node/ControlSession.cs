@@ -47,7 +47,7 @@ internal sealed class ControlSession(
             await using var stream = new NetworkStream(client, ownsSocket: true);
             if (await TalksInFramesAsync().ConfigureAwait(false))
             {
-                await commands.ServeProgramAsync(client, access, OnAsked, _ending.Token).ConfigureAwait(false);
+                await commands.ServeClientAsync(client, access, OnAsked, _ending.Token).ConfigureAwait(false);
                 return;
             }
 

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Programs that pass barriers again and again, with short timeouts, and withdraw at times. The rules of each barrier
 /// are drawn for the run.
 /// </summary>
-internal sealed class BarrierWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private readonly Dictionary<long, JoinBarrier> _barriers = [];
 
@@ -26,7 +26,7 @@ internal sealed class BarrierWorkload(IProgramStage stage, Workload workload) : 
         new Party(this, node, dice).Begin(join);
     }
 
-    private sealed class Party(BarrierWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
+    private sealed class Party(BarrierWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
     {
         private bool _hasJoined;
         private int _arrivals;

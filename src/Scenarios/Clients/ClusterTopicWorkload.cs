@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// Programs that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
 /// a topic, which the next reader opens again.
 /// </summary>
-internal sealed class ClusterTopicWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -26,7 +26,7 @@ internal sealed class ClusterTopicWorkload(IProgramStage stage, Workload workloa
     }
 
     private sealed class Reader(ClusterTopicWorkload workload, NodeId node, Dice dice, string topic, UseTopic first)
-        : ChainingProgram(workload, node, dice)
+        : ChainingClient(workload, node, dice)
     {
         protected override ClientRequest After(ClientAnswer answer) => answer switch
         {

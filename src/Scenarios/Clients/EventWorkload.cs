@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// Programs that publish events, and programs that read them with filters and cursors, or from two topics at once. A
 /// request to publish is now and then repeated by another program, as one does that has lost its node.
 /// </summary>
-internal sealed class EventWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class EventWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -19,7 +19,7 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
     {
         if (dice.Below(3) == 0)
         {
-            new AskingProgram(this, node, dice, NextEvent).Begin(NextEvent(dice));
+            new AskingClient(this, node, dice, NextEvent).Begin(NextEvent(dice));
             return;
         }
 
@@ -47,7 +47,7 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)
-        : JudgedProgram(workload, node, dice)
+        : JudgedClient(workload, node, dice)
     {
         private readonly TopicPlace[] _places = [.. first.Places];
         private bool _isAnswered;
@@ -67,7 +67,7 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
     }
 
     private sealed class Reader(EventWorkload workload, NodeId node, Dice dice, UseTopic open)
-        : ChainingProgram(workload, node, dice)
+        : ChainingClient(workload, node, dice)
     {
         private readonly string[] _subjects = dice.Below(3) == 0 ? ["a"] : [];
 

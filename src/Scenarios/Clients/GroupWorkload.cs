@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// also keeps the state of its group (<see cref="GroupReplica"/>), and now and then sends another member away. Some
 /// messages are long ones, whose parts are a pause apart.
 /// </summary>
-internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class GroupWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     // The state of all replicas after each message.
     private readonly Dictionary<HeardInGroup, ulong> _states = [];
@@ -24,11 +24,11 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
     private bool IsSame(HeardInGroup heard, ulong state) =>
         _states.TryAdd(heard, state) || _states[heard] == state;
 
-    private sealed class Member(GroupWorkload workload, NodeId node, Dice dice) : IWorkingProgram
+    private sealed class Member(GroupWorkload workload, NodeId node, Dice dice) : IWorkingClient
     {
         private const ulong Place = 1;
 
-        private IProgramLink? _link;
+        private IClientLink? _link;
         private ulong _call = Place;
         private string _group = "";
         private long _left = 1 + dice.Below(20);

@@ -8,14 +8,14 @@ namespace Ocf.Scenarios;
 /// daemon runs, holds the entry for a while once it has it, and gives it back. It stops at once when it is told that it
 /// has lost the entry, and when its daemon ends. A frozen daemon stops no program.
 /// </summary>
-internal sealed class HolderWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class HolderWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     protected override void BeginOn(NodeId node, Dice dice) =>
-        new Program(this, node, dice).Begin($"e{dice.Below(Keys)}");
+        new Client(this, node, dice).Begin($"e{dice.Below(Keys)}");
 
-    private sealed class Program(HolderWorkload workload, NodeId node, Dice dice) : IWorkingProgram
+    private sealed class Client(HolderWorkload workload, NodeId node, Dice dice) : IWorkingClient
     {
-        private IProgramLink? _link;
+        private IClientLink? _link;
         private string _key = "";
         private EntryHolder? _holds;
         private bool _isOver;

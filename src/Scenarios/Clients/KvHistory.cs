@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Writes down what clients asked and were answered, in the history and in the trace of the run.</summary>
-internal sealed class KvHistory(IProgramStage stage, string workload, bool keepsLatencies) : IClientTimes
+internal sealed class KvHistory(IClientStage stage, string workload, bool keepsLatencies) : IClientTimes
 {
     private readonly List<long> _latencies = [];
     private readonly List<long> _outages = [];

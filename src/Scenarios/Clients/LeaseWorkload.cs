@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// clocks are right. A leader renews its lease a few times, and then resigns or hangs. It acts from its first renewal
 /// until its lease is over, it is told that it has lost the lead, or its daemon ends.
 /// </summary>
-internal sealed class LeaseWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -18,11 +18,11 @@ internal sealed class LeaseWorkload(IProgramStage stage, Workload workload) : Pr
         new Candidate(this, node, dice, terms).Begin();
     }
 
-    private sealed class Candidate(LeaseWorkload workload, NodeId node, Dice dice, LeaseTerms terms) : IProgram
+    private sealed class Candidate(LeaseWorkload workload, NodeId node, Dice dice, LeaseTerms terms) : IClient
     {
-        private readonly IProgramStage _stage = workload.Stage;
+        private readonly IClientStage _stage = workload.Stage;
         private long _renewals = dice.Between(1, 12);
-        private IProgramLink? _link;
+        private IClientLink? _link;
         private ulong _token;
         private long _leadsUntil;
         private bool _isOver;
@@ -132,11 +132,11 @@ internal sealed class LeaseWorkload(IProgramStage stage, Workload workload) : Pr
 
     /// <summary>One request on a connection of its own.</summary>
     /// <param name="then">Gets null if no answer will come.</param>
-    private sealed class Question(Action<ClientAnswer?> then) : IProgram
+    private sealed class Question(Action<ClientAnswer?> then) : IClient
     {
-        private IProgramLink? _link;
+        private IClientLink? _link;
 
-        public void Ask(IProgramStage stage, NodeId node, ClientRequest request)
+        public void Ask(IClientStage stage, NodeId node, ClientRequest request)
         {
             _link = stage.Connect(node, this);
             _link.Ask(1, request);

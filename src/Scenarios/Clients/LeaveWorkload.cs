@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// operator instead, and orders a member to leave. A step of the scenario must start that node again. One in four of
 /// the others watches all members.
 /// </summary>
-internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>The orders of the verb <c>restart</c> have this time too.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -20,7 +20,7 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
         else new Watcher(this, node, dice).Begin(new WatchLeave("watcher", OfAllMembers: dice.Below(4) == 0));
     }
 
-    private sealed class Operator(LeaveWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
+    private sealed class Operator(LeaveWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
     {
         private bool _hasOrdered;
 
@@ -37,9 +37,9 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
         }
     }
 
-    private sealed class Watcher : JudgedProgram
+    private sealed class Watcher : JudgedClient
     {
-        private readonly IProgramStage _stage;
+        private readonly IClientStage _stage;
         private readonly NodeId _node;
         private readonly bool _hangs;
 

@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>The workloads whose programs only ask and are told, and so run on simulated and on real nodes.</summary>
 internal static class PortableWorkloads
 {
-    private static readonly Dictionary<WorkloadKind, Func<IProgramStage, Workload, bool, IClientWorkload>> All = new()
+    private static readonly Dictionary<WorkloadKind, Func<IClientStage, Workload, bool, IClientWorkload>> All = new()
     {
         [WorkloadKind.StateRegister] = (stage, workload, isTimed) => new StateWorkload(stage, workload, isTimed),
         [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
@@ -22,7 +22,7 @@ internal static class PortableWorkloads
     public static bool Has(WorkloadKind kind) => All.ContainsKey(kind);
 
     /// <param name="keepsLatencies">A metric asks how long each operation took.</param>
-    public static IClientWorkload Make(IProgramStage stage, Workload workload, bool keepsLatencies) =>
+    public static IClientWorkload Make(IClientStage stage, Workload workload, bool keepsLatencies) =>
         All[workload.Kind](stage, workload, keepsLatencies);
 
     public static WorkloadHistory[] HistoriesOf(IEnumerable<IClientWorkload> workloads) =>

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Programs that put messages into queues, and workers that finish them, give them back or die. A request to put is
 /// now and then repeated by another program, as one does that has lost its node.
 /// </summary>
-internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class QueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -16,7 +16,7 @@ internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : Pr
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
-        if (dice.Below(5) == 0) new AskingProgram(this, node, dice, NextMessage).Begin(NextMessage(dice));
+        if (dice.Below(5) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
         else new Worker(this, node, dice).Begin(new JoinQueue(DrawQueue(dice)));
     }
 
@@ -29,7 +29,7 @@ internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : Pr
         return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
     }
 
-    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : ChainingProgram(queues, node, dice)
+    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : ChainingClient(queues, node, dice)
     {
         protected override ClientRequest? After(ClientAnswer answer)
         {

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Silent members of groups with each kind of quorum. Some name no rules and some those of another group, so partitions
 /// make one group with different rules. A member lets every program in.
 /// </summary>
-internal sealed class QuorumWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly GroupRules[] Rules =
     [
@@ -31,7 +31,7 @@ internal sealed class QuorumWorkload(IProgramStage stage, Workload workload) : P
     }
 
     private sealed class Member(QuorumWorkload workload, NodeId node, Dice dice, string group)
-        : JudgedProgram(workload, node, dice)
+        : JudgedClient(workload, node, dice)
     {
         protected override void TakeTurn()
         {

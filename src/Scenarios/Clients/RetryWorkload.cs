@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// Clients that make a change by the rules of <see cref="ChangeRetry"/>, and then read what it did. MODEL: each request
 /// has a connection of its own to any running node, and one answer in eight is lost with its connection.
 /// </summary>
-internal sealed class RetryWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class RetryWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>A client gives a change up after so many timeouts of the workload.</summary>
     private const int Timeouts = 10;
@@ -100,9 +100,9 @@ internal sealed class RetryWorkload(IProgramStage stage, Workload workload) : Pr
     }
 
     /// <summary>One request, which ends with its answer or with null.</summary>
-    private sealed class Call(Action<ClientAnswer?> then) : IWorkingProgram
+    private sealed class Call(Action<ClientAnswer?> then) : IWorkingClient
     {
-        public IProgramLink? Link { get; set; }
+        public IClientLink? Link { get; set; }
 
         public void Told(ClientAnswer answer, bool isLast) => End(answer);
 

@@ -18,13 +18,13 @@ internal sealed class StateWorkload : IClientWorkload
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMicroseconds(20), TimeSpan.FromMicroseconds(200));
 
-    private readonly IProgramStage _stage;
+    private readonly IClientStage _stage;
     private readonly Workload _workload;
     private readonly KvHistory _seen;
     private readonly long _end;
     private long _lastValue;
 
-    public StateWorkload(IProgramStage stage, Workload workload, bool keepsLatencies)
+    public StateWorkload(IClientStage stage, Workload workload, bool keepsLatencies)
     {
         _stage = stage;
         _workload = workload;
@@ -78,10 +78,10 @@ internal sealed class StateWorkload : IClientWorkload
     }
 
     /// <summary>One operation, as a program of its own.</summary>
-    private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingProgram
+    private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingClient
     {
         private readonly long _expected = (long)request.Client.Revisions[request.Key];
-        private IProgramLink? _link;
+        private IClientLink? _link;
         private bool _isOver;
 
         public void Begin(NodeId node)

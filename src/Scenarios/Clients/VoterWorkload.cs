@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Programs in voting groups that propose by all rules, and vote in time, late, twice or never. From the third group on
 /// the voters decide on each new one.
 /// </summary>
-internal sealed class VoterWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+internal sealed class VoterWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
 
@@ -20,7 +20,7 @@ internal sealed class VoterWorkload(IProgramStage stage, Workload workload) : Pr
         member.Join(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum, Admission: admission));
     }
 
-    private sealed class Member(VoterWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
+    private sealed class Member(VoterWorkload workload, NodeId node, Dice dice) : JudgedClient(workload, node, dice)
     {
         private IReadOnlyList<Voter> _voters = [];
         private VoteAsked? _asked;

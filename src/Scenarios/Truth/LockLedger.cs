@@ -75,7 +75,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     public void Converts(string name, object program, LockMode mode, long? value)
     {
         var known = NameOf(name);
-        var place = known.Holders.FindIndex(each => each.Program == program);
+        var place = known.Holders.FindIndex(each => each.Client == program);
         known.Holders[place] = known.Holders[place] with
         {
             Rights = known.Holders[place].Rights & LockRights.Of(mode), Leaves = value,
@@ -95,7 +95,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     public void Ended(string name, object program, bool isClean)
     {
         var known = NameOf(name);
-        if (known.Holders.Find(each => each.Program == program) is not { } holder) return;
+        if (known.Holders.Find(each => each.Client == program) is not { } holder) return;
         known.Holders.Remove(holder);
         // Another program may have read the value before its writer heard that it is there.
         known.IsSpoilt |= !isClean && holder.Range is null && !MayRevokeLate(holder.Node)
@@ -133,11 +133,11 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         }
     }
 
-    private LockHolder Hold(string name, object program, NodeId node, LockMode mode, LockRange? range)
+    private LockHolder Hold(string name, object client, NodeId node, LockMode mode, LockRange? range)
     {
         var known = NameOf(name);
-        var holder = new LockHolder(program, node, LockRights.Of(mode), range);
-        known.Holders.RemoveAll(each => each.Program == program);
+        var holder = new LockHolder(client, node, LockRights.Of(mode), range);
+        known.Holders.RemoveAll(each => each.Client == client);
         JudgeRivals(name, holder);
         known.Holders.Add(holder);
         return holder;
@@ -159,7 +159,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
     /// <param name="Leaves">A value that it has sent, and of which it has not heard.</param>
     private sealed record LockHolder(
-        object Program, NodeId Node, LockRights Rights, LockRange? Range, long? Leaves = null);
+        object Client, NodeId Node, LockRights Rights, LockRange? Range, long? Leaves = null);
 
     private sealed class LockedName
     {

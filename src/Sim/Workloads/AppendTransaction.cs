@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// monitor orders. Its program may die before each of these steps.
 /// </summary>
 internal sealed class AppendTransaction(
-    AppendWorkload workload, SimNode node, Dice dice, string value, IReadOnlyList<AppendPart> parts) : IWorkingProgram
+    AppendWorkload workload, SimNode node, Dice dice, string value, IReadOnlyList<AppendPart> parts) : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -21,7 +21,7 @@ internal sealed class AppendTransaction(
 
     public void Begin()
     {
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
         var patience = TimeSpan.FromMilliseconds(dice.Between(1000, 20_000));
         node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "") { Call = _call });
@@ -58,7 +58,7 @@ internal sealed class AppendTransaction(
         if (_isOver) return;
         _isOver = true;
         if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
-        node.Programs.Disconnect(_call);
+        node.Clients.Disconnect(_call);
         workload.BeginAnother(dice);
     }
 

@@ -36,7 +36,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         _world = world;
         _workload = workload;
         _service = new KvService(world, workload.Resources, workload.Keys);
-        Seen = new KvHistory(new SimProgramStage(world), workload.Id, keepsLatencies);
+        Seen = new KvHistory(new SimClientStage(world), workload.Id, keepsLatencies);
         _end = workload.Until?.Ticks ?? long.MaxValue;
         for (var i = 0; i < workload.Clients; i++)
         {

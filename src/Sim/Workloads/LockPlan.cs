@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Which lock a <see cref="LockProgram"/> takes, and what it has to take before.</summary>
+/// <summary>Which lock a <see cref="LockClient"/> takes, and what it has to take before.</summary>
 /// <param name="Path">What the ledger calls it. The rules of its lockspace are no part of that.</param>
 /// <param name="Space">The rules with which the program opens the lockspace; null for the default lockspace.</param>
 /// <param name="HasParent">It lies below a lock that all programs share.</param>
@@ -50,7 +50,7 @@ internal sealed record LockPlan(
         : (LockMode)dice.Below(6);
 
     /// <summary>The request for what lies above the lock. The number of the call counts the levels from 1.</summary>
-    public LockRequest Above(ClientCall call, string program) => Space is not null && call.Number == 1
-        ? new OpenLockspace("space", Space, false, false, program) { Call = call }
-        : new TakeLock("parent", LockMode.ConcurrentWrite, Forever, program, "", 0, call.Number - 1) { Call = call };
+    public LockRequest Above(ClientCall call, string client) => Space is not null && call.Number == 1
+        ? new OpenLockspace("space", Space, false, false, client) { Call = call }
+        : new TakeLock("parent", LockMode.ConcurrentWrite, Forever, client, "", 0, call.Number - 1) { Call = call };
 }

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// transactions may wait for each other for ever, unless one of them is told to give up what it has.
 /// </summary>
 internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice dice, IReadOnlyList<string> names)
-    : ILockProgram
+    : ILockClient
 {
     private ClientCall _call;
     private uint _priority;
@@ -20,7 +20,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
 
     public void Begin()
     {
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         if (workload.Favourite is null) (workload.Favourite, _priority) = (this, workload.NextPriority());
         TakeNext();
     }
@@ -54,7 +54,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         workload.World.Truth.Changed |= Aspect.Operators;
         for (var i = 0; node.IsRunning && i <= _taken && i < names.Count; i++)
             node.Schedule(0, NodeInput.Command, 0, new CallEnded(CallOf(i)));
-        node.Programs.Disconnect(_call);
+        node.Clients.Disconnect(_call);
         workload.BeginAnother(dice);
     }
 

@@ -26,15 +26,15 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     protected override void BeginOn(SimNode node, Dice dice)
     {
         var first = dice.Below(Keys);
-        ILockProgram program = Keys > 1 && dice.Below(4) == 0
+        ILockClient client = Keys > 1 && dice.Below(4) == 0
             ? new LockTransaction(this, node, dice, [$"l{first}", $"l{(first + 1 + dice.Below(Keys - 1)) % Keys}"])
-            : new LockProgram(this, node, dice, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), dice));
-        program.Begin();
+            : new LockClient(this, node, dice, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), dice));
+        client.Begin();
     }
 }
 
 /// <summary>A program that uses locks.</summary>
-internal interface ILockProgram : IWorkingProgram
+internal interface ILockClient : IWorkingClient
 {
     void Begin();
 }

@@ -27,10 +27,10 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
         var order = new OrderGiven(
             action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once);
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
-        new Program(this, order, dice).GoOn();
+        new Client(this, order, dice).GoOn();
     }
 
-    private sealed class Program(OrderWorkload workload, OrderGiven order, Dice dice) : IWorkingProgram
+    private sealed class Client(OrderWorkload workload, OrderGiven order, Dice dice) : IWorkingClient
     {
         private readonly long _number = workload._last;
         private long _left = dice.Between(1, 3);
@@ -51,7 +51,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
                 return;
             }
 
-            _call = _node.Programs.Connect(this);
+            _call = _node.Clients.Connect(this);
             _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
         }
 
@@ -63,7 +63,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
                 _left--;
             }
 
-            _node?.Programs.Disconnect(_call);
+            _node?.Clients.Disconnect(_call);
             End();
         }
 

@@ -5,7 +5,7 @@ namespace Ocf.Sim;
 
 /// <summary>Programs that look into the simulated world, and so cannot run on real nodes.</summary>
 internal abstract class SimWorkload(World world, Workload workload)
-    : ProgramWorkload(new SimProgramStage(world), workload)
+    : ClientWorkload(new SimClientStage(world), workload)
 {
     public World World => world;
 

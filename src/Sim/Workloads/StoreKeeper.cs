@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// A program that looks after what others have left prepared in a store, until there is nothing to do or it dies.
 /// </summary>
 internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Dice dice, SimStore store)
-    : IWorkingProgram
+    : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -20,7 +20,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
 
     public void Begin()
     {
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         Ask();
     }
 
@@ -51,7 +51,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
     {
         if (_isOver) return;
         _isOver = true;
-        node.Programs.Disconnect(_call);
+        node.Clients.Disconnect(_call);
         if (HasSuccessor) workload.BeginAnother(dice);
     }
 

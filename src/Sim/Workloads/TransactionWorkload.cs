@@ -85,6 +85,6 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
             [.. Enumerable.Range(0, (int)count).Select(number => _stores[(first + number) % _stores.Length])];
         // The first two are groups of the workload of voters, without a rule for quorum and with one.
         var group = _namesGroups ? dice.OneOf("g0", "g1", "g1", EmptyGroup) : "";
-        new TransactionProgram(this, node, dice, used, group).Begin();
+        new TransactionClient(this, node, dice, used, group).Begin();
     }
 }

@@ -16,7 +16,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
     /// <summary>By revision: a hash of what a program knew that was told everything up to it.</summary>
     private readonly Dictionary<ulong, ulong> _known = [];
 
-    protected override void BeginOn(SimNode node, Dice dice) => new Program(this, node, dice).Begin();
+    protected override void BeginOn(SimNode node, Dice dice) => new Client(this, node, dice).Begin();
 
     private void Compare(SimNode node, ulong revision, ulong hash)
     {
@@ -42,12 +42,12 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         Never,
     }
 
-    private sealed class Program(WatcherWorkload workload, SimNode node, Dice dice) : IWorker
+    private sealed class Client(WatcherWorkload workload, SimNode node, Dice dice) : IWorker
     {
         private const int TurnsOfRest = 300;
 
         private readonly SimConnection _connection =
-            node.Programs.Open(workload.World, node, ClientAccess.Read);
+            node.Clients.Open(workload.World, node, ClientAccess.Read);
 
         private readonly Habit _habit = dice.OneOf(Habit.Prompt, Habit.Slow, Habit.Rare, Habit.Never);
         private readonly SortedDictionary<string, EntryTold> _entries = new(StringComparer.Ordinal);

@@ -51,7 +51,7 @@ internal sealed class WorkloadPanel
     private IClientWorkload Make(World world, Workload workload, bool keepsLatencies)
     {
         if (PortableWorkloads.Has(workload.Kind))
-            return PortableWorkloads.Make(new SimProgramStage(world), workload, keepsLatencies);
+            return PortableWorkloads.Make(new SimClientStage(world), workload, keepsLatencies);
         if (workload.Kind == WorkloadKind.KvRegister) return new KvWorkload(world, workload, keepsLatencies);
         if (workload.Kind == WorkloadKind.StateWatcher) return new WatcherWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);

@@ -9,13 +9,13 @@ namespace Ocf.Sim;
 /// A program on a simulated node that watches the membership for as long as the daemon lives, and compares what it is
 /// told with the view of its node.
 /// </summary>
-internal sealed class MembershipWatcher(World world, NodeId id) : IProgram
+internal sealed class MembershipWatcher(World world, NodeId id) : IClient
 {
     private MembershipTold? _last;
 
     /// <summary>Connects to a daemon that has just started, in the same event: the orders of events stay few.</summary>
-    public void Begin(NodeHost host, SimPrograms programs) =>
-        host.OnCommand(new WatchMembership { Call = programs.Connect(this) });
+    public void Begin(NodeHost host, SimClients clients) =>
+        host.OnCommand(new WatchMembership { Call = clients.Connect(this) });
 
     public void Told(ClientAnswer answer, bool isLast)
     {

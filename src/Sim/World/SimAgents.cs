@@ -294,7 +294,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             var score = ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {
-                var call = _node.Programs.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
+                var call = _node.Clients.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
                 var said = new SetAttribute(name, score, TimeSpan.Zero) { Call = call };
                 _node.Schedule(0, NodeInput.Command, 0, said);
                 return;
@@ -315,7 +315,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
             if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
             _sent[name] = value;
-            var call = _node.Programs.Connect(new ScoreTold(static () => { }));
+            var call = _node.Clients.Connect(new ScoreTold(static () => { }));
             _node.Schedule(0, NodeInput.Command, 0, new SetAttribute(name, value, attribute.Dampen) { Call = call });
         }
     }
@@ -364,7 +364,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public bool HasEffect => Works && Unprepared is null && Call.Action != AgentAction.Monitor;
     }
 
-    private sealed record ScoreTold(Action Then) : IProgram
+    private sealed record ScoreTold(Action Then) : IClient
     {
         public void Told(ClientAnswer answer, bool isLast) => Then();
 

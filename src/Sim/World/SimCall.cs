@@ -5,7 +5,7 @@ namespace Ocf.Sim;
 
 /// <summary>One request of a program to a simulated node, with its one answer.</summary>
 /// <param name="then">Gets null if no answer will come.</param>
-internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgram
+internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClient
 {
     private ClientCall _call;
     private bool _isOver;
@@ -18,7 +18,7 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgr
             return;
         }
 
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         node.Schedule(0, NodeInput.Command, 0, request with { Call = _call, Caller = "uid=0" });
     }
 
@@ -37,7 +37,7 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgr
     {
         if (_isOver) return;
         _isOver = true;
-        node.Programs.Disconnect(_call);
+        node.Clients.Disconnect(_call);
         then(answer);
     }
 }

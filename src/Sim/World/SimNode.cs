@@ -61,7 +61,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public SimFenceAgents FenceAgents { get; }
 
     /// <summary>The programs that are connected to its present life.</summary>
-    public SimPrograms Programs { get; private set; } = new();
+    public SimClients Clients { get; private set; } = new();
 
     /// <summary>The components of its present life; null while its daemon does not run.</summary>
     public Stack? Stack => _host?.Stack;
@@ -202,8 +202,8 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = _awaitsSpace = false;
-        Programs = new SimPrograms { Ousted = Programs.Ousted };
-        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this))
+        Clients = new SimClients { Ousted = Clients.Ousted };
+        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
         {
             ClusterFile = ClusterFile,
             Witnesses = new SimWitnessPort(_world, this),
@@ -223,7 +223,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Disk.NoteStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id)) Schedule(0, NodeInput.Command, 0, new CarrierChanged(false));
-        new MembershipWatcher(_world, Id).Begin(_host, Programs);
+        new MembershipWatcher(_world, Id).Begin(_host, Clients);
         EndIfHalted(_host);
     }
 
@@ -323,7 +323,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Watchdog.LoseDaemon(HasLeft);
         HasLeft = false;
         FenceAgents.Forget();
-        Programs.End();
+        Clients.End();
         _world.Truth.DaemonChanged(Id, false, why);
     }
 

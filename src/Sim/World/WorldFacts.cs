@@ -240,12 +240,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public ClusterConfiguration VotesOf(View view) =>
         world.Files.Find(file => VoteChange.HashOf(file) == view.Votes) ?? FileOn(view.Coordinator);
 
-    public int OustedOn(NodeId node) => world.Nodes[node.Index].Programs.Ousted;
+    public int OustedOn(NodeId node) => world.Nodes[node.Index].Clients.Ousted;
 
     public int UnreadOn(NodeId node) =>
-        world.Nodes[node.Index].Programs.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();
+        world.Nodes[node.Index].Clients.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();
 
-    public int LossesOn(NodeId node) => world.Nodes[node.Index].Programs.Connections.Sum(each => each.Losses);
+    public int LossesOn(NodeId node) => world.Nodes[node.Index].Clients.Connections.Sum(each => each.Losses);
 
     public IReadOnlyList<int> ChangedResources => world.Truth.Touched;
 

@@ -19,17 +19,17 @@ internal static class EchoServer
         File.Move(early, path);
         while (true)
         {
-            var program = listener.Accept();
-            new Thread(() => Serve(program)) { IsBackground = true }.Start();
+            var client = listener.Accept();
+            new Thread(() => Serve(client)) { IsBackground = true }.Start();
         }
     }
 
-    private static void Serve(Socket program)
+    private static void Serve(Socket client)
     {
-        using (program)
+        using (client)
         {
             var bytes = new byte[MostBytes];
-            while (program.Receive(bytes) is > 0 and var length) program.Send(bytes.AsSpan(0, length));
+            while (client.Receive(bytes) is > 0 and var length) client.Send(bytes.AsSpan(0, length));
         }
     }
 }

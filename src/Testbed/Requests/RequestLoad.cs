@@ -14,20 +14,20 @@ internal sealed class RequestLoad : IDisposable
     private readonly byte[] _request;
     private readonly byte[] _answer;
     private readonly byte[] _heard = new byte[MostBytes];
-    private readonly Socket[] _programs;
+    private readonly Socket[] _clients;
 
-    public RequestLoad(string path, int programs, byte[] request)
+    public RequestLoad(string path, int clients, byte[] request)
     {
         _request = request;
-        _programs = [.. Enumerable.Range(0, programs).Select(_ => Connect(path))];
+        _clients = [.. Enumerable.Range(0, clients).Select(_ => Connect(path))];
         // The state does not change, so every answer is like the first one.
-        _programs[0].Send(request);
-        _answer = _heard[.._programs[0].Receive(_heard)];
+        _clients[0].Send(request);
+        _answer = _heard[.._clients[0].Receive(_heard)];
     }
 
     public void Dispose()
     {
-        foreach (var program in _programs) program.Dispose();
+        foreach (var client in _clients) client.Dispose();
     }
 
     /// <summary>
@@ -38,7 +38,7 @@ internal sealed class RequestLoad : IDisposable
     public long[] Measure(int questions, TimeSpan gap)
     {
         var took = new long[questions];
-        var free = new Queue<Socket>(_programs);
+        var free = new Queue<Socket>(_clients);
         var asking = new List<(Socket Program, long Due)>();
         var start = Stopwatch.GetTimestamp();
         var ticks = (long)(gap.TotalSeconds * Stopwatch.Frequency);
@@ -46,10 +46,10 @@ internal sealed class RequestLoad : IDisposable
         {
             var now = Stopwatch.GetTimestamp();
             var due = ticks == 0 ? now : start + asked * ticks;
-            if (asked < questions && now >= due && free.TryDequeue(out var program))
+            if (asked < questions && now >= due && free.TryDequeue(out var client))
             {
-                program.Send(_request);
-                asking.Add((program, due));
+                client.Send(_request);
+                asking.Add((client, due));
                 asked++;
             }
 
@@ -66,9 +66,9 @@ internal sealed class RequestLoad : IDisposable
         return took;
     }
 
-    private void Hear(Socket program)
+    private void Hear(Socket client)
     {
-        var length = program.Receive(_heard);
+        var length = client.Receive(_heard);
         if (!_heard.AsSpan(0, length).SequenceEqual(_answer))
             throw new CommandFailure(ExitCode.ClaimFailed, "an answer differs from the first one");
     }

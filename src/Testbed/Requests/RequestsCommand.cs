@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf real requests</c>: how fast a node answers the programs on its machine.</summary>
 internal static class RequestsCommand
 {
-    private const int Programs = 100;
+    private const int Clients = 100;
     private const int Rate = 10_000;
     private const int Bytes = 64;
 
@@ -45,7 +45,7 @@ internal static class RequestsCommand
             RequestsReport.WriteTable(rows, terminal.Output);
             TextFile.Save(
                 Path.Combine(parsed.GetValue(folder) ?? ".", "requests.md"),
-                page => RequestsReport.WritePage(rows, Programs, Bytes, page));
+                page => RequestsReport.WritePage(rows, Clients, Bytes, page));
         });
         return command;
     }
@@ -88,7 +88,7 @@ internal static class RequestsCommand
 
     private static IEnumerable<RequestsRow> Measure(string name, string socket, byte[] request, int rounds)
     {
-        using var load = new RequestLoad(socket, Programs, request);
+        using var load = new RequestLoad(socket, Clients, request);
         long[] AsFastAsItCan() => load.Measure(Questions, TimeSpan.Zero);
         // The runtime compiles what is called often anew.
         RequestsRow.Of(name, WarmRounds, AsFastAsItCan);

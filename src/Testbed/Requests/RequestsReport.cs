@@ -5,12 +5,12 @@ namespace Ocf.Cli;
 /// <summary>How fast a node answers programs, for people.</summary>
 internal static class RequestsReport
 {
-    public static void WritePage(IReadOnlyList<RequestsRow> rows, int programs, int bytes, TextWriter page)
+    public static void WritePage(IReadOnlyList<RequestsRow> rows, int clients, int bytes, TextWriter page)
     {
         page.WriteLine($"""
             # How fast a node answers clients
 
-            Made by `ocf real requests`. On the local socket of a node {programs} programs read an entry of the
+            Made by `ocf real requests`. On the local socket of a node {clients} programs read an entry of the
             replicated state, with a request of {bytes} bytes. The node has one core, and all programs together have
             another. The raw echo is a program that sends back what it hears, measured in the same way just before.
             Other programs on the machine count too, unless `chrt -f 40` stands before the command.

@@ -17,7 +17,7 @@ public sealed class LockTextTests
         Writer with { Node = "n3", Wanted = LockMode.ProtectedRead, Waits = TimeSpan.FromSeconds(2) };
 
     [Fact]
-    public void Each_waiting_program_has_its_reason() => Assert.Equal(
+    public void Each_waiting_client_has_its_reason() => Assert.Equal(
         [
             "backup (process 7) on n1 has 'a' in mode protected-read, with token 12.",
             "report (process 9) on n2 has waited 12.0 s for mode exclusive, because backup (process 7) on n1 has the "
@@ -40,7 +40,7 @@ public sealed class LockTextTests
 
     /// <summary>LK10: the reader waits behind the writer, and has what the holder wants.</summary>
     [Fact]
-    public void A_cycle_of_programs_is_named_if_it_lasts()
+    public void A_cycle_of_clients_is_named_if_it_lasts()
     {
         LockEntry[] entries =
         [
@@ -62,6 +62,6 @@ public sealed class LockTextTests
     }
 
     [Fact]
-    public void A_lock_without_programs_is_no_error() =>
+    public void A_lock_without_clients_is_no_error() =>
         Assert.Equal(["No client has or wants 'a'."], LockText.Explain("a", new LockList([], [])));
 }

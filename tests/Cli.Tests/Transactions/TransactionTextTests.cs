@@ -12,7 +12,7 @@ public sealed class TransactionTextTests
     [InlineData(TransactionProgress.Open, "open on n1")]
     [InlineData(TransactionProgress.Committing, "committed, but not yet in orders and stock")]
     [InlineData(TransactionProgress.Contradicted, "contradicted by orders and stock")]
-    public void A_transaction_has_its_age_and_program(TransactionProgress progress, string says)
+    public void A_transaction_has_its_age_and_client(TransactionProgress progress, string says)
     {
         var known = new TransactionInfo(
             "ocf-1a-0.1.7", progress, Began, "billing (process 7)", "n1", ["orders", "stock"]);

@@ -47,9 +47,9 @@ internal sealed class ChangingCluster
     public ChangeConfiguration Request(ClusterConfiguration next, ulong? expected = null, int length = 0) =>
         new(Write(next, length).Content, expected, TimeSpan.FromSeconds(5));
 
-    public TestProgram Begin(ClientRequest request, int node = 0)
+    public TestClient Begin(ClientRequest request, int node = 0)
     {
-        var client = new TestProgram(Cluster, node);
+        var client = new TestClient(Cluster, node);
         client.Begin(request);
         return client;
     }

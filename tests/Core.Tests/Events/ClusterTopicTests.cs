@@ -15,7 +15,7 @@ public sealed class ClusterTopicTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(9);
 
-    private MiniCluster _cluster = TestProgram.Formed(3);
+    private MiniCluster _cluster = TestClient.Formed(3);
 
     /// <summary>EV10.</summary>
     [Fact]
@@ -132,7 +132,7 @@ public sealed class ClusterTopicTests
 
     /// <summary>EV10: more lines than a node takes commands.</summary>
     [Fact]
-    public void A_burst_of_news_leaves_room_for_programs_and_keeps_its_last_line()
+    public void A_burst_of_news_leaves_room_for_clients_and_keeps_its_last_line()
     {
         Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
         for (var i = 0; i < 1100; i++) _cluster.Nodes[0].Raise(new StateEntered($"r{i}", ResourceState.Stopped));
@@ -181,7 +181,7 @@ public sealed class ClusterTopicTests
     [Fact]
     public void A_flood_of_changes_does_not_push_that_of_an_administrator_out()
     {
-        _cluster = TestProgram.Formed(1);
+        _cluster = TestClient.Formed(1);
         Ask(Change("cluster/secret"));
         for (var i = 0; i < Topics.MaxEvents; i++) Ask(Change("a"));
         Assert.EndsWith("key=\"cluster/secret\"", Assert.Single(LinesOf(Topics.Audit)));
@@ -191,7 +191,7 @@ public sealed class ClusterTopicTests
     [Fact]
     public void A_long_event_does_not_take_its_room_from_that_of_an_administrator()
     {
-        _cluster = TestProgram.Formed(1);
+        _cluster = TestClient.Formed(1);
         Ask(Change("cluster/secret"));
         var large = new string('x', StateLimits.Value);
         for (var i = 0; i <= StateLimits.Total / 2 / large.Length; i++)
@@ -204,7 +204,7 @@ public sealed class ClusterTopicTests
     [Fact]
     public void A_change_of_a_full_state_is_in_the_audit_trail()
     {
-        _cluster = TestProgram.Formed(1);
+        _cluster = TestClient.Formed(1);
         Ask(Change("cluster/secret")).Ask(Change("a") with { Author = null });
         _cluster.Fill();
         Assert.Equal(StateOutcome.Full, Ask(Change(new string('b', 20))).Last<StateChanged>().Result.Outcome);
@@ -217,7 +217,7 @@ public sealed class ClusterTopicTests
     private static ChangeState Change(string key) =>
         new([], [new(key, "x")], "", Patience) { Author = new StateAuthor("uid=7", 1234) };
 
-    private TestProgram Ask(ClientRequest request, int node = 0) => new TestProgram(_cluster, node).Ask(request);
+    private TestClient Ask(ClientRequest request, int node = 0) => new TestClient(_cluster, node).Ask(request);
 
     /// <summary>Up to the first gap.</summary>
     private string[] LinesOf(string topic)

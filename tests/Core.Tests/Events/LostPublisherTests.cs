@@ -16,7 +16,7 @@ public sealed class LostPublisherTests
     {
         _cluster.RunSeconds(5);
         foreach (var topic in (string[])[Topics.Membership, Topics.Liveness, Topics.Groups, Topics.Configuration])
-            new TestProgram(_cluster, 1).Ask(new UseTopic(topic, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
+            new TestClient(_cluster, 1).Ask(new UseTopic(topic, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
     }
 
     /// <summary>Milliseconds from the change to the loss: from before the first command to after the last.</summary>
@@ -41,7 +41,7 @@ public sealed class LostPublisherTests
     public void A_change_of_the_file_and_a_new_member_are_published_once(int delay)
     {
         _cluster.Nodes[2].Set(ConfigurationChanges.KeyOf(7), "file");
-        StatePrograms.Ask(_cluster.Nodes[2], call => new JoinGroup("g", "", IsMember: true) { Call = call });
+        StateClients.Ask(_cluster.Nodes[2], call => new JoinGroup("g", "", IsMember: true) { Call = call });
         LoseCoordinator(delay);
         Assert.Equal(["change=7"], LinesOf(Topics.Configuration));
         Assert.Equal(["group=\"g\" members=1"], LinesOf(Topics.Groups));
@@ -50,7 +50,7 @@ public sealed class LostPublisherTests
     [Fact]
     public void A_coordinator_that_was_cut_off_publishes_nothing_outdated()
     {
-        new TestProgram(_cluster, 2).Ask(new JoinGroup("g", "", IsMember: true));
+        new TestClient(_cluster, 2).Ask(new JoinGroup("g", "", IsMember: true));
         _cluster.Isolate(0);
         _cluster.RunSeconds(10);
         _cluster.Heal();
@@ -65,7 +65,7 @@ public sealed class LostPublisherTests
         for (var i = 0; i < 300; i++)
         {
             var join = new JoinGroup($"g{i}", "", IsMember: true);
-            StatePrograms.Ask(_cluster.Nodes[2], call => join with { Call = call });
+            StateClients.Ask(_cluster.Nodes[2], call => join with { Call = call });
         }
 
         LoseCoordinator(delay: 12);
@@ -77,14 +77,14 @@ public sealed class LostPublisherTests
     [InlineData(3)]
     public void Cleared_events_do_not_come_again_in_the_next_view(int lost)
     {
-        new TestProgram(_cluster, 2).Ask(new JoinGroup("g", "", IsMember: true));
+        new TestClient(_cluster, 2).Ask(new JoinGroup("g", "", IsMember: true));
         _cluster.Nodes[4].Crash();
         _cluster.RunSeconds(5);
         foreach (var topic in (string[])[Topics.Membership, Topics.Liveness, Topics.Groups])
         {
             Assert.NotEmpty(EventsOf(topic));
             foreach (var told in EventsOf(topic))
-                new TestProgram(_cluster, 1).Ask(
+                new TestClient(_cluster, 1).Ask(
                     new UseTopic(topic, TopicAct.Clear, "", told.Number, "", TimeSpan.FromSeconds(9)));
         }
 
@@ -102,7 +102,7 @@ public sealed class LostPublisherTests
         for (var i = 0; i < groups; i++)
         {
             var join = new JoinGroup($"g{i}", "", IsMember: true);
-            StatePrograms.Ask(_cluster.Nodes[2], call => join with { Call = call });
+            StateClients.Ask(_cluster.Nodes[2], call => join with { Call = call });
             if (i % 100 == 99) _cluster.Run(100 * Tick);
         }
 

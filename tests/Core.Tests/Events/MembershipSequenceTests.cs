@@ -16,7 +16,7 @@ public sealed class MembershipSequenceTests
         _cluster.RunSeconds(5);
         // The coordinator publishes already when the sequence is asked for.
         foreach (var topic in (string[])[Topics.Liveness, Topics.Lives])
-            new TestProgram(_cluster, 1).Ask(new UseTopic(topic, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
+            new TestClient(_cluster, 1).Ask(new UseTopic(topic, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class MembershipSequenceTests
     public void The_sequence_cannot_be_erased(TopicAct act)
     {
         AssertAllKnow(First);
-        new TestProgram(_cluster, 1).Ask(new UseTopic(Topics.Lives, act, "", 1, "", TimeSpan.FromSeconds(9)));
+        new TestClient(_cluster, 1).Ask(new UseTopic(Topics.Lives, act, "", 1, "", TimeSpan.FromSeconds(9)));
         AssertAllKnow(First);
     }
 

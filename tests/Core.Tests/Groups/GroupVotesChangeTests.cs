@@ -15,9 +15,9 @@ public sealed class GroupVotesChangeTests
     [Fact]
     public void A_partition_cannot_outvote_the_named_voters_that_it_has_lost()
     {
-        var cluster = TestProgram.Formed(6);
+        var cluster = TestClient.Formed(6);
         var members = cluster.Nodes[..3].Select((_, node) =>
-            new TestProgram(cluster, node).Ask(new JoinGroup("g", "", true, Majority, Voters: "n0,n1,n2"))).ToArray();
+            new TestClient(cluster, node).Ask(new JoinGroup("g", "", true, Majority, Voters: "n0,n1,n2"))).ToArray();
         cluster.Isolate(1, 2);
         cluster.RunSeconds(5);
         GiveThreeVotesToFirst(cluster, 0, 3, 4, 5);
@@ -27,8 +27,8 @@ public sealed class GroupVotesChangeTests
     [Fact]
     public void A_group_of_all_nodes_counts_by_new_votes_while_its_members_stay()
     {
-        var cluster = TestProgram.Formed(3);
-        var member = new TestProgram(cluster, 0).Ask(new JoinGroup("g", "", true, Majority));
+        var cluster = TestClient.Formed(3);
+        var member = new TestClient(cluster, 0).Ask(new JoinGroup("g", "", true, Majority));
         Assert.False(member.Last<GroupQuorumTold>().IsQuorate);
         GiveThreeVotesToFirst(cluster, 0, 1, 2);
         Assert.True(member.Last<GroupQuorumTold>().IsQuorate);

@@ -25,7 +25,7 @@ public sealed class HostClientTests
     }
 
     [Fact]
-    public void Another_node_cannot_ask_in_the_name_of_a_program()
+    public void Another_node_cannot_ask_in_the_name_of_a_client()
     {
         var asked = 0;
         var host = _ports.Start((_, _) => asked++);
@@ -34,7 +34,7 @@ public sealed class HostClientTests
     }
 
     [Fact]
-    public void Programs_lose_their_answers_before_a_silent_disk_ends_the_node()
+    public void Clients_lose_their_answers_before_a_silent_disk_ends_the_node()
     {
         var host = _ports.Start((asked, effects) =>
         {

@@ -21,7 +21,7 @@ public sealed class RequestBurstTests
         new PurgeLocks(0, "", "", ""), new GetStatus(),
     ];
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     public static MatrixTheoryData<string, bool> Bursts =>
         new(Requests.Select(request => request.GetType().Name), [false, true]);
@@ -98,7 +98,7 @@ public sealed class RequestBurstTests
 
     /// <summary>A lost call releases its lock, and the program learns that only after all other answers.</summary>
     [Fact]
-    public void A_lock_stays_while_the_last_answers_of_many_others_wait_for_its_program()
+    public void A_lock_stays_while_the_last_answers_of_many_others_wait_for_its_client()
     {
         var calls = new ProgramCalls(1, ClientAccess.Use, new Routes(Composition.For(_cluster.Configuration)));
         const ulong held = 2 * ProgramCalls.MaxWaiting;
@@ -121,7 +121,7 @@ public sealed class RequestBurstTests
 
     /// <summary>GM10, X10: groups that share a connection lose their answers alone, and the sum has a limit.</summary>
     [Fact]
-    public void A_flood_in_one_group_costs_a_program_no_other_group()
+    public void A_flood_in_one_group_costs_a_client_no_other_group()
     {
         var calls = new ProgramCalls(1, ClientAccess.Use, Composition.RoutesOf(_cluster.Configuration));
         for (var call = 1UL; call <= ProgramCalls.OwnRooms + 1; call++)
@@ -178,7 +178,7 @@ public sealed class RequestBurstTests
         Assert.Equal(new CallEnded(new ClientCall(1, 1), HasDied: true), calls.Lose(1));
     }
 
-    private ClientCall Ask(ClientRequest request) => StatePrograms.Ask(Node, call => request with { Call = call });
+    private ClientCall Ask(ClientRequest request) => StateClients.Ask(Node, call => request with { Call = call });
 
     private void RunInOneView()
     {

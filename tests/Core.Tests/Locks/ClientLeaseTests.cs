@@ -80,8 +80,8 @@ public sealed class ClientLeaseTests
         {
             _node = cluster.Nodes[node];
             var take = new TakeLock("a", LockMode.Exclusive, Timeout.InfiniteTimeSpan, "", "");
-            _lock = StatePrograms.Ask(_node, call => take with { Call = call });
-            _lead = StatePrograms.Ask(_node, call => new HoldEntry("e", "", IsExclusive: true) { Call = call });
+            _lock = StateClients.Ask(_node, call => take with { Call = call });
+            _lead = StateClients.Ask(_node, call => new HoldEntry("e", "", IsExclusive: true) { Call = call });
             cluster.RunSeconds(1);
         }
 

@@ -197,7 +197,7 @@ public sealed class LockFlagTests
 
     /// <summary>LK10.</summary>
     [Fact]
-    public void A_program_can_end_a_deadlock_that_it_has_found() => LockScript.Check("""
+    public void A_client_can_end_a_deadlock_that_it_has_found() => LockScript.Check("""
         a take PR -> a PR
         b take PR -> b PR
         b to EX -> a blocks EX

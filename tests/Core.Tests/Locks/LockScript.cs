@@ -38,19 +38,19 @@ internal sealed class LockScript
     private string Do(string request)
     {
         var words = request.TrimEnd(',').Split(' ');
-        var (program, node) = (request[0], (request[0] - 'a') % 2);
+        var (client, node) = (request[0], (request[0] - 'a') % 2);
         if (words is ["locks"]) return $"{_pair.Locks}";
         if (words is ["view"]) _pair.ChangeView();
         else if (words is ["lose"]) _pair.Lose();
         else if (words is ["rest"]) _pair.Rest();
         else if (words[1] == "crash") _pair.Crash(node);
-        else if (words[1] == "end") _pair.Ask(node, new CallEnded(new ClientCall(program, _taken[words[0]])));
+        else if (words[1] == "end") _pair.Ask(node, new CallEnded(new ClientCall(client, _taken[words[0]])));
         else if (words[1] == "die")
             for (var call = 1; call < _callers.Count; call++)
-                _pair.Ask(node, new CallEnded(new ClientCall(program, (ulong)call), HasDied: true));
+                _pair.Ask(node, new CallEnded(new ClientCall(client, (ulong)call), HasDied: true));
         else
         {
-            var call = new ClientCall(program, (ulong)_callers.Count);
+            var call = new ClientCall(client, (ulong)_callers.Count);
             _callers.Add(words[0]);
             if (words[1] is "take" or "open" or "join") _taken[words[0]] = call.Number;
             _pair.Ask(node, RequestOf(words) with { Call = call });

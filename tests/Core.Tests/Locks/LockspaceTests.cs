@@ -19,7 +19,7 @@ public sealed class LockspaceTests
 
     /// <summary>LK15.</summary>
     [Fact]
-    public void A_lockspace_keeps_its_rules_while_a_program_has_it_open() => LockScript.Check("""
+    public void A_lockspace_keeps_its_rules_while_a_client_has_it_open() => LockScript.Check("""
         b join -> b NotFound
         a open length=7 -> a Invalid
         a open new length=8 -> a NL

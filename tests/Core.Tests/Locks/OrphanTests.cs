@@ -5,7 +5,7 @@ public sealed class OrphanTests
 {
     /// <summary>LK8.</summary>
     [Fact]
-    public void A_program_on_the_same_node_adopts_an_orphan() => LockScript.Check("""
+    public void A_client_on_the_same_node_adopts_an_orphan() => LockScript.Check("""
         a take EX Persistent -> a EX
         a to EX value=v1 -> a EX v1
         c take EX Adopt -> c NotFound

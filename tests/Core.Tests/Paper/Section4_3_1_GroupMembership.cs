@@ -31,7 +31,7 @@ public sealed class Section4_3_1_GroupMembership
     {
         var cluster = Formed(3);
         var (first, process) = (Join(cluster.Nodes[0], "a", cluster), new ProgramProcess(17, 4711));
-        cluster.Nodes[2].Raise(new JoinGroup("g", "b", true) { Call = StatePrograms.NextCall(), Process = process });
+        cluster.Nodes[2].Raise(new JoinGroup("g", "b", true) { Call = StateClients.NextCall(), Process = process });
         cluster.RunSeconds(1);
         cluster.Isolate(2);
         cluster.RunSeconds(3);
@@ -63,7 +63,7 @@ public sealed class Section4_3_1_GroupMembership
         var cluster = Formed(2);
         var member = Join(cluster.Nodes[0], "a");
         cluster.RunSeconds(1);
-        var listener = StatePrograms.Ask(
+        var listener = StateClients.Ask(
             cluster.Nodes[1], call => new JoinGroup("g", "", IsMember: false) { Call = call });
         Say(cluster.Nodes[0], "hello");
         cluster.RunSeconds(1);
@@ -103,13 +103,13 @@ public sealed class Section4_3_1_GroupMembership
     [InlineData(true, false, GroupOutcome.NoMember)]
     [InlineData(false, true, GroupOutcome.NoMember)]
     [InlineData(false, false, GroupOutcome.Done)]
-    public void A_program_speaks_at_once_in_a_closed_group_only_if_its_join_is_certain(
+    public void A_client_speaks_at_once_in_a_closed_group_only_if_its_join_is_certain(
         bool asksMembers, bool namesOtherRules, GroupOutcome outcome)
     {
         var cluster = Formed(3);
         Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: true, asksMembers));
         var (node, rules) = (cluster.Nodes[1], new GroupRules(false, AsksMembers: namesOtherRules));
-        var member = StatePrograms.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
+        var member = StateClients.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
         var said = member with { Number = member.Number + 1 };
         node.Raise(new SayInGroup("g", member.Number, [default], false, false) { Call = said });
         Assert.Equal(outcome, Outcome(node, said, cluster));
@@ -117,14 +117,14 @@ public sealed class Section4_3_1_GroupMembership
 
     /// <summary>GM6: a program joins when a member lets it in, and a member can be sent away.</summary>
     [Fact]
-    public void Members_decide_which_programs_may_join_and_stay()
+    public void Members_decide_which_clients_may_join_and_stay()
     {
         var cluster = Formed(3);
         var first = Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: false, AsksMembers: true));
         var (b, c) = (Join(cluster.Nodes[1], "b", cluster), Join(cluster.Nodes[2], "c", cluster));
         MemberJoined[] asked =
             [.. cluster.Nodes[0].Told<ClientAnswer>(first).OfType<GroupAsked>().Select(each => each.Program)];
-        Assert.Equal(["b", "c"], asked.Select(program => program.Text));
+        Assert.Equal(["b", "c"], asked.Select(client => client.Text));
         Assert.Empty(Heard(cluster.Nodes[1], b));
         Act(cluster.Nodes[0], first, GroupItemKind.Allowed, asked[0].Id);
         Act(cluster.Nodes[0], first, GroupItemKind.Refused, asked[1].Id);
@@ -137,7 +137,7 @@ public sealed class Section4_3_1_GroupMembership
 
     /// <summary>GM6: where no member is left, a program that waits to be let in makes the group anew.</summary>
     [Fact]
-    public void A_program_that_waits_joins_when_the_last_member_is_gone()
+    public void A_client_that_waits_joins_when_the_last_member_is_gone()
     {
         var cluster = Formed(2);
         Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: false, AsksMembers: true));

@@ -35,7 +35,7 @@ public sealed class Section4_3_2_GroupQuorum
         var (leaving, staying) = (cluster.Nodes[0], cluster.Nodes[1]);
         var (left, member) = (Join(leaving, cluster, rule), Join(staying, cluster, rule));
         leaving.Raise(new CallEnded(left));
-        StatePrograms.Ask(leaving, call => new SayInGroup("g", 0, [default], false, false) { Call = call });
+        StateClients.Ask(leaving, call => new SayInGroup("g", 0, [default], false, false) { Call = call });
         cluster.RunSeconds(1);
         Assert.True(
             staying.Told<ClientAnswer>(member).ToArray()
@@ -93,7 +93,7 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var cluster = Formed(3);
         var (node, rules) = (cluster.Nodes[1], new GroupRules(false, false, GroupQuorumRule.Majority));
-        var member = StatePrograms.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
+        var member = StateClients.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
         var said = member with { Number = member.Number + 1 };
         node.Raise(new SayInGroup("g", member.Number, [default], false, false, NeedsQuorum: true) { Call = said });
         Assert.Equal(GroupOutcome.NoQuorum, GroupSteps.Outcome(node, said, cluster));
@@ -105,13 +105,13 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var cluster = Formed(3);
         var part = new SayInGroup("g", 1, [default], false, IsPart: true, NeedsQuorum: true);
-        var program = new TestProgram(cluster, 0)
+        var client = new TestClient(cluster, 0)
             .Ask(new JoinGroup("g", "", IsMember: true, new(false, false, GroupQuorumRule.Cluster))).Ask(part);
-        Assert.Equal(GroupOutcome.Done, program.Last<SaidInGroup>().Outcome);
+        Assert.Equal(GroupOutcome.Done, client.Last<SaidInGroup>().Outcome);
         cluster.Isolate(0);
         cluster.RunSeconds(3);
-        Assert.Equal(GroupOutcome.NoQuorum, program.Ask(part with { IsPart = false }).Last<SaidInGroup>().Outcome);
-        Assert.Single(program.Told.OfType<MessageAbandoned>());
+        Assert.Equal(GroupOutcome.NoQuorum, client.Ask(part with { IsPart = false }).Last<SaidInGroup>().Outcome);
+        Assert.Single(client.Told.OfType<MessageAbandoned>());
     }
 
     /// <summary>GQ4: an attempt that was interrupted counts as formed until it is known that it was not.</summary>
@@ -208,7 +208,7 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var cluster = Formed(3);
         var rules = new GroupRules(false, false, GroupQuorumRule.Majority, NeedsCluster: needsCluster);
-        var member = StatePrograms.Ask(
+        var member = StateClients.Ask(
             cluster.Nodes[2], call => new JoinGroup("g", "", true, rules, Voters: "n2") { Call = call });
         cluster.RunSeconds(1);
         cluster.Isolate(2);
@@ -228,7 +228,7 @@ public sealed class Section4_3_2_GroupQuorum
         string[] sets = ["n0,n1", "n0,n2", "n0,n3", "n0,n4", "n1,n2,n3,n4"];
         var cluster = Formed(5);
         var rules = new GroupRules(false, false, GroupQuorumRule.Sets);
-        var members = cluster.Nodes.Select((node, i) => StatePrograms.Ask(node, call =>
+        var members = cluster.Nodes.Select((node, i) => StateClients.Ask(node, call =>
             new JoinGroup("g", "", true, rules, Sets: string.Join(';', [.. sets[i..], .. sets[..i]])) { Call = call }))
             .ToArray();
         cluster.RunSeconds(1);
@@ -248,7 +248,7 @@ public sealed class Section4_3_2_GroupQuorum
     public void Sets_that_could_act_apart_or_make_no_sense_are_refused(GroupQuorumRule rule, string sets) =>
         Assert.Equal(
             [new SaidInGroup(GroupOutcome.Invalid)],
-            new TestProgram(Formed(3), 0).Ask(new JoinGroup("g", "", true, new(false, false, rule), Sets: sets)).Told);
+            new TestClient(Formed(3), 0).Ask(new JoinGroup("g", "", true, new(false, false, rule), Sets: sets)).Told);
 
     private static GroupPrimary PrimaryOf(string text) => new((ulong)(text[0] - '0'), SetOf(text[2..]));
 
@@ -267,14 +267,14 @@ public sealed class Section4_3_2_GroupQuorum
     private static ClientCall Join(MiniNode node, MiniCluster cluster, GroupQuorumRule rule)
     {
         var rules = new GroupRules(false, false, rule);
-        var call = StatePrograms.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
+        var call = StateClients.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
         cluster.RunSeconds(1);
         return call;
     }
 
     private static GroupOutcome Say(MiniNode node, MiniCluster cluster)
     {
-        var call = StatePrograms.Ask(
+        var call = StateClients.Ask(
             node, call => new SayInGroup("g", 0, [default], false, false, NeedsQuorum: true) { Call = call });
         cluster.RunSeconds(1);
         return node.Told<SaidInGroup>(call).Single().Outcome;

@@ -68,6 +68,6 @@ public sealed class Section4_3_3_GroupMessaging
         Assert.Equal(GroupOutcome.Done, Outcome(node, Say(node, text), cluster));
 
         GroupServiceTold Service() =>
-            node.Told<GroupServiceTold>(StatePrograms.Ask(node, call => new AskGroupService { Call = call })).Single();
+            node.Told<GroupServiceTold>(StateClients.Ask(node, call => new AskGroupService { Call = call })).Single();
     }
 }

@@ -9,9 +9,9 @@ public sealed class Section4_3_4_GroupVoting
 {
     private static readonly Proposal Upgrade = new("upgrade", TimeSpan.FromSeconds(20), "v2");
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
-    private readonly TestProgram[] _voters;
-    private readonly TestProgram _subscriber;
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
+    private readonly TestClient[] _voters;
+    private readonly TestClient _subscriber;
 
     public Section4_3_4_GroupVoting() => (_voters, _subscriber) = ([Join(0, 1), Join(1, 1), Join(2, 2)], Join(0, 0));
 
@@ -34,7 +34,7 @@ public sealed class Section4_3_4_GroupVoting
     public void A_proposal_with_one_phase_is_approved_at_once()
     {
         Propose(Upgrade with { Limit = null });
-        foreach (var program in _voters.Append(_subscriber)) program.End(hasDied: false);
+        foreach (var client in _voters.Append(_subscriber)) client.End(hasDied: false);
         var next = Join(1, 0);
         Assert.Equal("v2", next.Last<VotersTold>().State);
         next.Ask(new ProposeVote(1, new Proposal("", null, ""))).End(hasDied: false);
@@ -100,7 +100,7 @@ public sealed class Section4_3_4_GroupVoting
         var veto = new CastVote(1, BallotOf(Reject));
         Assert.Equal(RefusalReason.NotAsked, _voters[0].Ask(veto).Refusal);
         Assert.Equal(RefusalReason.NotAsked, _subscriber.Ask(veto).Refusal);
-        Assert.Equal(RefusalReason.Invalid, new TestProgram(_cluster, 2).Ask(veto).Refusal);
+        Assert.Equal(RefusalReason.Invalid, new TestClient(_cluster, 2).Ask(veto).Refusal);
         _cluster.RunSeconds(20);
         Assert.Equal((true, VoteSource.Tardy), (Result.IsApproved, Result.Votes[2].Source));
         Propose(Upgrade);
@@ -117,7 +117,7 @@ public sealed class Section4_3_4_GroupVoting
     }
 
     [Fact]
-    public void The_longest_texts_fit_and_no_program_can_write_the_entries()
+    public void The_longest_texts_fit_and_no_client_can_write_the_entries()
     {
         var text = new string('x', SessionLimits.Text);
         Propose(new Proposal(text, null, text));
@@ -141,10 +141,10 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Equal(4, _voters[2].Told.OfType<VoteDecided>().Count());
     }
 
-    private TestProgram Join(int node, int weight) =>
-        new TestProgram(_cluster, node).Ask(new JoinVoting("g", "", weight));
+    private TestClient Join(int node, int weight) =>
+        new TestClient(_cluster, node).Ask(new JoinVoting("g", "", weight));
 
-    private TestProgram Propose(Proposal proposal) => _subscriber.Ask(new ProposeVote(1, proposal));
+    private TestClient Propose(Proposal proposal) => _subscriber.Ask(new ProposeVote(1, proposal));
 
     private Ballot BallotOf(Vote vote) =>
         new(_voters[0].Last<VoteAsked>().Number, _voters[0].Last<VoteAsked>().Phase, vote);

@@ -8,7 +8,7 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.3.5: programs wait for each other.</summary>
 public sealed class Section4_3_5_GroupBarriers
 {
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     /// <summary>BA1, BA2, BA7, BA8: all parties are told the same list, whose first party is the serial one.</summary>
     [Theory]
@@ -89,7 +89,7 @@ public sealed class Section4_3_5_GroupBarriers
     public void A_node_that_comes_back_counts_again_once_its_party_has_joined()
     {
         var rules = Rules(BarrierParties.Nodes, PartyLoss.Shrink);
-        TestProgram[] parties = [Join(0, rules), Join(1, rules)];
+        TestClient[] parties = [Join(0, rules), Join(1, rules)];
         Crash(2);
         _cluster.Nodes[2].Boot();
         _cluster.RunSeconds(5);
@@ -188,13 +188,13 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal(RefusalReason.OtherRules, Join(1, rules with { Count = 2 }).Refusal);
     }
 
-    private static BarrierOutcome[] Outcomes(params TestProgram[] parties) =>
+    private static BarrierOutcome[] Outcomes(params TestClient[] parties) =>
         [.. parties.Select(party => party.Last<BarrierTold>().Outcome)];
 
-    private static TestProgram Enter(TestProgram party, string text = "") =>
+    private static TestClient Enter(TestClient party, string text = "") =>
         party.Ask(new EnterBarrier(1, new BarrierArrival(text)));
 
-    private void EnterForASecond(TestProgram party, BarrierTimeout wish)
+    private void EnterForASecond(TestClient party, BarrierTimeout wish)
     {
         party.Ask(new EnterBarrier(1, new BarrierArrival("", TimeSpan.FromSeconds(1), wish)));
         Assert.Single(party.Told);
@@ -213,8 +213,8 @@ public sealed class Section4_3_5_GroupBarriers
         "b", kind, kind == BarrierParties.Count ? 3 : 0,
         kind == BarrierParties.Nodes ? [.. _cluster.Configuration.Names] : [], onLoss);
 
-    private TestProgram Join(int node, JoinBarrier join) => new TestProgram(_cluster, node).Ask(join);
+    private TestClient Join(int node, JoinBarrier join) => new TestClient(_cluster, node).Ask(join);
 
-    private TestProgram[] JoinAll(BarrierParties kind, PartyLoss onLoss = default) =>
+    private TestClient[] JoinAll(BarrierParties kind, PartyLoss onLoss = default) =>
         [.. Enumerable.Range(0, 3).Select(node => Join(node, Rules(kind, onLoss)))];
 }

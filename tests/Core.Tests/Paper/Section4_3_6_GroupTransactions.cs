@@ -125,11 +125,11 @@ public sealed class Section4_3_6_GroupTransactions
 
     /// <summary>The decision would count as a repetition: it would be told, and not written.</summary>
     [Fact]
-    public void No_program_can_use_the_key_by_which_a_decision_is_made_once()
+    public void No_client_can_use_the_key_by_which_a_decision_is_made_once()
     {
         var user = Begun(0);
         var once = TransactionEntries.Open(user.Id.Split('-')[^1]);
-        new TestProgram(_cluster, 1).Ask(new ChangeState([], [new StateWrite("k", "")], once, TimeSpan.FromSeconds(1)));
+        new TestClient(_cluster, 1).Ask(new ChangeState([], [new StateWrite("k", "")], once, TimeSpan.FromSeconds(1)));
         user.Report(BranchState.Worked);
         Assert.Equal([BranchAction.Commit, BranchAction.Commit], user.Obey());
         Assert.Equal(2, Entries(TransactionEntries.CommitPrefix));

@@ -35,7 +35,7 @@ public sealed class Section4_5_LockManager
 
     /// <summary>LK8 and X11: a program that does not want to wait, or not for long, is told so in time.</summary>
     [Fact]
-    public void A_program_waits_as_long_as_it_wants()
+    public void A_client_waits_as_long_as_it_wants()
     {
         var users = Users();
         users[0].Take("a");
@@ -50,7 +50,7 @@ public sealed class Section4_5_LockManager
     }
 
     [Fact]
-    public void A_program_may_wait_for_ever()
+    public void A_client_may_wait_for_ever()
     {
         var users = Users();
         var first = users[0].Take("a");
@@ -224,7 +224,7 @@ public sealed class Section4_5_LockManager
     }
 
     [Fact]
-    public void A_node_that_leaves_tells_its_programs_that_their_locks_are_lost()
+    public void A_node_that_leaves_tells_its_clients_that_their_locks_are_lost()
     {
         var users = Users();
         var held = users[0].Take("a");

@@ -12,7 +12,7 @@ public sealed class Section4_8_3_Events
 {
     private static readonly PublishEvent News = new("t", "text", "", "test", 3, null, "", TimeSpan.FromSeconds(9));
 
-    private MiniCluster _cluster = TestProgram.Formed(3);
+    private MiniCluster _cluster = TestClient.Formed(3);
 
     /// <summary>EV4, EV5, EV8: a reader gets more only when it asks again.</summary>
     [Fact]
@@ -37,7 +37,7 @@ public sealed class Section4_8_3_Events
     {
         foreach (var (index, topic) in "baabcba".Index()) Ask(News with { Topic = $"{topic}", Text = $"{index}" });
         var (places, heard) = (new TopicPlace[] { new(first, 0), new(second, 0) }, "");
-        TestProgram reader;
+        TestClient reader;
         while ((reader = Ask(new ReadEvents(first, places[0].After, [], Others: new(places[1..])), node)).Told.Any())
         {
             var told = reader.Last<EventsTold>();
@@ -111,7 +111,7 @@ public sealed class Section4_8_3_Events
     [InlineData(300, StateLimits.Value, "1 lost:4")]
     public void A_flood_drops_low_priorities_and_leaves_half_of_the_state(int events, int length, string begin)
     {
-        _cluster = TestProgram.Formed(1);
+        _cluster = TestClient.Formed(1);
         var flood = News with { Text = new string('x', length) };
         for (var i = 0; i <= events; i++) Ask(i == 0 ? News with { Priority = 0 } : flood);
         Assert.StartsWith(begin, Read());
@@ -147,7 +147,7 @@ public sealed class Section4_8_3_Events
 
     /// <summary>EV7: as with a file that is open, the old topic loses only its name.</summary>
     [Fact]
-    public void Programs_keep_an_unlinked_topic_to_themselves()
+    public void Clients_keep_an_unlinked_topic_to_themselves()
     {
         var old = Use(TopicAct.Bind).Revision;
         Ask(News);
@@ -207,8 +207,8 @@ public sealed class Section4_8_3_Events
         Assert.Equal((ClientAccess.Read, ClientAccess.Use), (open.Needs, (open with { Once = "key" }).Needs));
     }
 
-    private TestProgram Ask(ClientRequest request, int? node = null) =>
-        new TestProgram(_cluster, node ?? _cluster.Nodes.Length - 1).Ask(request);
+    private TestClient Ask(ClientRequest request, int? node = null) =>
+        new TestClient(_cluster, node ?? _cluster.Nodes.Length - 1).Ask(request);
 
     private StateResult Use(TopicAct act, string cursor = "", ulong? number = null, string topic = "t") =>
         Ask(new UseTopic(topic, act, cursor, number, "", News.Patience)).Last<StateChanged>().Result;

@@ -101,11 +101,11 @@ public sealed class NodeChangeTests
     {
         var join = new JoinVoting("g", "", 1, GroupQuorumRule.Majority);
         var propose = new ProposeVote(1, new Ocf.Groups.Proposal("", null, "v2", ApprovesByDefault: true));
-        var voter = new TestProgram(_cluster, 0).Ask(join);
-        new TestProgram(_cluster, 1).Ask(join);
+        var voter = new TestClient(_cluster, 0).Ask(join);
+        new TestClient(_cluster, 1).Ask(join);
         Change(Four, 0, 1, 2);
         Assert.Equal(RefusalReason.TooFewVoters, Assert.IsType<ProgramRefused>(voter.Ask(propose).Told[^1]).Reason);
-        Assert.IsType<VotersTold>(new TestProgram(_cluster, 3).Ask(join).Told[0]);
+        Assert.IsType<VotersTold>(new TestClient(_cluster, 3).Ask(join).Told[0]);
         Assert.IsType<VoteDecided>(voter.Ask(propose).Told[^1]);
     }
 
@@ -117,15 +117,15 @@ public sealed class NodeChangeTests
     public void The_new_voters_form_a_first_primary_only_for_a_new_group(string group, bool isAway, bool isQuorate)
     {
         var join = new JoinGroup("old", "", true, new GroupRules(false, false, GroupQuorumRule.LastView));
-        TestProgram[] first = [new TestProgram(_cluster, 1).Ask(join), new TestProgram(_cluster, 2).Ask(join)];
+        TestClient[] first = [new TestClient(_cluster, 1).Ask(join), new TestClient(_cluster, 2).Ask(join)];
         if (isAway) _cluster.Nodes[0].Crash();
         _cluster.ConfigurationOf = _ => Four;
         if (isAway) _cluster.Nodes[0].Boot();
         Change(Four, isAway ? [1, 2] : [0, 1, 2]);
         _cluster.Isolate(1, 2);
         _cluster.RunSeconds(3);
-        new TestProgram(_cluster, 0).Ask(join with { Group = group });
-        var late = new TestProgram(_cluster, 3).Ask(join with { Group = group });
+        new TestClient(_cluster, 0).Ask(join with { Group = group });
+        var late = new TestClient(_cluster, 3).Ask(join with { Group = group });
         Assert.True(first[0].Last<GroupQuorumTold>().IsQuorate);
         Assert.Equal(isQuorate, late.Last<GroupQuorumTold>().IsQuorate);
     }

@@ -14,12 +14,12 @@ public abstract class AskedWorld
     protected abstract Task BecomeQuorateAsync();
 
     /// <summary>As an administrator, to the only node that runs in a cluster of three.</summary>
-    protected abstract Task<IAskingProgram> ConnectAloneAsync();
+    protected abstract Task<IAskingClient> ConnectAloneAsync();
 
     protected abstract void StartOtherNodes();
 
     /// <param name="access">What the user of the program may do.</param>
-    protected abstract Task<IAskingProgram> ConnectAsync(ClientAccess? access);
+    protected abstract Task<IAskingClient> ConnectAsync(ClientAccess? access);
 
     protected abstract void KillNode();
 

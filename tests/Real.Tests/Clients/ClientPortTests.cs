@@ -26,7 +26,7 @@ public sealed class ClientPortTests
 
     /// <summary>A heartbeat that waited behind all the calls of one user would come too late.</summary>
     [Fact]
-    public async Task What_programs_ask_is_overtaken_by_the_work_of_the_node()
+    public async Task What_clients_ask_is_overtaken_by_the_work_of_the_node()
     {
         using var local = new LocalNode().Start();
         var node = local.Node;
@@ -47,7 +47,7 @@ public sealed class ClientPortTests
         using var client = await local.ConnectAsync();
         using var quick = new ManualResetEventSlim();
         var node = local.Node;
-        for (var i = 0; i < 20 * NodePump.MaxAsked; i++) node.Pump.PostAsked(() => quick.Wait(NodePump.ProgramShare));
+        for (var i = 0; i < 20 * NodePump.MaxAsked; i++) node.Pump.PostAsked(() => quick.Wait(NodePump.ClientShare));
         for (var call = 1UL; call <= 10; call++) await client.AskAsync(call, new WatchMembership());
         await Task.Delay(200);
         var before = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -70,7 +70,7 @@ public sealed class ClientPortTests
         var (node, done) = (local.Node, 0);
         var own = await node.AskAsync(_ =>
         {
-            node.Pump.PostAsked(() => Thread.Sleep(2 * NodePump.ProgramShare));
+            node.Pump.PostAsked(() => Thread.Sleep(2 * NodePump.ClientShare));
             node.Pump.PostAsked(() => done++);
             return node.AskAsync(_ => done);
         });

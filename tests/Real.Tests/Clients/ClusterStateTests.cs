@@ -55,7 +55,7 @@ public sealed class ClusterStateTests : IDisposable
     [Theory]
     [InlineData("")]
     [InlineData("local/")]
-    public async Task Programs_and_scripts_write_bytes_and_add_to_integers(string scope)
+    public async Task Clients_and_scripts_write_bytes_and_add_to_integers(string scope)
     {
         var state = Cluster.State;
         await state.SetAsync(scope + "b", new byte[] { 0, 255 });
@@ -168,7 +168,7 @@ public sealed class ClusterStateTests : IDisposable
     }
 
     [Fact]
-    public async Task One_program_leads_after_the_other()
+    public async Task One_client_leads_after_the_other()
     {
         var first = await Cluster.LeadAsync("jobs");
         var second = Cluster.LeadAsync("jobs");

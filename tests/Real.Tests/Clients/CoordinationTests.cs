@@ -75,7 +75,7 @@ public sealed class CoordinationTests : IDisposable
 
     /// <summary>VO2, VO7.</summary>
     [Fact]
-    public async Task A_script_proposes_and_a_program_votes_in_two_phases()
+    public async Task A_script_proposes_and_a_client_votes_in_two_phases()
     {
         await using var group = await Cluster.JoinVotingAsync("g");
         var script = OcfProgram.RunAsync(90, "vote", "propose", "g", "up", "--state", "v2", "--socket", _local.Socket);
@@ -92,7 +92,7 @@ public sealed class CoordinationTests : IDisposable
 
     /// <summary>GM6.</summary>
     [Fact]
-    public async Task A_program_admits_a_script_which_then_rejects_the_next_program()
+    public async Task A_client_admits_a_script_which_then_rejects_the_next_client()
     {
         var options = new GroupOptions { Admission = new(TimeSpan.FromMinutes(2)) };
         await using var group = await Cluster.JoinVotingAsync("g", options);
@@ -121,7 +121,7 @@ public sealed class CoordinationTests : IDisposable
 
     /// <summary>GS12.</summary>
     [Fact]
-    public async Task A_script_gets_the_message_that_a_program_has_not_finished()
+    public async Task A_script_gets_the_message_that_a_client_has_not_finished()
     {
         var queue = Cluster.Queue("q");
         foreach (var text in new[] { "a", "b", "c" }) await queue.PutAsync(text);

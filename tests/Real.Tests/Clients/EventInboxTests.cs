@@ -29,7 +29,7 @@ public sealed class EventInboxTests : IDisposable
 
     /// <summary>EV1, EV4.</summary>
     [Fact]
-    public async Task A_handler_runs_only_when_the_program_asks_and_is_exchanged_for_the_one_before()
+    public async Task A_handler_runs_only_when_the_client_asks_and_is_exchanged_for_the_one_before()
     {
         var feed = await _inbox.SubscribeAsync("t", Note);
         Assert.False(IsReadable(_inbox.Descriptor, TimeSpan.Zero));
@@ -150,7 +150,7 @@ public sealed class EventInboxTests : IDisposable
 
     /// <summary>EV1, EV9: a program in a poll learns that the service shuts down.</summary>
     [Fact]
-    public async Task The_end_of_the_node_wakes_the_program()
+    public async Task The_end_of_the_node_wakes_the_client()
     {
         await _inbox.SubscribeAsync("t", Note, new Subscription { EndsWithNode = true });
         _local.Node.Clients.Post(new Ocf.Resources.NodeLeaving(StopNow: false));

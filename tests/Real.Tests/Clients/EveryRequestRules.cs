@@ -24,16 +24,16 @@ public abstract class EveryRequestRules : AskedWorld
     /// node speaks, and the connection goes on.
     /// </summary>
     [Fact]
-    public async Task Is_understood_from_a_program_of_a_later_release()
+    public async Task Is_understood_from_a_client_of_a_later_release()
     {
         await BecomeQuorateAsync();
         foreach (var request in Empty)
         {
-            using var program = await ConnectAsync(ClientAccess.Administer);
-            await program.SayAsync(LaterFrame(request, tag: 1 << 20));
-            Assert.EndsWith($"protocol level is {ProtocolLevel.Newest}", (await program.HearAsync())?.Why);
-            await program.SayAsync(LaterFrame(request, (ulong)request.Tag));
-            Assert.Equal((request, (1UL, ClientStatus.Answered)), (request, await StatusAsync(program)));
+            using var client = await ConnectAsync(ClientAccess.Administer);
+            await client.SayAsync(LaterFrame(request, tag: 1 << 20));
+            Assert.EndsWith($"protocol level is {ProtocolLevel.Newest}", (await client.HearAsync())?.Why);
+            await client.SayAsync(LaterFrame(request, (ulong)request.Tag));
+            Assert.Equal((request, (1UL, ClientStatus.Answered)), (request, await StatusAsync(client)));
         }
     }
 
@@ -47,19 +47,19 @@ public abstract class EveryRequestRules : AskedWorld
         await BecomeQuorateAsync();
         foreach (var request in Empty)
         {
-            using var program = await ConnectAsync(ClientAccess.Administer);
-            Assert.False(program.IsReadable);
-            for (var call = 1UL; call <= 3; call++) await program.AskAsync(call, request);
+            using var client = await ConnectAsync(ClientAccess.Administer);
+            Assert.False(client.IsReadable);
+            for (var call = 1UL; call <= 3; call++) await client.AskAsync(call, request);
             var taken = new List<(ClientTold Told, byte[] Bytes)>();
             while (taken.DistinctBy(each => each.Told.Call).Count() < 3)
             {
-                while (!program.IsReadable) await PauseAsync();
-                var told = await program.HearAsync();
+                while (!client.IsReadable) await PauseAsync();
+                var told = await client.HearAsync();
                 Assert.NotNull(told);
                 taken.Add((told, ClientFrames.Encode(told)));
             }
 
-            if (taken.Count(each => each.Told.IsLast) == 3) Assert.False(program.IsReadable);
+            if (taken.Count(each => each.Told.IsLast) == 3) Assert.False(client.IsReadable);
             Assert.All(taken, each => Assert.Equal(each.Bytes, ClientFrames.Encode(each.Told)));
         }
     }
@@ -68,14 +68,14 @@ public abstract class EveryRequestRules : AskedWorld
     [Fact]
     public async Task Has_its_place_in_the_order_of_views()
     {
-        using var program = await ConnectAloneAsync();
+        using var client = await ConnectAloneAsync();
         var (last, view, over) = (1UL, 0UL, new HashSet<ulong>());
-        await program.AskAsync(last, new WatchMembership());
+        await client.AskAsync(last, new WatchMembership());
         // Some requests are refused on a connection that has many open calls.
         foreach (var request in Empty.OrderBy(each => each.MaxOpen))
         {
             while ((int)last - over.Count >= request.MaxOpen) await NextAsync();
-            await program.AskAsync(++last, request);
+            await client.AskAsync(++last, request);
         }
 
         StartOtherNodes();
@@ -85,15 +85,15 @@ public abstract class EveryRequestRules : AskedWorld
         Assert.InRange(((MembershipTold)next.Answer).View, 1UL, view);
         foreach (var request in Empty)
         {
-            await program.AskAsync(++last, request);
+            await client.AskAsync(++last, request);
             do next = await NextAsync();
             while (next.Call != last);
-            await program.AskAsync(last, null);
+            await client.AskAsync(last, null);
         }
 
         async Task<ClientTold> NextAsync()
         {
-            var told = await program.HearAsync();
+            var told = await client.HearAsync();
             Assert.Equal(ClientStatus.Answered, told?.Status);
             Assert.True(told!.Standing.View >= view, $"{told} comes after an answer of view {view}");
             Assert.True(told.IsLast ? over.Add(told.Call) : !over.Contains(told.Call), $"{told} follows the last one");
@@ -139,9 +139,9 @@ public abstract class EveryRequestRules : AskedWorld
     public async Task Is_answered_with_where_the_node_stands(string name)
     {
         await BecomeQuorateAsync();
-        using var program = await ConnectAsync(ClientAccess.Administer);
-        await program.AskAsync(5, DeclaredRequests.Of(name));
-        var told = await program.HearAsync();
+        using var client = await ConnectAsync(ClientAccess.Administer);
+        await client.AskAsync(5, DeclaredRequests.Of(name));
+        var told = await client.HearAsync();
         Assert.Equal((5UL, ClientStatus.Answered, true), (told?.Call, told?.Status, told?.Standing.IsQuorate));
         Assert.NotEqual(0UL, told?.Standing.View);
     }
@@ -151,26 +151,26 @@ public abstract class EveryRequestRules : AskedWorld
     [MemberData(nameof(Names))]
     public async Task Needs_a_number_that_no_open_call_has(string name)
     {
-        using var program = await ConnectAsync(ClientAccess.Administer);
-        await program.AskAsync(0, DeclaredRequests.Of(name));
-        Assert.Equal((0UL, ClientStatus.Invalid), await StatusAsync(program));
-        await program.AskAsync(1, new WatchMembership());
-        Assert.Equal((1UL, ClientStatus.Answered), await StatusAsync(program));
-        await program.AskAsync(1, DeclaredRequests.Of(name));
-        while (await StatusAsync(program) is var (call, status) && status != ClientStatus.Invalid)
+        using var client = await ConnectAsync(ClientAccess.Administer);
+        await client.AskAsync(0, DeclaredRequests.Of(name));
+        Assert.Equal((0UL, ClientStatus.Invalid), await StatusAsync(client));
+        await client.AskAsync(1, new WatchMembership());
+        Assert.Equal((1UL, ClientStatus.Answered), await StatusAsync(client));
+        await client.AskAsync(1, DeclaredRequests.Of(name));
+        while (await StatusAsync(client) is var (call, status) && status != ClientStatus.Invalid)
             Assert.Equal(1UL, call);
     }
 
     /// <summary>X5: what a program held goes with it.</summary>
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Leaves_nothing_behind_when_its_program_dies(string name)
+    public async Task Leaves_nothing_behind_when_its_client_dies(string name)
     {
         var before = await CountKeptAsync();
-        using (var program = await ConnectAsync(ClientAccess.Administer))
+        using (var client = await ConnectAsync(ClientAccess.Administer))
         {
-            for (var call = 1UL; call <= 10; call++) await program.AskAsync(call, DeclaredRequests.Of(name));
-            Assert.NotNull(await program.HearAsync());
+            for (var call = 1UL; call <= 10; call++) await client.AskAsync(call, DeclaredRequests.Of(name));
+            Assert.NotNull(await client.HearAsync());
         }
 
         while (await CountKeptAsync() != before) await PauseAsync();
@@ -178,16 +178,16 @@ public abstract class EveryRequestRules : AskedWorld
 
     /// <summary>X5: requests with empty fields are often refused, so these have names.</summary>
     [Fact]
-    public async Task Gives_back_what_it_holds_when_its_program_dies()
+    public async Task Gives_back_what_it_holds_when_its_client_dies()
     {
         await BecomeQuorateAsync();
         var (before, holding) = (await CountKeptAsync(), new List<Type>());
         foreach (var request in DeclaredRequests.Filled(Long))
         {
-            using (var program = await ConnectAsync(ClientAccess.Administer))
+            using (var client = await ConnectAsync(ClientAccess.Administer))
             {
-                await program.AskAsync(1, request);
-                if (await program.HearAsync() is { IsLast: false } && await CountKeptAsync() > before)
+                await client.AskAsync(1, request);
+                if (await client.HearAsync() is { IsLast: false } && await CountKeptAsync() > before)
                     holding.Add(request.GetType());
             }
 
@@ -203,13 +203,13 @@ public abstract class EveryRequestRules : AskedWorld
     [Fact]
     public async Task Is_answered_as_without_quorum_on_a_node_that_is_alone()
     {
-        using var program = await ConnectAloneAsync();
+        using var client = await ConnectAloneAsync();
         var last = 0UL;
         // Some requests are refused on a connection that has many open calls.
-        foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await program.AskAsync(++last, request);
-        await program.AskAsync(++last, new WatchMembership());
+        foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await client.AskAsync(++last, request);
+        await client.AskAsync(++last, new WatchMembership());
         ClientTold? told;
-        do Assert.False((told = await program.HearAsync())?.Standing.IsQuorate);
+        do Assert.False((told = await client.HearAsync())?.Standing.IsQuorate);
         while (told?.Call != last);
     }
 
@@ -218,10 +218,10 @@ public abstract class EveryRequestRules : AskedWorld
     [MemberData(nameof(Names))]
     public async Task Ends_with_the_node(string name)
     {
-        using var program = await ConnectAsync(ClientAccess.Administer);
-        await program.AskAsync(1, DeclaredRequests.Of(name));
+        using var client = await ConnectAsync(ClientAccess.Administer);
+        await client.AskAsync(1, DeclaredRequests.Of(name));
         KillNode();
-        while (await program.HearAsync() is { } told) Assert.Equal(1UL, told.Call);
+        while (await client.HearAsync() is { } told) Assert.Equal(1UL, told.Call);
     }
 
     /// <summary>X9: a user without the access that the request needs is refused, and the node does nothing.</summary>
@@ -230,21 +230,21 @@ public abstract class EveryRequestRules : AskedWorld
     public async Task Is_refused_to_users_who_may_not(string name)
     {
         var request = DeclaredRequests.Of(name);
-        using var program = await ConnectAsync(request.Needs == ClientAccess.Read ? null : request.Needs - 1);
-        await program.AskAsync(1, request);
-        Assert.Equal((1UL, ClientStatus.Forbidden), await StatusAsync(program));
+        using var client = await ConnectAsync(request.Needs == ClientAccess.Read ? null : request.Needs - 1);
+        await client.AskAsync(1, request);
+        Assert.Equal((1UL, ClientStatus.Forbidden), await StatusAsync(client));
     }
 
     /// <summary>X10: nothing grows, and the program learns of each call that it is answered, refused or lost.</summary>
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Is_lost_if_its_program_does_not_read(string name)
+    public async Task Is_lost_if_its_client_does_not_read(string name)
     {
         const int calls = 3000;
-        using var program = await ConnectAsync(ClientAccess.Administer);
+        using var client = await ConnectAsync(ClientAccess.Administer);
         for (var call = 1UL; call <= calls; call++)
         {
-            await program.AskAsync(call, DeclaredRequests.Of(name));
+            await client.AskAsync(call, DeclaredRequests.Of(name));
             // As a real node does. Calls about locks that are open together all have room for their answers.
             if (call % ProgramCalls.MaxOpen == 0) LetNodeWork();
         }
@@ -253,7 +253,7 @@ public abstract class EveryRequestRules : AskedWorld
         var (known, lost) = (new HashSet<ulong>(), 0);
         while (known.Count < calls)
         {
-            var told = await program.HearAsync();
+            var told = await client.HearAsync();
             Assert.NotNull(told);
             known.Add(told.Call);
             if (told.Status == ClientStatus.Lost) lost++;
@@ -277,15 +277,15 @@ public abstract class EveryRequestRules : AskedWorld
         return [0, 0, 0, (byte)writer.Length, .. writer.Written];
     }
 
-    private async Task AssertEndAsync(IAskingProgram program, IEnumerable<ClientRequest> requests)
+    private async Task AssertEndAsync(IAskingClient client, IEnumerable<ClientRequest> requests)
     {
-        using var ending = program;
+        using var ending = client;
         Assert.NotEmpty(requests);
         foreach (var request in requests)
         {
             var began = Now;
-            await program.AskAsync(1, request);
-            var told = await program.HearAsync();
+            await client.AskAsync(1, request);
+            var told = await client.HearAsync();
             Assert.Equal((request, ClientStatus.Answered, true), (request, told?.Status, told?.IsLast));
             Assert.True(Now - began < Promptly, $"{request} is answered after {Now - began}");
         }
@@ -293,11 +293,11 @@ public abstract class EveryRequestRules : AskedWorld
 
     private async Task<Message> AnswerAsync(ClientRequest request)
     {
-        using var program = await ConnectAsync(ClientAccess.Administer);
-        await program.AskAsync(1, request);
-        return Assert.IsAssignableFrom<ClientAnswer>((await program.HearAsync())?.Answer);
+        using var client = await ConnectAsync(ClientAccess.Administer);
+        await client.AskAsync(1, request);
+        return Assert.IsAssignableFrom<ClientAnswer>((await client.HearAsync())?.Answer);
     }
 
-    private static async Task<(ulong, ClientStatus)?> StatusAsync(IAskingProgram program) =>
-        await program.HearAsync() is { } told ? (told.Call, told.Status) : null;
+    private static async Task<(ulong, ClientStatus)?> StatusAsync(IAskingClient client) =>
+        await client.HearAsync() is { } told ? (told.Call, told.Status) : null;
 }

@@ -26,7 +26,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
         _local.Dispose();
     }
 
-    protected override async Task<IAskingProgram> ConnectAloneAsync()
+    protected override async Task<IAskingClient> ConnectAloneAsync()
     {
         // An address of the loopback that no other test binds.
         _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1")) { HasRealClock = true };
@@ -55,7 +55,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
         while (!await _local.Node.AskAsync(stack => stack.Of<IQuorum>().IsQuorate)) await PauseAsync();
     }
 
-    protected override async Task<IAskingProgram> ConnectAsync(ClientAccess? access) =>
+    protected override async Task<IAskingClient> ConnectAsync(ClientAccess? access) =>
         access == ClientAccess.Administer ? await _local.ConnectAsync() : await _local.ConnectWithAsync(access);
 
     protected override void KillNode() => _local.Crash();

@@ -151,7 +151,7 @@ public sealed class GroupTests : IDisposable
 
     /// <summary>GM5, GM6 and GM7: the rules of a group, as programs use them.</summary>
     [Fact]
-    public async Task Members_decide_which_programs_join()
+    public async Task Members_decide_which_clients_join()
     {
         var rules = new GroupOptions { AsksMembers = true, IsClosed = true };
         await using var group = await Cluster.JoinAsync("staff", rules);
@@ -162,10 +162,10 @@ public sealed class GroupTests : IDisposable
         await using var other = await Cluster.JoinAsync("staff", new GroupOptions { AsksMembers = true });
         while (await news.MoveNextAsync())
         {
-            if (news.Current is not GroupApplication { Program: var program }) continue;
+            if (news.Current is not GroupApplication { Program: var client }) continue;
             var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => outsider.SendAsync("hello"));
             Assert.Equal(Groups.RefusalReason.NotAdmitted, refused.Reason);
-            await group.AdmitAsync(program);
+            await group.AdmitAsync(client);
             await group.SetTextAsync("boss");
             break;
         }
@@ -221,7 +221,7 @@ public sealed class GroupTests : IDisposable
 
     /// <summary>GQ1, GQ2.</summary>
     [Fact]
-    public async Task A_program_names_the_sets_of_nodes_that_have_quorum()
+    public async Task A_client_names_the_sets_of_nodes_that_have_quorum()
     {
         var sets = QuorumRule.SetsOf(["only"], up => up.Contains("only"));
         var options = new GroupOptions { Quorum = GroupQuorum.Sets, QuorumSets = sets };

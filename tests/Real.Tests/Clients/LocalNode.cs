@@ -105,7 +105,7 @@ internal sealed class LocalNode : IDisposable
 }
 
 /// <summary>A program that says whatever the test wants.</summary>
-internal sealed class RawClient(NetworkStream stream) : IAskingProgram
+internal sealed class RawClient(NetworkStream stream) : IAskingClient
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 

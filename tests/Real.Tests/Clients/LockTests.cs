@@ -16,7 +16,7 @@ public sealed class LockTests : IDisposable
     public void Dispose() => _local.Dispose();
 
     [Fact]
-    public async Task One_program_writes_after_the_other_and_reads_what_that_has_left()
+    public async Task One_client_writes_after_the_other_and_reads_what_that_has_left()
     {
         var first = await Locks.AcquireAsync("orders/17");
         var second = Locks.AcquireAsync("orders/17");
@@ -75,7 +75,7 @@ public sealed class LockTests : IDisposable
 
     /// <summary>Locks follow each other on one connection, on which only so many calls may be open.</summary>
     [Fact]
-    public async Task A_program_may_release_while_it_waits_for_another_mode_as_often_as_it_likes()
+    public async Task A_client_may_release_while_it_waits_for_another_mode_as_often_as_it_likes()
     {
         var locks = Locks;
         await using var other = await locks.AcquireAsync("a", LockMode.ProtectedRead);
@@ -92,7 +92,7 @@ public sealed class LockTests : IDisposable
     }
 
     [Fact]
-    public async Task A_program_learns_that_its_lock_is_lost_with_the_node()
+    public async Task A_client_learns_that_its_lock_is_lost_with_the_node()
     {
         await using var hold = await Locks.AcquireAsync("a");
         _local.Crash();
@@ -123,7 +123,7 @@ public sealed class LockTests : IDisposable
 
     /// <summary>LK21: a node sends silent clients away when it has too many, but none that has a lock.</summary>
     [Fact]
-    public async Task The_oldest_lock_outlives_a_crowd_of_programs()
+    public async Task The_oldest_lock_outlives_a_crowd_of_clients()
     {
         var holds = new List<LockHold>();
         for (var i = 0; i < 200; i++) holds.Add(await Locks.AcquireAsync($"crowd/{i}"));
@@ -133,7 +133,7 @@ public sealed class LockTests : IDisposable
 
     /// <summary>LK15: all that wait are granted in one step, and no answer is lost.</summary>
     [Fact]
-    public async Task A_program_has_thousands_of_locks()
+    public async Task A_client_has_thousands_of_locks()
     {
         var (first, second) = (await Locks.OpenSpaceAsync("shop"), await Locks.OpenSpaceAsync("shop"));
         var names = Enumerable.Range(0, 3000).Select(i => $"orders/{i}").ToArray();

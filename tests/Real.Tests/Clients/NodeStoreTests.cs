@@ -88,7 +88,7 @@ public sealed class NodeStoreTests : IDisposable
 
     /// <summary>TX7: the program has died, and the cluster knows of no decision.</summary>
     [Fact]
-    public async Task A_branch_that_is_prepared_outlives_the_node_and_is_ended_by_any_program()
+    public async Task A_branch_that_is_prepared_outlives_the_node_and_is_ended_by_any_client()
     {
         var store = await Transactions.OpenNodeStoreAsync();
         await using (var transaction = await Transactions.BeginAsync())

@@ -70,7 +70,7 @@ public sealed class SharedLineTests : IAsyncLifetime
 
     /// <summary>GM1: all groups by name, and the members of each.</summary>
     [Fact]
-    public async Task A_program_lists_the_members_of_one_group_or_of_all()
+    public async Task A_client_lists_the_members_of_one_group_or_of_all()
     {
         await using var second = await Cluster.JoinAsync("g1");
         await second.ReadAsync().FirstAsync();
@@ -114,7 +114,7 @@ public sealed class SharedLineTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_takes_more_than_1024_programs_of_an_administrator() =>
+    public async Task A_node_takes_more_than_1024_clients_of_an_administrator() =>
         await JoinAsync(1100, () => new Cluster(_local.Socket));
 
     private async Task<Group[]> JoinAsync(int count, Func<Cluster> through)

@@ -81,7 +81,7 @@ public sealed class XaStateTests : IDisposable
 
     /// <summary>TX7: the cluster's own recovery leaves the branch to its transaction manager.</summary>
     [Fact]
-    public async Task A_prepared_branch_outlives_its_program_and_its_node()
+    public async Task A_prepared_branch_outlives_its_client_and_its_node()
     {
         var (store, xid) = (await OpenStoreAsync(), new Xid(1, "ocf-order", "1"));
         var lost = new XaResourceManager(store).Open();

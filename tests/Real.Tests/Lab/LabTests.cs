@@ -48,7 +48,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
 
     /// <summary>GS2, CF1, EV4, VO6, VO8, BA8, GS12: the programs and checkers of the simulator for real.</summary>
     [Fact]
-    public async Task Programs_of_all_kinds_are_told_for_real_what_the_promises_say()
+    public async Task Clients_of_all_kinds_are_told_for_real_what_the_invariants_say()
     {
         var scenario = Scenario("../../../scenarios/messaging/programs-of-all-kinds-outlive-a-cut-and-a-crash.yaml");
         using var run = await OcfProgram.RunAsync(300, "real", "run", scenario);
@@ -68,7 +68,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task The_checkers_notice_what_programs_are_told_by_a_cluster_that_has_lost_all_disks()
+    public async Task The_checkers_notice_what_clients_are_told_by_a_cluster_that_has_lost_all_disks()
     {
         using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("lost-disk.yaml"));
         output.WriteLine(run.Output);

@@ -51,7 +51,7 @@ public sealed class ClusterStatusTests : ChangingCluster
 
     /// <summary>LV2.</summary>
     [Fact]
-    public async Task A_program_and_the_status_say_why_a_peer_counts_as_dead()
+    public async Task A_client_and_the_status_say_why_a_peer_counts_as_dead()
     {
         await StartAsync("a b", Text("a b", "web", Network));
         await UntilStatusSaysAsync("microseconds to b and back: ");

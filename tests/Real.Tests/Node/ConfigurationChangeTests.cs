@@ -108,7 +108,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     }
 
     [Fact]
-    public async Task A_program_keeps_its_lock_and_its_messages_through_a_change()
+    public async Task A_client_keeps_its_lock_and_its_messages_through_a_change()
     {
         await StartAsync("a b c", Text("a b c", "web"));
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));

@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 public sealed class LeavingNodeTests : ChangingCluster
 {
     [Fact]
-    public async Task A_program_vetoes_an_order_to_leave_and_delays_a_forced_one_and_a_signal()
+    public async Task A_client_vetoes_an_order_to_leave_and_delays_a_forced_one_and_a_signal()
     {
         using var folder = new TemporaryFolder();
         DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/develop/clients.md", 6), folder);
@@ -69,7 +69,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     }
 
     [Fact]
-    public async Task A_program_vetoes_the_leave_of_another_node_and_is_told_when_that_node_is_locked_out()
+    public async Task A_client_vetoes_the_leave_of_another_node_and_is_told_when_that_node_is_locked_out()
     {
         var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";
         await StartAsync("a b c", text);
@@ -109,7 +109,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     }
 
     [Fact]
-    public async Task A_forced_order_with_a_second_ends_the_wait_for_a_program_that_hangs()
+    public async Task A_forced_order_with_a_second_ends_the_wait_for_a_client_that_hangs()
     {
         await StartAsync("a", Text("a", "web", network: 186) + "timing: {token: 2s}\n");
         await using var hanging = new Cluster(Socket).WatchLeaveAsync("backup").GetAsyncEnumerator();

@@ -15,7 +15,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
     private int _changes;
 
     [Fact, ReleaseOnly]
-    public async Task Nodes_votes_and_the_key_change_and_no_resource_or_program_notices()
+    public async Task Nodes_votes_and_the_key_change_and_no_resource_or_client_notices()
     {
         Lab = new NodeNamespaces();
         await StartAsync(Nine, TextOf(Nine));

@@ -18,7 +18,7 @@ public sealed class PollerTests : IDisposable
     [Fact]
     public void The_first_socket_is_served_however_many_others_are_ready()
     {
-        var programs = Enumerable.Range(0, Poller.MaxReady + 5).Select(_ =>
+        var clients = Enumerable.Range(0, Poller.MaxReady + 5).Select(_ =>
         {
             var (near, far) = Pair();
             far.Send([1]);
@@ -29,9 +29,9 @@ public sealed class PollerTests : IDisposable
         _poller.WatchFirst(network.SafeHandle, () => reads += network.Receive(new byte[1]));
         peer.Send([1]);
         _poller.Serve();
-        Assert.Equal((1, Poller.MaxReady), (reads, programs.Count(each => each.IsCompleted)));
+        Assert.Equal((1, Poller.MaxReady), (reads, clients.Count(each => each.IsCompleted)));
         _poller.Serve();
-        Assert.All(programs, each => Assert.True(each.IsCompleted));
+        Assert.All(clients, each => Assert.True(each.IsCompleted));
     }
 
     [Fact]

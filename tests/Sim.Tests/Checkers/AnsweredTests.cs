@@ -38,7 +38,7 @@ public sealed class AnsweredTests
         PlantedBugTests.AssertCaught(Orders, Planting.In("manager", site => new SaysItTwice(site.Sound)), "L3");
 
     [Fact]
-    public void A_program_that_is_told_other_members_than_those_of_the_view_is_caught() => PlantedBugTests.AssertCaught(
+    public void A_client_that_is_told_other_members_than_those_of_the_view_is_caught() => PlantedBugTests.AssertCaught(
         Orders,
         Planting.Hears<QuorumDecided>("membership-watch", decided => decided with
         {
@@ -47,14 +47,14 @@ public sealed class AnsweredTests
         "L3");
 
     [Fact]
-    public void A_node_that_does_not_wait_for_its_programs_is_caught() => PlantedBugTests.AssertCaught(
+    public void A_node_that_does_not_wait_for_its_clients_is_caught() => PlantedBugTests.AssertCaught(
         Orders.Replace("steps:", "workload: [{id: w, kind: leave-watchers, clients: 9, until: 30s}]\nsteps:")
             .Replace("1..3", "1..20"),
         Planting.Hears<LeaveProposed>("leave-watch", proposed => proposed with { Patience = new TimeSpan(1000) }),
         "L3");
 
     [Fact]
-    public void A_program_that_misses_a_change_of_the_state_is_caught() => PlantedBugTests.AssertCaught(
+    public void A_client_that_misses_a_change_of_the_state_is_caught() => PlantedBugTests.AssertCaught(
         """
         ocf: 1
         name: watchers

@@ -39,7 +39,7 @@ internal sealed class SurvivalTrial
 
     public List<Message?> Call(SimNode node, ClientRequest request)
     {
-        var (connection, answers) = (node.Programs.Open(World, node, ClientAccess.Administer), new List<Message?>());
+        var (connection, answers) = (node.Clients.Open(World, node, ClientAccess.Administer), new List<Message?>());
         connection.Ask(1, request);
         for (var end = World.Simulation.Now + 2 * Patience.Ticks; !connection.HasEnded && Step(end);)
             while (connection.Read() is { } told)

@@ -25,10 +25,10 @@ public sealed class EveryRequestTests : EveryRequestRules
 
     protected override Task BecomeQuorateAsync() => Task.CompletedTask;
 
-    protected override Task<IAskingProgram> ConnectAsync(ClientAccess? access) =>
-        Task.FromResult<IAskingProgram>(new Program(this, Node.Programs.Open(_world, Node, access)));
+    protected override Task<IAskingClient> ConnectAsync(ClientAccess? access) =>
+        Task.FromResult<IAskingClient>(new Client(this, Node.Clients.Open(_world, Node, access)));
 
-    protected override Task<IAskingProgram> ConnectAloneAsync()
+    protected override Task<IAskingClient> ConnectAloneAsync()
     {
         Begin(nodes: 3);
         foreach (var other in _world.Nodes.Skip(1)) other.StopDaemon("is killed");
@@ -80,7 +80,7 @@ public sealed class EveryRequestTests : EveryRequestRules
         _world.Truth.Observed();
     }
 
-    private sealed class Program(EveryRequestTests test, SimConnection connection) : IAskingProgram
+    private sealed class Client(EveryRequestTests test, SimConnection connection) : IAskingClient
     {
         private ClientTold? _next;
 

@@ -21,7 +21,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly ComponentContext _node;
     private readonly GroupTable _table = new();
     private readonly OwnItems _own;
-    private readonly GroupPrograms _programs;
+    private readonly GroupClients _clients;
     private readonly SpeechKeys _keys;
     private ItemStream _stream = new(default);
 
@@ -35,7 +35,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         (_self, _node) = (node.Self, node);
         _own = new OwnItems(_self);
         _keys = new SpeechKeys(node.Configuration.NameOf(_self));
-        _programs = new GroupPrograms(_node, _table, _own);
+        _clients = new GroupClients(_node, _table, _own);
     }
 
     public static ComponentKind Kind { get; } = new("messaging", "sequencer", 11)
@@ -60,7 +60,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     };
 
     /// <summary>How many programs on this node are in groups.</summary>
-    public int Programs => _programs.Count;
+    public int Programs => _clients.Count;
 
     /// <summary>Programs are in groups, or something waits for its place in the order.</summary>
     private bool HasWork => Programs > 0 || !_own.IsEmpty;
@@ -68,7 +68,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     public IEnumerable<StatusValue> Status =>
     [
         new("members of groups", _table.Count),
-        new("programs in groups", _programs.Count),
+        new("programs in groups", _clients.Count),
     ];
 
     internal GroupTable Table => _table;
@@ -81,25 +81,25 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         {
             case ItemsDue:
                 Invariant.That(_isDue);
-                _isDue = _programs.Quorum.HasAsked = false;
-                _programs.News.Release(effects);
+                _isDue = _clients.Quorum.HasAsked = false;
+                _clients.News.Release(effects);
                 _turns?.Send(effects);
                 if (_turns is not null) Deliver(isEnding: false, effects);
                 break;
             case JoinGroup join:
-                _programs.Join(join, _turns?.View, effects);
+                _clients.Join(join, _turns?.View, effects);
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _programs.Speakers.Say(say, speech, effects);
+                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _clients.Speakers.Say(say, speech, effects);
                 SendSoon(effects);
                 break;
             case RestDue due:
-                _programs.Speakers.OnRestDue(due, effects);
+                _clients.Speakers.OnRestDue(due, effects);
                 if (_own.HasNew) SendSoon(effects);
                 break;
             case ActInGroup act:
-                _programs.Speakers.Act(act, effects);
+                _clients.Speakers.Act(act, effects);
                 SendSoon(effects);
                 break;
             case ListGroups list:
@@ -109,11 +109,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 effects.Answer(asked.Call, _own.Service);
                 break;
             case CallEnded ended:
-                _programs.End(ended);
+                _clients.End(ended);
                 SendSoon(effects);
                 break;
             case GroupQuorumDecided decided:
-                _programs.Quorum.Decide(decided, effects);
+                _clients.Quorum.Decide(decided, effects);
                 break;
             case Started started:
                 _own.Incarnation = started.Incarnation;
@@ -200,13 +200,13 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         var (view, last, together) = (change.View, _stream, change.Together);
         Invariant.That(view.Id.CompareTo(last.Id.View) > 0 && together.Contains(_self));
         Invariant.That(change.HasEnded);
-        _programs.EndView(together);
-        if (_stream.Delivered < _stream.Received) _programs.News.Hold();
+        _clients.EndView(together);
+        if (_stream.Delivered < _stream.Received) _clients.News.Hold();
         Deliver(isEnding: true, effects);
         (_change, _stream) = (null, new ItemStream(OrderId.Of(view)));
         _turns = new Turns(_self, view, _stream, _own);
         effects.Raise(new OrderBegun(view, last.Id, last.Delivered, together));
-        _programs.Begin(view, together, effects);
+        _clients.Begin(view, together, effects);
         SendSoon(effects);
     }
 
@@ -240,12 +240,12 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         while ((isEnding || !MustPause(effects)) && _stream.Next(isEnding) is { } item)
         {
-            _programs.Deliver(item, _stream.Delivered, effects);
+            _clients.Deliver(item, _stream.Delivered, effects);
             effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding));
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
-        _programs.News.TellHeard(effects);
+        _clients.News.TellHeard(effects);
         if (_turns is { IsDue: true } || MustPause(effects)) SendSoon(effects);
     }
 
@@ -253,7 +253,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// After a change of a group its quorum is decided first, so members hear of a loss before the next message. Each
     /// member is told of each change, so a batch of joins can make enough answers to hold up the heartbeats.
     /// </summary>
-    private bool MustPause(Effects effects) => _programs.Quorum.HasAsked || effects.Count >= MaxEffects;
+    private bool MustPause(Effects effects) => _clients.Quorum.HasAsked || effects.Count >= MaxEffects;
 
     /// <summary>What comes in one moment goes out together: the alarm rings after everything that waits now.</summary>
     private void SendSoon(Effects effects)

@@ -40,7 +40,7 @@ internal sealed class OwnItems(NodeId self)
 
     private int Count => _sent.Count + _new.Count + _held.Count;
 
-    public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Incarnation;
+    public bool IsOwn(ProgramCall client) => client.Node == self && client.Life == Incarnation;
 
     public ProgramCall NextCall()
     {

@@ -29,7 +29,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
     private readonly ComponentCommands _components;
-    private readonly ProgramSessions _sessions;
+    private readonly LocalSessions _sessions;
     private readonly StateEditor _editor;
     private readonly DecisionEntries _decisions;
     private readonly LocalState _local;
@@ -49,7 +49,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _mandate = new Mandate(configuration);
         _member = new LogMember(self, configuration, _log, _machine, _identity, _mandate);
         _requests = new RequestsUnderWay(self, _machine);
-        _sessions = new ProgramSessions(self, _requests);
+        _sessions = new LocalSessions(self, _requests);
         _tenure = new Tenure(_node);
         _holds = new StateHolds(self, _machine, _requests, _tenure, _mandate);
         _readers = new StateReaders(_node, _machine);
@@ -166,7 +166,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 break;
             case ClientRequest or CallEnded or PatienceOver or ProgramCommand:
             case SessionRequest or SessionWithdrawal or SessionDue:
-                OnProgram(input.Event, effects);
+                OnClient(input.Event, effects);
                 break;
             default:
                 OnNode(input.Event, effects);
@@ -245,7 +245,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
     }
 
-    private void OnProgram(Event happened, Effects effects)
+    private void OnClient(Event happened, Effects effects)
     {
         Invariant.That(_requests.Incarnation > 0, _requests.Incarnation);
         switch (happened)

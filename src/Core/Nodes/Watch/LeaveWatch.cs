@@ -152,11 +152,11 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         }
     }
 
-    private void Add(Watcher watcher, string program, Effects effects)
+    private void Add(Watcher watcher, string client, Effects effects)
     {
         var isKnown = _watchers.ContainsKey(watcher);
         Invariant.That(!isKnown || watcher.Node != node.Self);
-        _watchers[watcher] = program;
+        _watchers[watcher] = client;
         if (isKnown) return;
         if (_patience is not null) _awaited.Add(watcher);
         Tell(watcher, effects);

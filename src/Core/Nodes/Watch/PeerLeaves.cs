@@ -13,7 +13,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     private const int ReportedReplies = 10;
 
     // The names of the programs.
-    private readonly SortedDictionary<ClientCall, string> _programs = [];
+    private readonly SortedDictionary<ClientCall, string> _clients = [];
     private readonly SortedDictionary<NodeId, OpenStep> _open = [];
     private ulong _lastNumber;
 
@@ -24,27 +24,27 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     public void Add(WatchLeave watch, Effects effects)
     {
         Invariant.That(watch.OfAllMembers);
-        _programs.Add(watch.Call, watch.Program);
+        _clients.Add(watch.Call, watch.Program);
         foreach (var step in _open.Values)
         {
             step.Awaited.Add(watch.Call);
             effects.Answer(watch.Call, step.Told, isLast: false);
         }
 
-        if (_programs.Count == 1) Report(Peers, effects);
+        if (_clients.Count == 1) Report(Peers, effects);
     }
 
     public void Remove(ClientCall call, Effects effects)
     {
-        if (!_programs.Remove(call)) return;
-        if (_programs.Count == 0)
+        if (!_clients.Remove(call)) return;
+        if (_clients.Count == 0)
         {
             _open.Clear();
             Report(Peers, effects);
         }
 
         foreach (var (peer, step) in _open) Finish(peer, step, call, effects);
-        Invariant.That(_open.Values.All(step => step.Awaited.Count <= _programs.Count));
+        Invariant.That(_open.Values.All(step => step.Awaited.Count <= _clients.Count));
     }
 
     public void OnFinished(ClientCall watch, FinishLeaveStep finish, Effects effects)
@@ -55,7 +55,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
             if (step.Told.Number != finish.Number || !step.Awaited.Contains(watch)) continue;
             if (finish.Veto != "" && step is { Told.Step: LeaveStep.Validate, Veto: null })
             {
-                step.Veto = (_programs[watch], finish.Veto);
+                step.Veto = (_clients[watch], finish.Veto);
                 Report(NodeSet.Of(peer), effects);
             }
 
@@ -67,12 +67,12 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     {
         Invariant.That(progress.View == view?.Id);
         var last = _open.GetValueOrDefault(from);
-        if (_programs.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
+        if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
         _open.Remove(from);
         if (last is not null && progress.Step != LeaveStep.Start) Tell(LeaveStep.Aborted, last.Told.Node, effects);
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
         var told = Tell(progress.Step, node.Configuration.NameOf(from), effects);
-        _open.Add(from, new OpenStep(told, progress.Number, [.. _programs.Keys]));
+        _open.Add(from, new OpenStep(told, progress.Number, [.. _clients.Keys]));
         Report(NodeSet.Of(from), effects);
     }
 
@@ -90,7 +90,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     /// <summary>Only the last few replies are reported, because many programs would fill the link.</summary>
     private void Finish(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
     {
-        Invariant.That(_programs.Count > 0);
+        Invariant.That(_clients.Count > 0);
         if (step.Awaited.Remove(watch) && step.Awaited.Count < ReportedReplies) Report(NodeSet.Of(peer), effects);
     }
 
@@ -98,7 +98,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     {
         Invariant.That(peer != "" && step != LeaveStep.Staying);
         var told = new LeaveStepTold(step, ++_lastNumber, peer);
-        foreach (var call in _programs.Keys) effects.Answer(call, told, isLast: false);
+        foreach (var call in _clients.Keys) effects.Answer(call, told, isLast: false);
         return told;
     }
 
@@ -107,14 +107,14 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         foreach (var peer in peers)
         {
             Invariant.That(view is not null);
-            var watched = new LeaveWatched(view.Id, _programs.Count > 0, _programs.Values.FirstOrDefault(""));
+            var watched = new LeaveWatched(view.Id, _clients.Count > 0, _clients.Values.FirstOrDefault(""));
             effects.Send(peer, _open.GetValueOrDefault(peer) switch
             {
                 null => watched,
-                { Veto: var (program, why) } step =>
-                    watched with { Program = program, Finished = step.NumberAtPeer, Veto = why },
+                { Veto: var (client, why) } step =>
+                    watched with { Program = client, Finished = step.NumberAtPeer, Veto = why },
                 { Awaited.Count: 0 } step => watched with { Finished = step.NumberAtPeer },
-                var step => watched with { Program = _programs[step.Awaited.Min] },
+                var step => watched with { Program = _clients[step.Awaited.Min] },
             });
         }
     }

@@ -12,7 +12,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     // The newest order of each sender. A repetition may cross its veto, and must not have the programs asked again:
     // the operator was told that nothing will be done.
     private readonly List<Order> _orders = [];
-    private bool _asksPrograms;
+    private bool _asksClients;
 
     /// <summary>Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
     public bool IsAwaitedByLowerNode { get; private set; }
@@ -35,7 +35,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         if (known is null) _orders.Add(new Order(from, view.Id, request.Id));
         Invariant.That(_orders.Count <= NodeSet.Capacity);
         var patience = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualPatience;
-        _asksPrograms = true;
+        _asksClients = true;
         effects.Raise(new LeaveProposed(request.MayBeVetoed, patience));
     }
 
@@ -49,7 +49,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     public void OnQuorumEnding(NodeId from, QuorumEnding ending, Effects effects)
     {
         if (!view.IsFromCoordinator(from, ending.View) || coordinator.Departure.IsLeaving) return;
-        var restarts = coordinator.Departure.Restarts || !_asksPrograms;
+        var restarts = coordinator.Departure.Restarts || !_asksClients;
         effects.Raise(new LeavingWithQuorum());
         LeaveUnasked(effects);
         coordinator.Departure.Restarts = restarts;
@@ -60,7 +60,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     {
         var departure = coordinator.Departure;
         if (departure.AwaitsSpace) return;
-        var restarts = departure.Restarts || !(_asksPrograms || departure.IsLeaving);
+        var restarts = departure.Restarts || !(_asksClients || departure.IsLeaving);
         LeaveUnasked(effects);
         (departure.Restarts, departure.AwaitsSpace) = (restarts, true);
     }
@@ -70,15 +70,15 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         coordinator.Departure.Restarts = false;
         if (coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
-        _asksPrograms = true;
+        _asksClients = true;
         effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualPatience));
     }
 
     /// <summary>A member that may soon be gone does not answer, and is asked again.</summary>
     public void OnRollCall(NodeId from, RollCall call, Effects effects)
     {
-        Invariant.That(!_asksPrograms || !coordinator.Departure.IsLeaving);
-        if (!view.IsFromCoordinator(from, call.View) || _asksPrograms || coordinator.Departure.IsLeaving) return;
+        Invariant.That(!_asksClients || !coordinator.Departure.IsLeaving);
+        if (!view.IsFromCoordinator(from, call.View) || _asksClients || coordinator.Departure.IsLeaving) return;
         if (coordinator.Missing.Reachable.Contains(view.Members & view.Configuration.MemberNodes))
             effects.Send(from, new MemberStays(call.View, call.Number));
     }
@@ -86,7 +86,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     public void OnDecided(LeaveDecided decided, Effects effects)
     {
         Invariant.That(!coordinator.Departure.IsLeaving);
-        _asksPrograms = false;
+        _asksClients = false;
         foreach (var order in _orders.FindAll(each => each.View == view.Id && each.Veto == ""))
         {
             order.Veto = decided.Veto;

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// S11: a generation ends in the same way for all its parties, and no party passes before all have entered. The
 /// programs never enter twice with the same text, so a text stands for one arrival.
 /// </summary>
-internal sealed class BarrierAgreement(IProgramTruth truth) : ProgramChecker<BarrierAgreement.Party>(truth)
+internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<BarrierAgreement.Party>(truth)
 {
     private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _ends = [];
     private readonly HashSet<(ulong Party, string Text)> _entered = [];
@@ -17,30 +17,30 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ProgramChecker<Bar
 
     protected override Party? Begin(Message first) => first is JoinBarrier join ? new Party(join) : null;
 
-    protected override string? Awaited(Party program) => program.Text is null ? null : "its release or timeout";
+    protected override string? Awaited(Party client) => client.Text is null ? null : "its release or timeout";
 
-    protected override string? Judge(Party program, Message what)
+    protected override string? Judge(Party client, Message what)
     {
         switch (what)
         {
             case EnterBarrier { Arrival.Text: var text }:
-                _entered.Add((program.Id, program.Text = text));
+                _entered.Add((client.Id, client.Text = text));
                 return null;
             case BarrierTold { Outcome: BarrierOutcome.Joined } told:
-                (program.Id, program.Barrier) = (told.Party, told.Barrier);
+                (client.Id, client.Barrier) = (told.Party, told.Barrier);
                 return null;
             case BarrierTold told:
-                var arrival = (program.Id, program.Text ?? "");
-                program.Text = null;
+                var arrival = (client.Id, client.Text ?? "");
+                client.Text = null;
                 if (told.Outcome == BarrierOutcome.Withdrawn)
                     return Agrees(_counted, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
                 if (!Agrees(_ends, (told.Barrier, told.Generation), told with { Party = 0 }))
                     return $"is told another end of generation {told.Generation} than other parties are";
-                if (told.Outcome == BarrierOutcome.PartyLost && program.Rules.OnLoss != PartyLoss.Break)
-                    return $"is told that a loss has broken '{program.Rules.Barrier}', which is to shrink or wait";
+                if (told.Outcome == BarrierOutcome.PartyLost && client.Rules.OnLoss != PartyLoss.Break)
+                    return $"is told that a loss has broken '{client.Rules.Barrier}', which is to shrink or wait";
                 if (told.Outcome != BarrierOutcome.Released) return null;
                 return told.Parties.Any(party => (party.Id, party.Text) == arrival)
-                    ? Judge(program.Rules, told)
+                    ? Judge(client.Rules, told)
                     : "passes with a generation that it has not entered";
             default:
                 return null;
@@ -54,7 +54,7 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ProgramChecker<Bar
                 return $"passes with a party on {node} that does not wait at the barrier";
         if (rules.OnLoss == PartyLoss.Shrink) return null;
         var newest = released.Parties.Max(party => party.Id);
-        var older = Programs.Where(each => each.Barrier == released.Barrier && each.Id <= newest);
+        var older = Clients.Where(each => each.Barrier == released.Barrier && each.Id <= newest);
         var isComplete = rules.Parties switch
         {
             BarrierParties.Count => released.Parties.Count == rules.Count,

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// never goes back. The events of all topics come in the order of their ids. The programs give each event a text of its
 /// own, and ask one thing at a time.
 /// </summary>
-internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrder.User>(truth)
+internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder.User>(truth)
 {
     private readonly Dictionary<string, PublishEvent> _published = [];
     private readonly Dictionary<string, ulong> _numbers = [];
@@ -23,34 +23,34 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
 
     protected override bool WaitsForQuorum => true;
 
-    protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
+    protected override string? Awaited(User client) => client.Asked is not ReadEvents { Subjects: [] } read ? null : (
         from place in read.Places
         where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
             || _cluster.LacksIncarnations(read)
         select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
 
-    protected override string? Judge(User program, Message what)
+    protected override string? Judge(User client, Message what)
     {
-        var asked = program.Asked;
-        program.Asked = what as ClientRequest;
+        var asked = client.Asked;
+        client.Asked = what as ClientRequest;
         var done = what is StateChanged { Result: (StateOutcome.Done, var made, _) } ? made : default(ulong?);
         if (what is PublishEvent news) _published[news.Text] = news;
-        if (what is UseTopic open) program.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
+        if (what is UseTopic open) client.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (asked)
         {
             case PublishEvent publish when done is { } number:
                 return Place(publish.Topic, number, publish.Text);
-            case UseTopic { Act: TopicAct.Open } use when done < program.Least:
-                return $"finds the cursor '{use.Cursor}' at {done} after event {program.Least} was acknowledged";
+            case UseTopic { Act: TopicAct.Open } use when done < client.Least:
+                return $"finds the cursor '{use.Cursor}' at {done} after event {client.Least} was acknowledged";
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } use when done is not null:
-                _cursors[(use.Topic, use.Cursor)] = Math.Max(number, program.Least);
+                _cursors[(use.Topic, use.Cursor)] = Math.Max(number, client.Least);
                 return null;
             case ReadEvents read when what is EventsTold told && ClusterLines.AreIn(read.Topic):
                 return _cluster.Judge(read, told);
             case ReadEvents read when what is EventsTold told:
                 var (topic, after, _) = read.Places.ElementAt(told.Place);
                 return Judge(read with { Topic = topic, After = after }, told)
-                    ?? (read.Others is null ? null : JudgeOrder(program, told));
+                    ?? (read.Others is null ? null : JudgeOrder(client, told));
             default:
                 return null;
         }
@@ -62,13 +62,13 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
         : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
         : null;
 
-    private string? JudgeOrder(User program, EventsTold told)
+    private string? JudgeOrder(User client, EventsTold told)
     {
         foreach (var next in told.Events)
         {
             if (!Agrees(_ids, next.Text, next.Id)) return $"is told another id of '{next.Text}' than others are";
-            if (next.Id <= program.LastId) return $"is told '{next.Text}' after a later event of another topic";
-            program.LastId = next.Id;
+            if (next.Id <= client.LastId) return $"is told '{next.Text}' after a later event of another topic";
+            client.LastId = next.Id;
         }
 
         return null;

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// S12: each attempt at a message goes to one worker, only the last attempt can finish the message, and no worker
 /// waits while a message does. The programs give each message a text of its own, and ask one thing at a time.
 /// </summary>
-internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueDelivery.User>(truth)
+internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDelivery.User>(truth)
 {
     private readonly Dictionary<string, string> _queues = [];
     private readonly Dictionary<string, ulong> _numbers = [];
@@ -27,17 +27,17 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueD
 
     protected override bool WaitsForQuorum => true;
 
-    protected override string? Awaited(User program) => program.Asked is not TakeFromQueue ? null : (
+    protected override string? Awaited(User client) => client.Asked is not TakeFromQueue ? null : (
         from message in _numbers
-        where _queues[message.Key] == program.Queue && !_mayBeFinished.Contains(message.Value)
-        where Programs.All(worker => worker.Has?.Number != message.Value)
+        where _queues[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
+        where Clients.All(worker => worker.Has?.Number != message.Value)
         orderby message.Value
-        select $"message {message.Value} of '{program.Queue}'").FirstOrDefault();
+        select $"message {message.Value} of '{client.Queue}'").FirstOrDefault();
 
-    protected override string? Judge(User program, Message what)
+    protected override string? Judge(User client, Message what)
     {
-        var asked = program.Asked;
-        program.Asked = what as ClientRequest;
+        var asked = client.Asked;
+        client.Asked = what as ClientRequest;
         switch (what)
         {
             case PutInQueue put:
@@ -46,14 +46,14 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueD
             case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutInQueue put:
                 return Place(put.Text, number);
             case TakeFromQueue:
-                program.Has = null;
+                client.Has = null;
                 return null;
             case QueuedMessage message:
-                return Judge(program, message);
-            case FinishInQueue when program.Has is { } message:
+                return Judge(client, message);
+            case FinishInQueue when client.Has is { } message:
                 _mayBeFinished.Add(message.Number);
                 return null;
-            case QueueTold when asked is FinishInQueue && program.Has is { } message:
+            case QueueTold when asked is FinishInQueue && client.Has is { } message:
                 return _finished.Add(message.Number) && _lastAttempts[message.Number] == message.Attempt
                     ? null
                     : $"finishes message {message.Number}, which another worker has got after it";
@@ -65,10 +65,10 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueD
     private string? Place(string text, ulong number) =>
         Agrees(_numbers, text, number) ? null : $"is told that '{text}' is message {number}, and {_numbers[text]} too";
 
-    private string? Judge(User program, QueuedMessage message)
+    private string? Judge(User client, QueuedMessage message)
     {
-        var (number, text, _, attempt, _) = program.Has = message;
-        if (_queues.GetValueOrDefault(text) != program.Queue) return $"gets '{text}', which was not put into its queue";
+        var (number, text, _, attempt, _) = client.Has = message;
+        if (_queues.GetValueOrDefault(text) != client.Queue) return $"gets '{text}', which was not put into its queue";
         if (!_given.Add((number, attempt))) return $"gets message {number}, and another worker does too";
         // A slow node may tell an earlier attempt late.
         if (attempt < _lastAttempts.GetValueOrDefault(number)) return Place(text, number);

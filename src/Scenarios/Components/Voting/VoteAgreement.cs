@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// from the votes that were cast. A group with the rule of the majority approves nothing without it. In a group with
 /// admission a program becomes a voter only by a vote, or where it is the only one.
 /// </summary>
-internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
+internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgreement.Member>(truth)
 {
     private readonly IProgramTruth _truth = truth;
 
@@ -20,31 +20,31 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
 
     protected override Member? Begin(Message first) => first is JoinVoting join ? new Member(join) : null;
 
-    protected override string? Awaited(Member program) =>
-        program.Id == 0 ? "the answer to its join" : program.Open > 0 ? $"the result of proposal {program.Open}" : null;
+    protected override string? Awaited(Member client) =>
+        client.Id == 0 ? "the answer to its join" : client.Open > 0 ? $"the result of proposal {client.Open}" : null;
 
-    protected override string? Judge(Member program, Message what)
+    protected override string? Judge(Member client, Message what)
     {
         switch (what)
         {
-            case VotersTold told when program.Id == 0:
-                (program.Id, program.Last, program.State) = (told.Own, told.Last, told.State);
-                program.Voters = [.. told.Voters.Select(voter => voter.Id)];
+            case VotersTold told when client.Id == 0:
+                (client.Id, client.Last, client.State) = (told.Own, told.Last, told.State);
+                client.Voters = [.. told.Voters.Select(voter => voter.Id)];
                 return null;
-            case VotersTold told when program.Admits:
-                return Judge(program, told);
+            case VotersTold told when client.Admits:
+                return Judge(client, told);
             case CastVote { Ballot: var ballot }:
-                _cast.Add((program.Id, ballot.Number, ballot.Phase, ballot.Vote));
+                _cast.Add((client.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
             case VoteTaken taken:
-                if (program.Taken == taken) return $"has voted twice in one phase of proposal {taken.Number}";
-                program.Taken = taken;
+                if (client.Taken == taken) return $"has voted twice in one phase of proposal {taken.Number}";
+                client.Taken = taken;
                 return null;
             case VoteAsked asked:
-                return Judge(program, asked);
+                return Judge(client, asked);
             // A proposer is told its result twice.
-            case VoteDecided decided when decided.Number != program.Last:
-                return Judge(program, decided);
+            case VoteDecided decided when decided.Number != client.Last:
+                return Judge(client, decided);
             default:
                 return null;
         }
@@ -59,43 +59,43 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
         return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
     }
 
-    private static string? Judge(Member program, VotersTold told)
+    private static string? Judge(Member client, VotersTold told)
     {
-        var known = program.Voters;
-        program.Voters = [.. told.Voters.Select(voter => voter.Id)];
-        var stranger = program.Voters.Except(known).FirstOrDefault(voter => voter != program.Admitted);
-        return stranger == 0 || (known.Length == 0 && program.Voters.Length == 1)
+        var known = client.Voters;
+        client.Voters = [.. told.Voters.Select(voter => voter.Id)];
+        var stranger = client.Voters.Except(known).FirstOrDefault(voter => voter != client.Admitted);
+        return stranger == 0 || (known.Length == 0 && client.Voters.Length == 1)
             ? null
             : $"is told of voter {stranger}, which the group has not admitted";
     }
 
-    private string? Judge(Member program, VoteAsked asked)
+    private string? Judge(Member client, VoteAsked asked)
     {
         var (number, phase, proposal, votes, _) = asked;
-        if (program.Open != (phase == 1 ? 0 : number)) return $"is asked about {number} during proposal {program.Open}";
-        program.Open = number;
-        if (!Agrees(_phases, (program.Group, number, phase), asked))
+        if (client.Open != (phase == 1 ? 0 : number)) return $"is asked about {number} during proposal {client.Open}";
+        client.Open = number;
+        if (!Agrees(_phases, (client.Group, number, phase), asked))
             return $"is asked something else about {number} than others are";
-        return phase == 1 ? null : Judge(program, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
+        return phase == 1 ? null : Judge(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
-    private string? Judge(Member program, VoteDecided decided)
+    private string? Judge(Member client, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
-        if (!Agrees(_results, (program.Group, number), (decided, program.Last)))
+        if (!Agrees(_results, (client.Group, number), (decided, client.Last)))
             return $"is told another result of proposal {number} than others are, or after another one";
-        if (state != (isApproved ? proposal.State ?? program.State : program.State))
+        if (state != (isApproved ? proposal.State ?? client.State : client.State))
             return $"is told the state value '{state}', which proposal {number} has not made";
-        if (program.Open > 0 && votes.All(each => each.Voter.Id != program.Id))
-            return $"was asked about proposal {program.Open}, and is not counted";
-        (program.Last, program.State, program.Open) = (number, state, 0);
-        program.Admitted = isApproved ? proposal.Admit : 0;
+        if (client.Open > 0 && votes.All(each => each.Voter.Id != client.Id))
+            return $"was asked about proposal {client.Open}, and is not counted";
+        (client.Last, client.State, client.Open) = (number, state, 0);
+        client.Admitted = isApproved ? proposal.Admit : 0;
         if (proposal.Limit is null) return null;
-        var needsMajority = program.NeedsMajority && proposal.Admit == 0;
+        var needsMajority = client.NeedsMajority && proposal.Admit == 0;
         if ((needsMajority ? !IsCountedRightly(votes, !lacksQuorum) : lacksQuorum) || (lacksQuorum && isApproved))
             return $"is told a result of proposal {number} against the quorum rule of its group";
         var outcome = lacksQuorum ? Count(proposal, votes) : isApproved ? Vote.Approve : Vote.Reject;
-        return Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
+        return Judge(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
     private bool IsCountedRightly(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
@@ -109,7 +109,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
             : -node.Votes) > 0;
 
     private string? Judge(
-        Member program, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
+        Member client, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
     {
         foreach (var (voter, vote, source, _) in votes)
         {
@@ -117,7 +117,7 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
             var isRight = isCast
                 ? _cast.Contains((voter.Id, phase.Number, phase.Phase, vote))
                 : vote == (proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject);
-            if (!isRight || (voter.Id == program.Id && isCast != (program.Taken == phase)))
+            if (!isRight || (voter.Id == client.Id && isCast != (client.Taken == phase)))
                 return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
         }
 

@@ -172,7 +172,7 @@ public sealed class NodeAttributesTests
     }
 
     private static ClientCall Set(MiniNode node, AttributeName name, string? value, TimeSpan delay = default) =>
-        StatePrograms.Ask(node, call => new SetAttribute(name, value, delay) { Call = call });
+        StateClients.Ask(node, call => new SetAttribute(name, value, delay) { Call = call });
 
     private static StateOutcome? OutcomeOf(MiniNode node, ClientCall call) =>
         node.Told<AttributeSet>(call).SingleOrDefault()?.Outcome;

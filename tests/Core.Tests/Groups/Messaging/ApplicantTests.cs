@@ -15,7 +15,7 @@ public sealed class ApplicantTests
     private static readonly GroupRules Guarded = Open with { AsksMembers = true };
 
     [Fact]
-    public void A_program_without_rules_comes_in_if_the_winning_rules_ask_no_member()
+    public void A_client_without_rules_comes_in_if_the_winning_rules_ask_no_member()
     {
         var apart = new Apart(winning: Open).Meet();
         Assert.Equal(["+winner", "+applicant"], apart.HeardByApplicant.Order().Reverse());
@@ -39,7 +39,7 @@ public sealed class ApplicantTests
 
     /// <summary>Without partitions: the only member that was asked lets another program in, and leaves.</summary>
     [Fact]
-    public void A_program_asks_again_when_all_members_that_it_has_asked_are_gone()
+    public void A_client_asks_again_when_all_members_that_it_has_asked_are_gone()
     {
         var cluster = Formed(1);
         var node = cluster.Nodes[0];
@@ -56,7 +56,7 @@ public sealed class ApplicantTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_program_that_has_named_the_losing_rules_is_refused(bool doesWinnerAsk)
+    public void A_client_that_has_named_the_losing_rules_is_refused(bool doesWinnerAsk)
     {
         var apart = new Apart(doesWinnerAsk ? Guarded : Open, named: Asking).Meet();
         Assert.Equal([new SaidInGroup(GroupOutcome.OtherRules)], apart.ToldToApplicant);
@@ -82,7 +82,7 @@ public sealed class ApplicantTests
     /// a late one the program still waits, and the winning member can let it in.
     /// </summary>
     [Fact]
-    public void The_yes_of_a_member_that_is_put_out_lets_no_program_in()
+    public void The_yes_of_a_member_that_is_put_out_lets_no_client_in()
     {
         var step = TimeSpan.FromMicroseconds(250);
         var rehearsal = new Apart(Guarded).Cluster;

@@ -6,7 +6,7 @@ namespace Ocf.Tests.Groups;
 /// <summary>GM10: how many groups and members there can be, and what no program can do to the others.</summary>
 public sealed class GroupLimitTests
 {
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     [Fact]
     public void Ten_thousand_idle_groups_add_nothing_to_the_wire()
@@ -36,7 +36,7 @@ public sealed class GroupLimitTests
     public void More_members_than_fit_one_answer_come_and_go()
     {
         JoinMany(GroupChanged.MaxMembers + 1, _ => new JoinGroup("g", "", true));
-        var listener = new TestProgram(_cluster, 0).Ask(new JoinGroup("g", "", false));
+        var listener = new TestClient(_cluster, 0).Ask(new JoinGroup("g", "", false));
         _cluster.Nodes[2].Crash();
         _cluster.RunSeconds(5);
         Assert.Equal(
@@ -58,7 +58,7 @@ public sealed class GroupLimitTests
     [Fact]
     public void Unknown_voters_and_long_texts_are_refused()
     {
-        var member = new TestProgram(_cluster, 0).Ask(new JoinGroup("g", "", true));
+        var member = new TestClient(_cluster, 0).Ask(new JoinGroup("g", "", true));
         ClientRequest[] wrong =
         [
             new JoinGroup("h", "", true, new GroupRules(false, false, GroupQuorumRule.Majority, NodeSet.FirstNodes(9))),
@@ -73,7 +73,7 @@ public sealed class GroupLimitTests
 
     private void JoinMany(int count, Func<int, JoinGroup> join)
     {
-        for (var i = 0; i < count; i++) _cluster.Nodes[2].Raise(join(i) with { Call = StatePrograms.NextCall() });
+        for (var i = 0; i < count; i++) _cluster.Nodes[2].Raise(join(i) with { Call = StateClients.NextCall() });
         _cluster.RunSeconds(2);
     }
 

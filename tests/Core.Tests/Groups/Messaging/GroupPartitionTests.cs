@@ -53,9 +53,9 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "begins the order"), cluster);
         var rules = new GroupRules(isClosed, false, GroupQuorumRule.Majority, IsPrimaryOnly: isPrimaryOnly);
-        var a = StatePrograms.Ask(cluster.Nodes[0], call => new JoinGroup("g", "a", true, rules) { Call = call });
+        var a = StateClients.Ask(cluster.Nodes[0], call => new JoinGroup("g", "a", true, rules) { Call = call });
         var say = new SayInGroup("g", 0, [new Payload("early"u8.ToArray())], false, false, needsQuorum);
-        var said = StatePrograms.Ask(cluster.Nodes[2], call => say with { Call = call });
+        var said = StateClients.Ask(cluster.Nodes[2], call => say with { Call = call });
         Assert.Equal(outcome, Outcome(cluster.Nodes[2], said, cluster));
         Assert.Equal(outcome == GroupOutcome.Done ? ["+a", "early"] : ["+a"], Heard(cluster.Nodes[0], a));
     }
@@ -67,7 +67,7 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Majority));
         var b = Join(cluster.Nodes[1], "b", cluster);
-        var listener = new TestProgram(cluster, 1).Ask(new JoinGroup("g", "", IsMember: false));
+        var listener = new TestClient(cluster, 1).Ask(new JoinGroup("g", "", IsMember: false));
         cluster.Isolate(2);
         Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
         cluster.Nodes[0].Raise(new CallEnded(a));
@@ -102,7 +102,7 @@ public sealed class GroupPartitionTests
         Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Cluster));
         cluster.Isolate(2);
         cluster.RunSeconds(3);
-        var outsider = new TestProgram(cluster, 2).Ask(new SayInGroup("g", 0, [default], false, false, true));
+        var outsider = new TestClient(cluster, 2).Ask(new SayInGroup("g", 0, [default], false, false, true));
         Assert.Equal(GroupOutcome.NoQuorum, outsider.Last<SaidInGroup>().Outcome);
     }
 
@@ -112,7 +112,7 @@ public sealed class GroupPartitionTests
     {
         var cluster = Formed(3);
         var part = new SayInGroup("g", 1, [default], IsSafe: false, IsPart: true);
-        var outsider = new TestProgram(cluster, 2).Ask(new JoinGroup("g", "", IsMember: false)).Ask(part);
+        var outsider = new TestClient(cluster, 2).Ask(new JoinGroup("g", "", IsMember: false)).Ask(part);
         Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: true, false));
         Assert.Equal(GroupOutcome.NoMember, outsider.Ask(part).Last<SaidInGroup>().Outcome);
         Assert.Single(outsider.Told.OfType<MessageAbandoned>());
@@ -125,7 +125,7 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
         Payload[] messages = [.. Enumerable.Repeat(new Payload(new byte[GroupItem.MaxContent]), 33)];
-        var said = StatePrograms.Ask(
+        var said = StateClients.Ask(
             cluster.Nodes[2], call => new SayInGroup("g", 0, messages, false, false) { Call = call });
         cluster.Run(TimeSpan.FromMicroseconds(1500));
         cluster.Isolate(2);
@@ -140,13 +140,13 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         var join = new JoinGroup("g", "", true, new GroupRules(false, false, IsPrimaryOnly: true));
         var reply = new ActInGroup("g", 1, GroupItemKind.Replied, default, default, false, About: 1);
-        var program = new TestProgram(cluster, 2).Ask(join).Ask(reply);
+        var client = new TestClient(cluster, 2).Ask(join).Ask(reply);
         cluster.Isolate(2);
-        program.Ask(reply);
+        client.Ask(reply);
         cluster.RunSeconds(3);
         Assert.Equal(
             [GroupOutcome.Done, GroupOutcome.Busy, GroupOutcome.NoQuorum],
-            program.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
+            client.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
     }
 
     /// <summary>GM7, GQ2: the first node makes a group of the same name without rules, while it is cut off.</summary>
@@ -239,7 +239,7 @@ public sealed class GroupPartitionTests
     public void The_end_of_a_long_message_is_not_told_where_its_middle_is_missing()
     {
         var cluster = Formed(3);
-        var (a, sender) = (Join(cluster.Nodes[0], "a", cluster), new TestProgram(cluster, 2));
+        var (a, sender) = (Join(cluster.Nodes[0], "a", cluster), new TestClient(cluster, 2));
         sender.Ask(new JoinGroup("g", "", IsMember: false)).Ask(Part("begin"u8, isPart: true));
         cluster.Isolate(2);
         cluster.RunSeconds(3);

@@ -11,12 +11,12 @@ internal static class GroupSteps
         [.. node.Told<ClientAnswer>(call).OfType<GroupStateTold>().Select(told => told.Step)];
 
     public static ClientCall Join(MiniNode node, string text) =>
-        StatePrograms.Ask(node, call => new JoinGroup("g", text, IsMember: true) { Call = call });
+        StateClients.Ask(node, call => new JoinGroup("g", text, IsMember: true) { Call = call });
 
     public static ClientCall Join(
         MiniNode node, string text, MiniCluster cluster, GroupRules rules = default, bool keepsState = false)
     {
-        var call = StatePrograms.Ask(
+        var call = StateClients.Ask(
             node, call => new JoinGroup("g", text, IsMember: true, rules, keepsState) { Call = call });
         cluster.RunSeconds(1);
         return call;
@@ -35,7 +35,7 @@ internal static class GroupSteps
         return node.Told<ClientAnswer>(call).OfType<SaidInGroup>().Single().Outcome;
     }
 
-    public static ClientCall Say(MiniNode node, string text, bool isSafe = false) => StatePrograms.Ask(
+    public static ClientCall Say(MiniNode node, string text, bool isSafe = false) => StateClients.Ask(
         node, call => new SayInGroup("g", 0, [new Payload(Encoding.UTF8.GetBytes(text))], isSafe, false)
         {
             Call = call,

@@ -34,7 +34,7 @@ public sealed class GroupViewTests
         var (staying, leaving) = (JoinWith(GroupQuorumRule.Majority, 0), JoinWith(GroupQuorumRule.Majority, 1));
         var own = First.Told<ClientAnswer>(staying).OfType<GroupChanged>().First().Joined.Single().Id;
         _cluster.Isolate(2);
-        StatePrograms.Ask(First, call => new SayInGroup("other", 0, [default], IsSafe: true, false) { Call = call });
+        StateClients.Ask(First, call => new SayInGroup("other", 0, [default], IsSafe: true, false) { Call = call });
         _cluster.Nodes[1].Raise(new CallEnded(leaving));
         _cluster.Run(TimeSpan.FromMilliseconds(50));
         Say(First, "last");
@@ -49,7 +49,7 @@ public sealed class GroupViewTests
     [InlineData(false)]
     public void A_member_that_asks_is_told_the_view_at_its_start_and_each_new_one(bool wantsViews)
     {
-        var member = new TestProgram(_cluster, 0).Ask(new JoinGroup("g", "", true, WantsViews: wantsViews));
+        var member = new TestClient(_cluster, 0).Ask(new JoinGroup("g", "", true, WantsViews: wantsViews));
         var first = First.View?.Id.Packed;
         _cluster.Nodes[2].Crash();
         _cluster.RunSeconds(3);
@@ -63,7 +63,7 @@ public sealed class GroupViewTests
     [Fact]
     public void The_first_listener_is_told_the_present_view()
     {
-        var listener = new TestProgram(_cluster, 0).Ask(new JoinGroup("g", "", IsMember: false));
+        var listener = new TestClient(_cluster, 0).Ask(new JoinGroup("g", "", IsMember: false));
         Assert.Equal(First.View?.Id.Packed, Assert.IsType<GroupChanged>(Assert.Single(listener.Told)).View);
     }
 

@@ -10,12 +10,12 @@ public sealed class LongMessageTests
 {
     private readonly MiniCluster _cluster = Formed(3);
     private readonly ClientCall _hearer;
-    private readonly TestProgram _sender;
+    private readonly TestClient _sender;
 
     public LongMessageTests()
     {
         _hearer = Join(Node, "a", _cluster, keepsState: true);
-        _sender = new TestProgram(_cluster, 1).Ask(new JoinGroup("g", "b", IsMember: true)).Ask(Part("begin", true));
+        _sender = new TestClient(_cluster, 1).Ask(new JoinGroup("g", "b", IsMember: true)).Ask(Part("begin", true));
     }
 
     private MiniNode Node => _cluster.Nodes[1];
@@ -57,7 +57,7 @@ public sealed class LongMessageTests
     }
 
     [Fact]
-    public void A_new_member_does_not_wait_for_the_end_from_a_program_that_hangs()
+    public void A_new_member_does_not_wait_for_the_end_from_a_client_that_hangs()
     {
         var joiner = Join(Node, "new", _cluster, keepsState: true);
         Assert.DoesNotContain(GroupStateStep.Begins, Steps(Node, joiner));

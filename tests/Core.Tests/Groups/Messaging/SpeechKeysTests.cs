@@ -67,7 +67,7 @@ public sealed class SpeechKeysTests
     }
 
     private ClientCall Ask(int node, SayInGroup say) =>
-        StatePrograms.Ask(_cluster.Nodes[node], call => say with { Call = call });
+        StateClients.Ask(_cluster.Nodes[node], call => say with { Call = call });
 
     private GroupOutcome OutcomeOf(int node, SayInGroup say) => Outcome(_cluster.Nodes[node], Ask(node, say), _cluster);
 }

@@ -21,7 +21,7 @@ public sealed class StateTransfersTests
         table.Add("g", Donor, new MemberEntry(default, default, MemberState.Kept));
         table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
         var seat = new GroupSeat(
-            StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true),
+            StateClients.NextCall(), Joiner, new JoinGroup("g", "", true),
             new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);
         seat.TellAll(view, table.MembersOf("g"), new Effects());

@@ -5,12 +5,12 @@ namespace Ocf.Tests.Groups;
 /// <summary>GS12: durable queues that give each message to one of several programs.</summary>
 public sealed class WorkQueueTests
 {
-    private MiniCluster _cluster = TestProgram.Formed(3);
+    private MiniCluster _cluster = TestClient.Formed(3);
 
     [Fact]
     public void Each_message_goes_to_the_worker_that_has_waited_longest()
     {
-        TestProgram[] workers = [Join(0), Join(1), Join(2)];
+        TestClient[] workers = [Join(0), Join(1), Join(2)];
         foreach (var index in (int[])[2, 0, 1]) Take(workers[index]);
         foreach (var text in (string[])["a", "b", "c", "d"]) Put(text);
         Assert.Equal(["b", "c", "a"], workers.Select(worker => worker.Told.OfType<QueuedMessage>().Single().Text));
@@ -36,7 +36,7 @@ public sealed class WorkQueueTests
     public void A_message_that_is_not_finished_goes_to_the_next_worker_with_a_greater_token()
     {
         Put("a");
-        TestProgram[] workers = [Take(Join(0)), Take(Join(1)), Take(Join(2))];
+        TestClient[] workers = [Take(Join(0)), Take(Join(1)), Take(Join(2))];
         workers[0].End(hasDied: true);
         Take(workers[1]);
         Assert.Equal(RefusalReason.NotAsked, Finish(workers[1]).Refusal);
@@ -59,23 +59,23 @@ public sealed class WorkQueueTests
     [Fact]
     public void Queues_leave_half_of_the_state_to_the_cluster()
     {
-        _cluster = TestProgram.Formed(1);
+        _cluster = TestClient.Formed(1);
         var text = new string('x', StateLimits.Value);
         var taken = Enumerable.Range(0, 300).Count(_ => Put(text).Last<StateChanged>().Result.Outcome == default);
         Assert.InRange(taken, 250, 256);
         Assert.Equal(RefusalReason.Invalid, Put("a", priority: 4).Refusal);
     }
 
-    private static TestProgram Take(TestProgram worker) => worker.Ask(new TakeFromQueue(1));
+    private static TestClient Take(TestClient worker) => worker.Ask(new TakeFromQueue(1));
 
-    private static TestProgram Finish(TestProgram worker) =>
+    private static TestClient Finish(TestClient worker) =>
         worker.Ask(new FinishInQueue(1, worker.Last<QueuedMessage>().Token));
 
-    private static (string, ulong) Got(TestProgram worker) =>
+    private static (string, ulong) Got(TestClient worker) =>
         (worker.Last<QueuedMessage>().Text, worker.Last<QueuedMessage>().Attempt);
 
-    private TestProgram Join(int node) => new TestProgram(_cluster, node).Ask(new JoinQueue("q"));
+    private TestClient Join(int node) => new TestClient(_cluster, node).Ask(new JoinQueue("q"));
 
-    private TestProgram Put(string text, int priority = 3) =>
-        new TestProgram(_cluster, 0).Ask(new PutInQueue("q", text, priority, "", TimeSpan.FromSeconds(9)));
+    private TestClient Put(string text, int priority = 3) =>
+        new TestClient(_cluster, 0).Ask(new PutInQueue("q", text, priority, "", TimeSpan.FromSeconds(9)));
 }

@@ -7,7 +7,7 @@ namespace Ocf.Tests.Groups;
 /// <summary>X12: a change in a client session takes effect at most once.</summary>
 public sealed class ClientSessionTests
 {
-    private MiniCluster _cluster = TestProgram.Formed(3);
+    private MiniCluster _cluster = TestClient.Formed(3);
     private ulong _sessions;
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class ClientSessionTests
         _cluster.BootAll().RunSeconds(5);
     }
 
-    private TestProgram Ask(ClientRequest request, int node = 0) => new TestProgram(_cluster, node).Ask(request);
+    private TestClient Ask(ClientRequest request, int node = 0) => new TestClient(_cluster, node).Ask(request);
 
     private SessionSequence Open(bool isLocal = false) =>
         new(++_sessions, Assert.NotNull(Ask(new OpenClientSession(isLocal)).Last<ClientSessionOpened>().Revision), 1);

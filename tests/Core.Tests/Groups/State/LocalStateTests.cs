@@ -8,7 +8,7 @@ public sealed class LocalStateTests
 {
     private static readonly StateWrite Count = new("local/n", null, Integer: 1, IsAdded: true);
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     private MiniNode Node => _cluster.Nodes[2];
 

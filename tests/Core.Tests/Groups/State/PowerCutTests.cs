@@ -116,7 +116,7 @@ public sealed class PowerCutTests
     private static void Write(MiniCluster cluster, int index, int number, int length)
     {
         var (node, value) = (cluster.Nodes[index], $"{number}".PadRight(length));
-        var call = StatePrograms.Ask(node, call =>
+        var call = StateClients.Ask(node, call =>
             new ChangeState([], [new("a", value), new("b", value)], "", TimeSpan.FromSeconds(1)) { Call = call });
         cluster.Run(TimeSpan.FromMilliseconds(50));
         Assert.Equal(StateOutcome.Done, node.OutcomeOf(call));

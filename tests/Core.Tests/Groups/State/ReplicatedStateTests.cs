@@ -99,7 +99,7 @@ public sealed class ReplicatedStateTests
 
     /// <summary>VO8: an election is such an entry.</summary>
     [Fact]
-    public void Programs_hold_an_exclusive_entry_one_after_the_other()
+    public void Clients_hold_an_exclusive_entry_one_after_the_other()
     {
         var cluster = Formed(3);
         var (first, second) = (cluster.Nodes[0].Hold("lock", "x", true), cluster.Nodes[1].Hold("lock", "y", true));
@@ -117,7 +117,7 @@ public sealed class ReplicatedStateTests
     [Fact]
     public void An_exclusive_entry_of_a_lost_node_is_free_only_when_that_node_is_off()
     {
-        var cluster = TestProgram.Formed(3);
+        var cluster = TestClient.Formed(3);
         var first = cluster.Nodes[0].Hold("lock", "x", true);
         cluster.RunSeconds(1);
         var second = cluster.Nodes[1].Hold("lock", "y", true);
@@ -201,7 +201,7 @@ public sealed class ReplicatedStateTests
         cluster.Nodes[0].Set("a", "1");
         cluster.RunSeconds(1);
         cluster.Isolate(0);
-        var read = StatePrograms.Ask(
+        var read = StateClients.Ask(
             cluster.Nodes[0], call => new ReadState("a", false, true, false, 0) { Call = call });
         cluster.RunSeconds(5);
         cluster.Nodes[1].Set("a", "2");
@@ -220,7 +220,7 @@ public sealed class ReplicatedStateTests
         var cluster = Formed(3);
         cluster.Nodes[0].Set("a", "1");
         cluster.Run(TimeSpan.FromMilliseconds(9));
-        var read = StatePrograms.Ask(
+        var read = StateClients.Ask(
             cluster.Nodes[2], call => new ReadState("a", false, true, false, 0) { Call = call });
         cluster.RunSeconds(1);
         Assert.Equal("1", cluster.Nodes[2].Told<StateTold>(read).Single().Entries.Single().Value);
@@ -228,7 +228,7 @@ public sealed class ReplicatedStateTests
 
     /// <summary>CF3: a watch goes on where it was, without a gap.</summary>
     [Fact]
-    public void A_program_that_comes_back_is_told_what_it_has_missed()
+    public void A_client_that_comes_back_is_told_what_it_has_missed()
     {
         var cluster = Formed(3);
         cluster.Nodes[0].Set("a", "1");
@@ -248,7 +248,7 @@ public sealed class ReplicatedStateTests
 
     /// <summary>CF3: the client makes an error of that mark.</summary>
     [Fact]
-    public void A_program_that_comes_back_too_late_is_told_that_it_gets_everything_anew()
+    public void A_client_that_comes_back_too_late_is_told_that_it_gets_everything_anew()
     {
         var cluster = Formed(1);
         var node = cluster.Nodes[0];
@@ -276,7 +276,7 @@ public sealed class ReplicatedStateTests
         Assert.False(node.Told<StateTold>(node.Watch("local/", after: 1)).Single().IsWhole);
     }
 
-    private static ClientCall Once(MiniNode node, string value) => StatePrograms.Ask(
+    private static ClientCall Once(MiniNode node, string value) => StateClients.Ask(
         node, call => new ChangeState([], [new StateWrite("a", value)], "ticket-7", TimeSpan.FromSeconds(5))
         {
             Call = call,

@@ -88,7 +88,7 @@ public sealed class StateRoomTests
 
     private StateOutcome Outcome(ClientRequest request)
     {
-        var answer = new TestProgram(_cluster, 0).Ask(request).Told[^1];
+        var answer = new TestClient(_cluster, 0).Ask(request).Told[^1];
         return answer is HoldTold hold ? hold.Outcome : Assert.IsType<StateChanged>(answer).Result.Outcome;
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.Tests.Groups;
 /// <summary>CF2: values are texts, bytes or integers.</summary>
 public sealed class TypedValueTests
 {
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     private MiniNode First => _cluster.Nodes[0];
 

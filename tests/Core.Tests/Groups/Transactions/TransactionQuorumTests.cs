@@ -8,7 +8,7 @@ public sealed class TransactionQuorumTests
     private static readonly JoinVoting Join = new("g", "", 1, GroupQuorumRule.Majority);
 
     private readonly TestStore[] _stores = [new("orders"), new("stock")];
-    private MiniCluster _cluster = TestProgram.Formed(3);
+    private MiniCluster _cluster = TestClient.Formed(3);
 
     /// <summary>The quorum goes when all stores have prepared. A single store must not commit at once.</summary>
     [Theory]
@@ -17,8 +17,8 @@ public sealed class TransactionQuorumTests
     [InlineData(2, true)]
     public void The_quorum_counts_at_the_decision(int stores, bool isNodeLost)
     {
-        new TestProgram(_cluster, 1).Ask(Join);
-        var voter = new TestProgram(_cluster, 2).Ask(Join);
+        new TestClient(_cluster, 1).Ask(Join);
+        var voter = new TestClient(_cluster, 2).Ask(Join);
         Assert.Equal(TransactionOutcome.Committed, Begin(stores).Commit());
         var user = Begin(stores);
         Assert.Equal(Enumerable.Repeat(BranchAction.Prepare, stores), user.Report(BranchState.Worked));
@@ -35,9 +35,9 @@ public sealed class TransactionQuorumTests
     public void A_group_without_a_rule_needs_one_voter()
     {
         Assert.Equal(TransactionOutcome.NoGroupQuorum, Begin().Commit());
-        new TestProgram(_cluster, 1).Ask(new JoinVoting("g", "", Weight: 0));
+        new TestClient(_cluster, 1).Ask(new JoinVoting("g", "", Weight: 0));
         Assert.Equal(TransactionOutcome.NoGroupQuorum, Begin().Commit());
-        new TestProgram(_cluster, 1).Ask(new JoinVoting("g", "", Weight: 1));
+        new TestClient(_cluster, 1).Ask(new JoinVoting("g", "", Weight: 1));
         Assert.Equal(TransactionOutcome.Committed, Begin().Commit());
     }
 
@@ -47,10 +47,10 @@ public sealed class TransactionQuorumTests
         var equal = _cluster.Configuration;
         _cluster = new MiniCluster(equal with { Nodes = [equal.Nodes[0] with { Votes = 3 }, .. equal.Nodes.Skip(1)] });
         _cluster.BootAll().RunSeconds(5);
-        TestProgram[] light = [new TestProgram(_cluster, 1).Ask(Join), new TestProgram(_cluster, 2).Ask(Join)];
+        TestClient[] light = [new TestClient(_cluster, 1).Ask(Join), new TestClient(_cluster, 2).Ask(Join)];
         Assert.All(light, voter => Assert.IsType<VotersTold>(voter.Told[0]));
         Assert.Equal(TransactionOutcome.NoGroupQuorum, Begin().Commit());
-        new TestProgram(_cluster, 0).Ask(Join);
+        new TestClient(_cluster, 0).Ask(Join);
         Assert.Equal(TransactionOutcome.Committed, Begin().Commit());
     }
 

@@ -8,7 +8,7 @@ namespace Ocf.Tests.Groups;
 /// </summary>
 internal sealed class TransactionUser(MiniCluster cluster, int node, params TestStore[] stores)
 {
-    private readonly ulong _session = StatePrograms.NextCall().Session;
+    private readonly ulong _session = StateClients.NextCall().Session;
     private ulong _last;
 
     private MiniNode Node => cluster.Nodes[node];

@@ -86,7 +86,7 @@ public sealed class TransactionalStoreTests
         _cluster.RunSeconds(60);
         if (isCrashed) Restart();
         Commit("b", [], [new StoreWrite("a", "2")], once: "1");
-        var retry = new TestProgram(_cluster, 0).Ask(new PrepareBranch("b", [], [new("a", "2")], true, "0", true));
+        var retry = new TestClient(_cluster, 0).Ask(new PrepareBranch("b", [], [new("a", "2")], true, "0", true));
         Assert.Equal(BranchState.Unreachable, retry.Last<BranchTold>().State);
         Assert.Equal("1", Read("a").Value);
         Commit("b", [], [new StoreWrite("a", "2")], once: "0");

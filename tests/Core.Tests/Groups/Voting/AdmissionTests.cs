@@ -8,8 +8,8 @@ public sealed class AdmissionTests
 {
     private static readonly Admission Rule = new(TimeSpan.FromSeconds(20));
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
-    private readonly TestProgram _first;
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
+    private readonly TestClient _first;
 
     public AdmissionTests() => _first = Join(0, Rule);
 
@@ -100,7 +100,7 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public void No_program_gets_around_the_rule()
+    public void No_client_gets_around_the_rule()
     {
         Assert.Equal(RefusalReason.OtherRules, Join(1, Rule with { ApprovesByDefault = true }).Refusal);
         Assert.Equal(RefusalReason.Invalid, Join(1, new Admission(TimeSpan.Zero)).Refusal);
@@ -110,12 +110,12 @@ public sealed class AdmissionTests
         Assert.Equal(RefusalReason.NotAsked, applicant.Ask(new ProposeVote(1, own with { Admit = 0 })).Refusal);
     }
 
-    private static void Cast(TestProgram voter, Vote vote, string message = "", string? state = null)
+    private static void Cast(TestClient voter, Vote vote, string message = "", string? state = null)
     {
         var asked = voter.Last<VoteAsked>();
         voter.Ask(new CastVote(1, new Ballot(asked.Number, asked.Phase, vote, message, state)));
     }
 
-    private TestProgram Join(int node, Admission? rule = null, int weight = 1) =>
-        new TestProgram(_cluster, node).Ask(new JoinVoting("g", "me", weight, Admission: rule));
+    private TestClient Join(int node, Admission? rule = null, int weight = 1) =>
+        new TestClient(_cluster, node).Ask(new JoinVoting("g", "me", weight, Admission: rule));
 }

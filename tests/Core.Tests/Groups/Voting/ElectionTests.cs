@@ -11,9 +11,9 @@ public sealed class ElectionTests
     [InlineData(1, 2, 0)]
     public void Candidates_lead_in_the_order_of_the_log(params int[] order)
     {
-        var cluster = TestProgram.Formed(3);
+        var cluster = TestClient.Formed(3);
         var candidates = order
-            .Select(node => new TestProgram(cluster, node).Ask(new HoldEntry("lead", $"{node}", IsExclusive: true)))
+            .Select(node => new TestClient(cluster, node).Ask(new HoldEntry("lead", $"{node}", IsExclusive: true)))
             .ToArray();
         var token = 0UL;
         foreach (var (turn, leader) in candidates.Index())

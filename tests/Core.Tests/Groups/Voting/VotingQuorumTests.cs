@@ -8,7 +8,7 @@ public sealed class VotingQuorumTests
 {
     private static readonly Proposal Lenient = new("", TimeSpan.FromSeconds(20), "v2", ApprovesByDefault: true);
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
 
     /// <param name="decided">Whether a proposal is taken with three voters, then with two, and then with one.</param>
     [Theory]
@@ -46,7 +46,7 @@ public sealed class VotingQuorumTests
     }
 
     [Fact]
-    public void A_program_names_the_rule_of_the_group_or_none()
+    public void A_client_names_the_rule_of_the_group_or_none()
     {
         var join = new JoinVoting("g", "", 1, GroupQuorumRule.LastView);
         Join(join);
@@ -59,7 +59,7 @@ public sealed class VotingQuorumTests
     public void A_group_counts_by_the_votes_of_a_new_configuration_and_takes_new_voters()
     {
         var join = new JoinVoting("g", "", 1, GroupQuorumRule.Majority);
-        var voter = new TestProgram(_cluster, 0).Ask(join);
+        var voter = new TestClient(_cluster, 0).Ask(join);
         var propose = new ProposeVote(1, Lenient with { Limit = null });
         Assert.Equal(RefusalReason.TooFewVoters, Assert.IsType<ProgramRefused>(voter.Ask(propose).Told[^1]).Reason);
         var now = _cluster.Configuration;
@@ -67,9 +67,9 @@ public sealed class VotingQuorumTests
         foreach (var node in _cluster.Nodes) node.Raise(new Reconfigured(next, 0));
         _cluster.RunSeconds(2);
         Assert.IsType<VoteDecided>(voter.Ask(propose).Told[^1]);
-        Assert.IsType<VotersTold>(new TestProgram(_cluster, 1).Ask(join).Told[0]);
+        Assert.IsType<VotersTold>(new TestClient(_cluster, 1).Ask(join).Told[0]);
     }
 
-    private TestProgram[] Join(JoinVoting join) =>
-        [.. Enumerable.Range(0, 3).Select(node => new TestProgram(_cluster, node).Ask(join))];
+    private TestClient[] Join(JoinVoting join) =>
+        [.. Enumerable.Range(0, 3).Select(node => new TestClient(_cluster, node).Ask(join))];
 }

@@ -11,9 +11,9 @@ public sealed class LeaveWatchTests
 {
     private const string Objection = "the client 'backup' objects: it runs";
 
-    private readonly MiniCluster _cluster = TestProgram.Formed(3);
-    private readonly TestProgram _backup;
-    private readonly TestProgram _web;
+    private readonly MiniCluster _cluster = TestClient.Formed(3);
+    private readonly TestClient _backup;
+    private readonly TestClient _web;
 
     public LeaveWatchTests() => (_backup, _web) = (Watch("backup"), Watch("web"));
 
@@ -41,7 +41,7 @@ public sealed class LeaveWatchTests
 
     /// <summary>In a shutdown of all nodes, the last one would be reset by its watchdog while it waits.</summary>
     [Fact]
-    public void A_node_that_loses_quorum_waits_no_longer_for_the_work_of_programs()
+    public void A_node_that_loses_quorum_waits_no_longer_for_the_work_of_clients()
     {
         Order(2);
         Finish(_backup);
@@ -67,7 +67,7 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void A_repetition_that_crosses_the_veto_asks_no_program_again()
+    public void A_repetition_that_crosses_the_veto_asks_no_client_again()
     {
         Order(0);
         _cluster.Lose = (_, _, message) => message is Data { Payload: OperatorRequestDone };
@@ -90,7 +90,7 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void Programs_that_hang_are_waited_for_a_tenth_and_a_half_of_the_time_of_the_order()
+    public void Clients_that_hang_are_waited_for_a_tenth_and_a_half_of_the_time_of_the_order()
     {
         Order(0);
         _cluster.RunSeconds(35);
@@ -100,7 +100,7 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void The_log_names_the_programs_of_each_step_and_those_that_are_too_late()
+    public void The_log_names_the_clients_of_each_step_and_those_that_are_too_late()
     {
         Order(0);
         Finish(_web);
@@ -115,7 +115,7 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void A_program_that_dies_is_not_waited_for_and_a_new_one_is()
+    public void A_client_that_dies_is_not_waited_for_and_a_new_one_is()
     {
         Order(0, isForced: true);
         var late = Watch("late");
@@ -157,7 +157,7 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void Fencing_waits_for_no_program()
+    public void Fencing_waits_for_no_client()
     {
         Order(0, isForced: true);
         _cluster.Isolate(2);
@@ -166,13 +166,13 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
-    public void A_node_without_programs_begins_to_leave_at_once()
+    public void A_node_without_clients_begins_to_leave_at_once()
     {
         _cluster.Nodes[1].Raise(new OperatorCommand(OperatorAction.Leave, new NodeId(1), 0));
         Assert.Contains(_cluster.Nodes[1].Raised, raised => raised is NodeLeaving);
     }
 
-    private TestProgram Watch(string name) => new TestProgram(_cluster, 2).Ask(new WatchLeave(name));
+    private TestClient Watch(string name) => new TestClient(_cluster, 2).Ask(new WatchLeave(name));
 
     private void Order(int listener, bool isForced = false, int seconds = 60)
     {
@@ -181,11 +181,11 @@ public sealed class LeaveWatchTests
         _cluster.Run(TimeSpan.FromMilliseconds(30));
     }
 
-    private static void Finish(TestProgram program, string veto = "") =>
-        program.Ask(new FinishLeaveStep(1, program.Last<LeaveStepTold>().Number, veto));
+    private static void Finish(TestClient client, string veto = "") =>
+        client.Ask(new FinishLeaveStep(1, client.Last<LeaveStepTold>().Number, veto));
 
-    private static IEnumerable<LeaveStep> StepsOf(TestProgram program) =>
-        program.Told.Cast<LeaveStepTold>().DistinctBy(told => told.Number).Select(told => told.Step);
+    private static IEnumerable<LeaveStep> StepsOf(TestClient client) =>
+        client.Told.Cast<LeaveStepTold>().DistinctBy(told => told.Number).Select(told => told.Step);
 
     private IEnumerable<(OperatorOutcome, string)> AnswersOf(int node) =>
         _cluster.Nodes[node].Raised.OfType<OperatorAnswer>().Select(answer => (answer.Outcome, answer.Why));

@@ -12,7 +12,7 @@ public sealed class MembershipWatchTests
 
     /// <summary>MB1, MB7: the whole membership each time.</summary>
     [Fact]
-    public void A_program_is_told_the_membership_at_once_and_with_every_change()
+    public void A_client_is_told_the_membership_at_once_and_with_every_change()
     {
         var cluster = Formed();
         Watch(cluster.Nodes[0]);
@@ -27,7 +27,7 @@ public sealed class MembershipWatchTests
 
     /// <summary>MB2: the same members in the same order, and the same number, on each of them.</summary>
     [Fact]
-    public void Programs_on_all_nodes_are_told_the_same()
+    public void Clients_on_all_nodes_are_told_the_same()
     {
         var cluster = Formed();
         foreach (var node in cluster.Nodes) Watch(node);
@@ -37,7 +37,7 @@ public sealed class MembershipWatchTests
     }
 
     [Fact]
-    public void A_program_that_has_gone_is_told_nothing_more()
+    public void A_client_that_has_gone_is_told_nothing_more()
     {
         var cluster = Formed();
         Watch(cluster.Nodes[0]);

@@ -9,8 +9,8 @@ namespace Ocf.Tests.Nodes;
 /// <summary>MB8, MB9: a program on n1 is asked before n2 leaves.</summary>
 public sealed class PeerLeavesTests
 {
-    private readonly MiniCluster _cluster = TestProgram.Formed(5);
-    private readonly TestProgram _replica;
+    private readonly MiniCluster _cluster = TestClient.Formed(5);
+    private readonly TestClient _replica;
 
     public PeerLeavesTests() => _replica = Watch("replica");
 
@@ -21,7 +21,7 @@ public sealed class PeerLeavesTests
     private string Answer => Assert.Single(_cluster.Nodes[0].Raised.OfType<OperatorAnswer>()).Why;
 
     [Fact]
-    public void The_node_waits_for_each_program_of_another_member()
+    public void The_node_waits_for_each_client_of_another_member()
     {
         Order();
         Finish(_replica);
@@ -65,7 +65,7 @@ public sealed class PeerLeavesTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void The_end_of_the_program_or_of_its_node_ends_the_wait(bool isNode)
+    public void The_end_of_the_client_or_of_its_node_ends_the_wait(bool isNode)
     {
         Order();
         if (isNode) _cluster.Nodes[1].Restart();
@@ -83,7 +83,7 @@ public sealed class PeerLeavesTests
         Assert.Equal([Validate, Aborted], Steps);
     }
 
-    private TestProgram Watch(string name) => new TestProgram(_cluster, 1).Ask(new WatchLeave(name, true));
+    private TestClient Watch(string name) => new TestClient(_cluster, 1).Ask(new WatchLeave(name, true));
 
     private void Order()
     {
@@ -91,9 +91,9 @@ public sealed class PeerLeavesTests
         _cluster.Run(TimeSpan.FromMilliseconds(30));
     }
 
-    private static void Finish(TestProgram program, string veto = "") =>
-        program.Ask(new FinishLeaveStep(1, ToldTo(program).Last().Number, veto, "n2"));
+    private static void Finish(TestClient client, string veto = "") =>
+        client.Ask(new FinishLeaveStep(1, ToldTo(client).Last().Number, veto, "n2"));
 
-    private static IEnumerable<LeaveStepTold> ToldTo(TestProgram program) =>
-        program.Told.Cast<LeaveStepTold>().Where(told => told.Node == "n2");
+    private static IEnumerable<LeaveStepTold> ToldTo(TestClient client) =>
+        client.Told.Cast<LeaveStepTold>().Where(told => told.Node == "n2");
 }

@@ -72,16 +72,16 @@ public sealed class DeviceWatchTests
     [Fact]
     public void A_device_that_a_new_configuration_has_mended_is_published_as_answering()
     {
-        var cluster = TestProgram.Formed(2);
+        var cluster = TestClient.Formed(2);
         var node = cluster.Nodes[0];
-        var program = new TestProgram(cluster, 0);
-        program.Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
+        var client = new TestClient(cluster, 0);
+        client.Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
         node.Switch = _ => PowerOutcome.Failed;
-        program.Ask(new TestDevices(""));
+        client.Ask(new TestDevices(""));
         cluster.RunSeconds(1);
         node.Switch = _ => PowerOutcome.On;
         for (var i = 0; i < 2; i++) node.Raise(new Reconfigured(cluster.Configuration, 0));
-        program.Ask(new TestDevices("")).Ask(new TestDevices(""));
+        client.Ask(new TestDevices("")).Ask(new TestDevices(""));
         cluster.RunSeconds(1);
         var events = node.Stack?.Of<IEvents>().EventsOf(Topics.Nodes) ?? [];
         Assert.Equal(["fails", "answers"], events.Select(each => each.Text.Split("state=")[1]));

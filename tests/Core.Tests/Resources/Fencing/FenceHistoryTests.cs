@@ -117,7 +117,7 @@ public sealed class FenceHistoryTests
             usual.Name, nodes, usual.Quorum, usual.Timing, usual.Properties, usual.Fencing, [])));
         cluster.Nodes[2].PowerOff();
         cluster.RunSeconds(10);
-        new TestProgram(cluster, 3).Ask(new FenceNode("n2", "jane", IsOff: true, TimeSpan.FromSeconds(5), Life: 1));
+        new TestClient(cluster, 3).Ask(new FenceNode("n2", "jane", IsOff: true, TimeSpan.FromSeconds(5), Life: 1));
         cluster.RunSeconds(1);
         Assert.Equal("jane says that it is off", Assert.Single(cluster.Nodes[1].Stack?.Fencings ?? []).Text);
     }

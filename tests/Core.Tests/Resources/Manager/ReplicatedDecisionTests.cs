@@ -16,7 +16,7 @@ public sealed class ReplicatedDecisionTests
     private ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, Unfenced, 1));
 
     [Fact]
-    public void A_decision_is_an_entry_that_no_program_can_write()
+    public void A_decision_is_an_entry_that_no_client_can_write()
     {
         _cluster.World.Lose = (_, _, message) => message is Data { Payload: OperatorStateChosen };
         Assert.Equal(OperatorOutcome.Done, Give(1, OperatorAction.Disable, 0));

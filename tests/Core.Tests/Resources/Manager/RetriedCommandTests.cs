@@ -60,14 +60,14 @@ public sealed class RetriedCommandTests
         Assert.Equal((OperatorOutcome.Done, true), (OutcomeOf(client), IsDisabled));
     }
 
-    private TestProgram Give(OrderGiven order, int node = 0) => new TestProgram(_cluster.World, node).Ask(order);
+    private TestClient Give(OrderGiven order, int node = 0) => new TestClient(_cluster.World, node).Ask(order);
 
     private void Enable(int times)
     {
         for (var i = 0; i < times; i++) Give(Disable with { Action = OperatorAction.Enable, Once = $"{i}" });
     }
 
-    private OperatorOutcome OutcomeOf(TestProgram client)
+    private OperatorOutcome OutcomeOf(TestClient client)
     {
         _cluster.Run(20);
         return client.Last<OrderAnswered>().Outcome;

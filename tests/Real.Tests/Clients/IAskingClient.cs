@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests;
 
 /// <summary>A program that says whatever a test wants.</summary>
-public interface IAskingProgram : IDisposable
+public interface IAskingClient : IDisposable
 {
     /// <summary>What <c>poll</c> says of its socket.</summary>
     bool IsReadable { get; }

@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// The programs on this node that are in groups or speak there: what they do becomes items of the common order, and
 /// what happens in their groups is told to them.
 /// </summary>
-internal sealed class GroupPrograms
+internal sealed class GroupClients
 {
     private readonly ComponentContext _node;
     private readonly GroupTable _table;
@@ -26,7 +26,7 @@ internal sealed class GroupPrograms
     // Null unless that view ends with a loss of nodes.
     private GroupViewEnds? _ends;
 
-    public GroupPrograms(ComponentContext node, GroupTable table, OwnItems own)
+    public GroupClients(ComponentContext node, GroupTable table, OwnItems own)
     {
         (_node, _table, _own) = (node, table, own);
         Quorum = new QuorumRules(table, _seats);

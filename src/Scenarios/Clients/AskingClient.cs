@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A program that makes its next request in the turn after an answer, whatever the answer was.</summary>
-internal sealed class AskingProgram(ProgramWorkload workload, NodeId node, Dice dice, Func<Dice, ClientRequest> next)
-    : JudgedProgram(workload, node, dice)
+internal sealed class AskingClient(ClientWorkload workload, NodeId node, Dice dice, Func<Dice, ClientRequest> next)
+    : JudgedClient(workload, node, dice)
 {
     private bool _isAnswered;
 

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Tests.Groups;
 
 /// <summary>A program on a node of a <see cref="MiniCluster"/>. The cluster runs a moment after each request.</summary>
-internal sealed class TestProgram(MiniCluster cluster, int node)
+internal sealed class TestClient(MiniCluster cluster, int node)
 {
-    private readonly ClientCall _first = StatePrograms.NextCall();
+    private readonly ClientCall _first = StateClients.NextCall();
     private ulong _calls;
 
     /// <summary>The answers to all its calls, in order.</summary>
@@ -29,7 +29,7 @@ internal sealed class TestProgram(MiniCluster cluster, int node)
 
     public T Last<T>() => Told.OfType<T>().Last();
 
-    public TestProgram Ask(ClientRequest request) => Do(request with { Call = _first with { Number = ++_calls } });
+    public TestClient Ask(ClientRequest request) => Do(request with { Call = _first with { Number = ++_calls } });
 
     /// <summary>Asks without letting the cluster run.</summary>
     public void Begin(ClientRequest request) =>
@@ -39,7 +39,7 @@ internal sealed class TestProgram(MiniCluster cluster, int node)
 
     public void End(bool hasDied) => Do(new CallEnded(_first, hasDied));
 
-    private TestProgram Do(Event happened)
+    private TestClient Do(Event happened)
     {
         cluster.Nodes[node].Raise(happened);
         cluster.Run(TimeSpan.FromMilliseconds(30));

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests.Groups;
 
 /// <summary>Programs on the nodes of a <see cref="MiniCluster"/> that use the replicated state.</summary>
-internal static class StatePrograms
+internal static class StateClients
 {
     private static ulong _lastSession;
 

@@ -6,13 +6,13 @@ namespace Ocf.Scenarios;
 /// A program whose requests and answers are told to the checkers (<see cref="ProgramTalked"/>). MODEL: it takes up to
 /// 40 turns and then leaves or dies.
 /// </summary>
-internal abstract class JudgedProgram(ProgramWorkload workload, NodeId node, Dice dice) : IWorkingProgram
+internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice dice) : IWorkingClient
 {
     /// <summary>The number of its first call.</summary>
     protected const ulong Place = 1;
 
     private long _turns = dice.Between(1, 40);
-    private IProgramLink? _link;
+    private IClientLink? _link;
     private ulong _last = Place - 1;
     private bool _isOver;
 

@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 /// Takes the requests of the programs on this node (paper 4.5). Parents, children and orphans are a matter of this node
 /// alone: to a master they are locks like all others.
 /// </summary>
-internal sealed class LockPrograms(
+internal sealed class LockClients(
     OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
 {
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);

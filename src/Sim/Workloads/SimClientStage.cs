@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The simulated world, as the programs of a workload see it.</summary>
-internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
+internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
 {
     public ClusterConfiguration Cluster => world.Configuration;
 
@@ -21,8 +21,8 @@ internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
 
     public NodeId? DrawRunning(Dice dice) => world.Nodes.DrawRunning(dice)?.Id;
 
-    public IProgramLink Connect(NodeId node, IProgram program) =>
-        new Link(world.Nodes[node.Index], world.Nodes[node.Index].Programs.Connect(program));
+    public IClientLink Connect(NodeId node, IClient client) =>
+        new Link(world.Nodes[node.Index], world.Nodes[node.Index].Clients.Connect(client));
 
     public void Note(NodeId node, ProgramTalked talked)
     {
@@ -43,7 +43,7 @@ internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
 
     public void Trace(string line) => world.Trace.World(Now, "client", null, line);
 
-    private sealed class Link(SimNode node, ClientCall first) : IProgramLink
+    private sealed class Link(SimNode node, ClientCall first) : IClientLink
     {
         public ulong Session => first.Session;
 
@@ -53,6 +53,6 @@ internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
         public void End(ulong call, bool hasDied = false) =>
             node.Schedule(0, NodeInput.Command, 0, new CallEnded(first with { Number = call }, hasDied));
 
-        public void Close() => node.Programs.Disconnect(first);
+        public void Close() => node.Clients.Disconnect(first);
     }
 }

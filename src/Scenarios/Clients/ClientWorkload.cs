@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Clients that are one program after another, each on a node whose daemon runs. A frozen daemon stops no program.
 /// </summary>
-internal abstract class ProgramWorkload(IProgramStage stage, Workload workload) : IClientWorkload
+internal abstract class ClientWorkload(IClientStage stage, Workload workload) : IClientWorkload
 {
     private readonly long _end = workload.Until?.Ticks ?? long.MaxValue;
 
@@ -15,7 +15,7 @@ internal abstract class ProgramWorkload(IProgramStage stage, Workload workload) 
 
     public bool IsOver => workload.Until is null || stage.Now >= _end;
 
-    public IProgramStage Stage => stage;
+    public IClientStage Stage => stage;
 
     /// <summary>Whether its clients go on to begin programs.</summary>
     public virtual bool HasMore => stage.Now < _end;
@@ -31,8 +31,8 @@ internal abstract class ProgramWorkload(IProgramStage stage, Workload workload) 
 
     /// <summary>A program works for a while with what it has.</summary>
     /// <param name="times">A program that hangs takes longer.</param>
-    public void Work(IWorker program, Dice dice, int times = 1) =>
-        stage.Wake(dice.Draw(workload.Think) * times, program);
+    public void Work(IWorker client, Dice dice, int times = 1) =>
+        stage.Wake(dice.Draw(workload.Think) * times, client);
 
     /// <summary>A program has ended, and its client begins another one later.</summary>
     public void BeginAnother(Dice dice) => BeginLater(dice, 0);
@@ -54,7 +54,7 @@ internal abstract class ProgramWorkload(IProgramStage stage, Workload workload) 
         else BeginLater(dice, workload.Timeout.Ticks);
     }
 
-    private sealed class Client(ProgramWorkload workload, Dice dice) : IWorker
+    private sealed class Client(ClientWorkload workload, Dice dice) : IWorker
     {
         public void GoOn() => workload.Begin(dice);
     }

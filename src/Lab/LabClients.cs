@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 /// Plays the programs of workloads on the local sockets of real nodes. All run on the lab's thread, so the checkers see
 /// each request before the node does, and each answer after the node gave it.
 /// </summary>
-internal sealed class LabPrograms(LabCluster lab) : IProgramStage, IDisposable
+internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 {
     private readonly List<LabLink> _links = [];
     private ulong _sessions;
@@ -35,9 +35,9 @@ internal sealed class LabPrograms(LabCluster lab) : IProgramStage, IDisposable
         return running.Length == 0 ? null : dice.OneOf(running).Id;
     }
 
-    public IProgramLink Connect(NodeId node, IProgram program)
+    public IClientLink Connect(NodeId node, IClient client)
     {
-        var link = new LabLink(lab[node], ++_sessions, program, Blame);
+        var link = new LabLink(lab[node], ++_sessions, client, Blame);
         link.Open();
         _links.Add(link);
         return link;

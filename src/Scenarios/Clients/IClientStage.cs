@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>What the programs of a workload need of a world. The simulator and the lab both are one.</summary>
-internal interface IProgramStage
+internal interface IClientStage
 {
     ClusterConfiguration Cluster { get; }
 
@@ -18,7 +18,7 @@ internal interface IProgramStage
     /// <summary>A member whose daemon runs, frozen or not; null if there is none.</summary>
     NodeId? DrawRunning(Dice dice);
 
-    IProgramLink Connect(NodeId node, IProgram program);
+    IClientLink Connect(NodeId node, IClient client);
 
     /// <summary>Tells the checkers what a program has asked or was told.</summary>
     void Note(NodeId node, ProgramTalked talked);
@@ -34,7 +34,7 @@ internal interface IProgramStage
 }
 
 /// <summary>The connection of one program to its node.</summary>
-internal interface IProgramLink
+internal interface IClientLink
 {
     /// <summary>No two connections to one life of a node have the same.</summary>
     ulong Session { get; }
@@ -50,7 +50,7 @@ internal interface IProgramLink
 }
 
 /// <summary>A program on a node.</summary>
-internal interface IProgram
+internal interface IClient
 {
     void Told(ClientAnswer answer, bool isLast);
 
@@ -65,4 +65,4 @@ internal interface IWorker
 }
 
 /// <summary>A program that works between its answers.</summary>
-internal interface IWorkingProgram : IProgram, IWorker;
+internal interface IWorkingClient : IClient, IWorker;

@@ -9,9 +9,9 @@ namespace Ocf.Sim;
 /// store after the other. It may die before each of these steps. When its node ends it still does what it was ordered,
 /// and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
-internal sealed class TransactionProgram(
+internal sealed class TransactionClient(
     TransactionWorkload workload, SimNode node, Dice dice, IReadOnlyList<SimStore> stores, string group)
-    : IWorkingProgram
+    : IWorkingClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -26,7 +26,7 @@ internal sealed class TransactionProgram(
 
     public void Begin()
     {
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
         var patience = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
         node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "", QuorumOf: group) { Call = _call });
@@ -104,7 +104,7 @@ internal sealed class TransactionProgram(
         if (!_isAlone)
         {
             node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
-            node.Programs.Disconnect(_call);
+            node.Clients.Disconnect(_call);
         }
 
         foreach (var store in _working) store.Lose(BranchIn(store));

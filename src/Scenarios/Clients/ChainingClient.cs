@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>A program whose next request follows from its last answer, and is asked in its next turn.</summary>
-internal abstract class ChainingProgram(ProgramWorkload workload, NodeId node, Dice dice)
-    : JudgedProgram(workload, node, dice)
+internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dice dice)
+    : JudgedClient(workload, node, dice)
 {
     private ClientRequest? _next;
 

@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>Programs on each of three real nodes, which are processes of their own.</summary>
 [Slow]
-public sealed class ThreeNodeProgramTests : ChangingCluster
+public sealed class ThreeNodeClientTests : ChangingCluster
 {
     private static readonly string[] Names = ["a", "b", "c"];
 
@@ -25,7 +25,7 @@ public sealed class ThreeNodeProgramTests : ChangingCluster
 
     /// <summary>X8: what programs hold on a node that leaves ends. GQ2, GS10: the last node has no quorum.</summary>
     [Fact]
-    public async Task Programs_learn_that_their_node_leaves_and_that_their_group_has_lost_its_quorum()
+    public async Task Clients_learn_that_their_node_leaves_and_that_their_group_has_lost_its_quorum()
     {
         await StartAsync(network: 178);
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));

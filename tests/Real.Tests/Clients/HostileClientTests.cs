@@ -10,7 +10,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>Whatever a program on its machine does, the node works, and the administrator gets in.</summary>
-public sealed class HostileProgramTests : IDisposable
+public sealed class HostileClientTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
 
@@ -48,7 +48,7 @@ public sealed class HostileProgramTests : IDisposable
 
     /// <summary>X10.</summary>
     [Fact]
-    public async Task A_program_has_so_many_calls_and_no_more()
+    public async Task A_client_has_so_many_calls_and_no_more()
     {
         using var client = await _local.ConnectAsync();
         for (var call = 1UL; call <= ProgramCalls.MaxOpen + 1; call++)
@@ -65,7 +65,7 @@ public sealed class HostileProgramTests : IDisposable
 
     /// <summary>X10: nothing grows, and the program learns that it has to ask again.</summary>
     [Fact]
-    public async Task A_program_that_does_not_read_loses_answers_and_is_told_so()
+    public async Task A_client_that_does_not_read_loses_answers_and_is_told_so()
     {
         using var client = await _local.ConnectAsync();
         const ulong last = 20_000;
@@ -144,7 +144,7 @@ public sealed class HostileProgramTests : IDisposable
     public async Task Mutated_requests_harm_nobody()
     {
         const int together = 100;
-        const int ofOneProgram = 5000;
+        const int ofOneClient = 5000;
         var inputs = Environment.GetEnvironmentVariable("OCF_INPUTS") ?? (Sweep.IsRelease ? "10000000" : "50000");
         var left = int.Parse(inputs, CultureInfo.InvariantCulture);
         var dice = new Dice(1);
@@ -175,7 +175,7 @@ public sealed class HostileProgramTests : IDisposable
             });
             try
             {
-                for (var sent = 0; sent < ofOneProgram; sent += together, left -= together)
+                for (var sent = 0; sent < ofOneClient; sent += together, left -= together)
                     await client.SayAsync([.. Enumerable.Range(0, together).SelectMany(_ => Mutated())]);
             }
             catch (IOException)

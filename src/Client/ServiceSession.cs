@@ -7,7 +7,7 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>The connection by which a program is at a barrier, voting group or queue, and its requests there.</summary>
-internal sealed class ProgramSession : IAsyncDisposable
+internal sealed class ServiceSession : IAsyncDisposable
 {
     /// <summary>The call by which the program has joined.</summary>
     public const ulong Place = 1;
@@ -26,7 +26,7 @@ internal sealed class ProgramSession : IAsyncDisposable
     private ulong _last = Place;
     private bool _isDisposed;
 
-    private ProgramSession(Connection connection, Message first)
+    private ServiceSession(Connection connection, Message first)
     {
         (_connection, First, _news) = (connection, first, Open(Place));
         _hearing = HearAsync();
@@ -38,18 +38,18 @@ internal sealed class ProgramSession : IAsyncDisposable
     public Connection Connection => _connection;
 
     /// <summary>Joins as soon as a node with quorum answers.</summary>
-    public static async Task<ProgramSession> OpenAsync(Cluster cluster, ClientRequest join, CancellationToken stop)
+    public static async Task<ServiceSession> OpenAsync(Cluster cluster, ClientRequest join, CancellationToken stop)
     {
         while (true)
         {
             var connection = await cluster.WaitForNodeAsync(stop).ConfigureAwait(false);
-            ProgramSession? session = null;
+            ServiceSession? session = null;
             try
             {
                 await connection.AskAsync(join, stop, Place).ConfigureAwait(false);
                 var answer = (await connection.ReadAsync(stop).ConfigureAwait(false))?.Answer;
                 if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
-                    return session = new ProgramSession(connection, Checked(answer));
+                    return session = new ServiceSession(connection, Checked(answer));
             }
             finally
             {

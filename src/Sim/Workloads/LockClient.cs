@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// dies. One that can write leaves a new value before it lets others in, unless it dies. After the death of a program
 /// with a persistent lock, its successor adopts or purges the orphan. The ledger counts the lock as held in between.
 /// </summary>
-internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockProgram
+internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockClient
 {
     private static readonly LockFlags[] TakeFlags =
     [
@@ -41,7 +41,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
 
     public void Begin()
     {
-        _call = node.Programs.Connect(this);
+        _call = node.Clients.Connect(this);
         if (plan.IsPersistent && _willDie) (_sentinel, _text) = (new Sentinel(this, node), $"{workload.NextValue()}");
         // The end of a lease spares a sentinel that still waits.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
@@ -183,7 +183,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
     {
         for (var number = 1UL; number <= _call.Number; number++)
             Ask(new CallEnded(_call with { Number = number }, hasDied));
-        node.Programs.Disconnect(_call);
+        node.Clients.Disconnect(_call);
     }
 
     private LockFlags Draw(LockFlags[] flags) => dice.Below(3) == 0 ? flags[dice.Below(flags.Length)] : LockFlags.None;
@@ -203,16 +203,16 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
     private sealed record Conversion(long? Value);
 
     /// <summary>Ends the program when its node gives up all locks.</summary>
-    private sealed class Sentinel : IProgram
+    private sealed class Sentinel : IClient
     {
-        private readonly LockProgram _program;
+        private readonly LockClient _client;
         private readonly SimNode _node;
         private readonly ClientCall _call;
 
-        public Sentinel(LockProgram program, SimNode node)
+        public Sentinel(LockClient client, SimNode node)
         {
-            (_program, _node, _call) = (program, node, node.Programs.Connect(this));
-            program.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, "", "") { Call = _call });
+            (_client, _node, _call) = (client, node, node.Clients.Connect(this));
+            client.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, "", "") { Call = _call });
         }
 
         public Action? OnGranted { get; set; }
@@ -223,12 +223,12 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
             else if (answer is LockTold { Outcome: LockOutcome.Granted }) OnGranted?.Invoke();
         }
 
-        public void Ended() => _program.Ended();
+        public void Ended() => _client.Ended();
 
         public void End()
         {
-            _program.Ask(new CallEnded(_call));
-            _node.Programs.Disconnect(_call);
+            _client.Ask(new CallEnded(_call));
+            _node.Clients.Disconnect(_call);
         }
     }
 }

@@ -5,10 +5,10 @@ namespace Ocf.Scenarios;
 
 /// <summary>Judges what programs of one kind ask and are told. It sees nothing of the nodes' insides.</summary>
 /// <typeparam name="T">What it remembers of a program.</typeparam>
-internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
+internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     where T : class
 {
-    private readonly OrderedDictionary<object, (NodeId Node, T Known)> _programs = [];
+    private readonly OrderedDictionary<object, (NodeId Node, T Known)> _clients = [];
 
     public Aspect Judges => Aspect.Raised;
 
@@ -20,16 +20,16 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
     protected virtual bool WaitsForQuorum => false;
 
     /// <summary>Those that have not ended.</summary>
-    protected IEnumerable<T> Programs => _programs.Values.Select(each => each.Known);
+    protected IEnumerable<T> Clients => _clients.Values.Select(each => each.Known);
 
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
-            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var program, var what))) continue;
-            if (what is null) _programs.Remove(program);
-            else if (!_programs.ContainsKey(program) && Begin(what) is { } known) _programs.Add(program, (node, known));
-            if (what is null || !_programs.TryGetValue(program, out var seen)) continue;
+            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
+            if (what is null) _clients.Remove(client);
+            else if (!_clients.ContainsKey(client) && Begin(what) is { } known) _clients.Add(client, (node, known));
+            if (what is null || !_clients.TryGetValue(client, out var seen)) continue;
             IsExercised = true;
             if (Judge(seen.Known, what) is { } wrong) return $"a program on {truth.Cluster.NameOf(node)} {wrong}";
         }
@@ -39,7 +39,7 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
 
     public string? Missing()
     {
-        foreach (var (node, known) in _programs.Values)
+        foreach (var (node, known) in _clients.Values)
             if (Awaited(known) is { } what
                 && ((truth.OwesAnswers(node) && (!WaitsForQuorum || truth.Quorate(node)))
                     || !truth.Exemptions.Grant(ClientExemptions.DegradedNode)))
@@ -55,8 +55,8 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
     protected abstract T? Begin(Message first);
 
     /// <returns>What is wrong, as a sentence whose subject is the program, without that subject; or null.</returns>
-    protected abstract string? Judge(T program, Message what);
+    protected abstract string? Judge(T client, Message what);
 
     /// <summary>What the program must be told sooner or later; null for nothing.</summary>
-    protected abstract string? Awaited(T program);
+    protected abstract string? Awaited(T client);
 }

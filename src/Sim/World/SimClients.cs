@@ -10,9 +10,9 @@ namespace Ocf.Sim;
 /// The programs that are connected to one life of a simulated node. MODEL: most have one call, and an answer reaches
 /// them at once, as does the end of the daemon. Others read when they like (<see cref="SimConnection"/>).
 /// </summary>
-internal sealed class SimPrograms : IClients
+internal sealed class SimClients : IClients
 {
-    private readonly SortedDictionary<ulong, IProgram> _programs = [];
+    private readonly SortedDictionary<ulong, IClient> _clients = [];
     private readonly SortedDictionary<ulong, SimConnection> _connections = [];
     private ulong _last;
 
@@ -21,9 +21,9 @@ internal sealed class SimPrograms : IClients
     /// <summary>How often a program on this machine has lost its connection, a lock or a session.</summary>
     public int Ousted { get; set; }
 
-    public ClientCall Connect(IProgram program)
+    public ClientCall Connect(IClient client)
     {
-        _programs.Add(++_last, program);
+        _clients.Add(++_last, client);
         return new ClientCall(_last, 1);
     }
 
@@ -38,31 +38,31 @@ internal sealed class SimPrograms : IClients
     }
 
     /// <summary>The program wants no more answers.</summary>
-    public void Disconnect(ClientCall call) => _programs.Remove(call.Session);
+    public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
 
     /// <summary>The daemon has ended.</summary>
     public void End()
     {
-        IProgram[] left = [.. _programs.Values];
-        _programs.Clear();
+        IClient[] left = [.. _clients.Values];
+        _clients.Clear();
         Ousted += left.Length + _connections.Count;
-        foreach (var program in left) program.Ended();
+        foreach (var client in left) client.Ended();
         foreach (var connection in _connections.Values) connection.End();
     }
 
     void IClients.Tell(Kernel.Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
-        if (isLast && IsLoss(answer) && _programs.ContainsKey(call.Session)) Ousted++;
-        if (_programs.TryGetValue(call.Session, out var program)) program.Told(answer, isLast);
+        if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) Ousted++;
+        if (_clients.TryGetValue(call.Session, out var client)) client.Told(answer, isLast);
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Tell(answered, standing);
     }
 
     void IClients.Lose(ClientCall call)
     {
-        if (_programs.Remove(call.Session, out var program)) program.Ended();
+        if (_clients.Remove(call.Session, out var client)) client.Ended();
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Lose(call.Number);
-        if (program is not null) Ousted++;
+        if (client is not null) Ousted++;
     }
 
     private static bool IsLoss(ClientAnswer answer) =>

@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 /// The sessions that programs on this node have with procedures. A session is told every result in the order of the
 /// log, or ends as lost: it never goes on after a gap.
 /// </summary>
-internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
+internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
 {
     // Sessions and their unanswered requests, by the number of their command.
     private readonly SortedDictionary<ulong, OpenCall> _calls = [];
