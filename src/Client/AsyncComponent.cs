@@ -76,17 +76,17 @@ public abstract class AsyncComponent : IComponent
 
     private void Dispatch(in Input input)
     {
-        var isAlarm = input.Event is WaitOver;
+        var isTimer = input.Event is WaitOver;
         if (input.Event is Started started)
         {
             _work = RunAsync(started);
         }
-        else if (_wait is { } wait && (isAlarm ? ReferenceEquals(input.Event, wait.Over) : wait.IsWanted(input)))
+        else if (_wait is { } wait && (isTimer ? ReferenceEquals(input.Event, wait.Over) : wait.IsWanted(input)))
         {
             _wait = null;
-            wait.Result.SetResult(isAlarm ? null : input);
+            wait.Result.SetResult(isTimer ? null : input);
         }
-        else if (!isAlarm)
+        else if (!isTimer)
         {
             OnInput(input);
         }

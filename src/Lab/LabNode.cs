@@ -16,7 +16,7 @@ internal sealed class LabNode(
     /// <summary>Where the machine finds <see cref="Shared"/>.</summary>
     public const string SharedInside = "/run/lab";
 
-    private static readonly TimeSpan BootPatience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan BootTimeout = TimeSpan.FromSeconds(20);
 
     private readonly object _gate = new();
     private ManualResetEventSlim _dark = new(true);
@@ -81,7 +81,7 @@ internal sealed class LabNode(
         int machine;
         while ((machine = BootedBy(WrittenIn(pidFile))) == 0)
         {
-            if (Stopwatch.GetElapsedTime(began) > BootPatience) throw new IOException($"{Name} does not boot");
+            if (Stopwatch.GetElapsedTime(began) > BootTimeout) throw new IOException($"{Name} does not boot");
             Thread.Sleep(1);
         }
 
@@ -96,7 +96,7 @@ internal sealed class LabNode(
         if (!HasPower) return;
         _ = Libc.Signal(Machine, Libc.Kill);
         WakeEntrance();
-        if (!_dark.Wait(BootPatience)) throw new IOException($"{Name} does not lose its power");
+        if (!_dark.Wait(BootTimeout)) throw new IOException($"{Name} does not lose its power");
         Machine = 0;
         Daemon = 0;
         IsPaused = false;
@@ -122,7 +122,7 @@ internal sealed class LabNode(
             result => OnDaemonEnded(incarnation, result));
         _enter = 0;
         var began = Stopwatch.GetTimestamp();
-        while (Daemon == 0 && Stopwatch.GetElapsedTime(began) < BootPatience && LastExitCode < 0)
+        while (Daemon == 0 && Stopwatch.GetElapsedTime(began) < BootTimeout && LastExitCode < 0)
         {
             if (_enter == 0) _enter = WrittenIn(pidFile);
             if (_enter != 0) Daemon = Children(_enter).FirstOrDefault();

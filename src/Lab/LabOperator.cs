@@ -12,7 +12,7 @@ namespace Ocf.Lab;
 internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
 {
     /// <summary>The time within which a node is asked to answer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later an answer may come, also after a pause of the node.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
@@ -64,8 +64,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
                 return;
             }
 
-            var answer = client.AskAsync(request with { Seconds = (int)Patience.TotalSeconds }, ending);
-            lab.Loop.Post(() => lab.Loop.After(Patience + Grace, () => Expect(answer, speaker, request, false)));
+            var answer = client.AskAsync(request with { Seconds = (int)Timeout.TotalSeconds }, ending);
+            lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, () => Expect(answer, speaker, request, false)));
             var said = await answer.ConfigureAwait(false);
             var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
             Tell(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));

@@ -13,12 +13,12 @@ internal sealed class LabShell(ChildRunner children)
         $"DOTNET_ROOT={System.Environment.GetEnvironmentVariable("DOTNET_ROOT")}",
     ];
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Runs a shell script and waits for it.</summary>
     public void Run(string script)
     {
-        var spec = new ChildSpec("/bin/sh", ["-ec", script], Environment, "", Patience, IsUrgent: true);
+        var spec = new ChildSpec("/bin/sh", ["-ec", script], Environment, "", Timeout, IsUrgent: true);
         var result = children.RunAsync(spec).GetAwaiter().GetResult();
         if (result is not { End: ChildEnd.Exited, Code: 0 })
             throw new IOException($"the lab could not be built: {script}: {result.Error.Trim()}");

@@ -9,7 +9,7 @@ namespace Ocf.Testing;
 internal static class FailureText
 {
     /// <summary>A test is waited for: a larger scenario now is worth more than the smallest in a minute.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     public static ClusterTestException Of(Scenario scenario, SweepResult sweep, string folder)
     {
@@ -30,7 +30,7 @@ internal static class FailureText
     private static ShrinkResult? Shrink(Scenario scenario, ulong seed)
     {
         var clock = Stopwatch.StartNew();
-        return Shrinker.Shrink(scenario, seed, null, new ShrinkBudget { IsTimeUp = () => clock.Elapsed >= Patience });
+        return Shrinker.Shrink(scenario, seed, null, new ShrinkBudget { IsTimeUp = () => clock.Elapsed >= Timeout });
     }
 
     private static string Of(Scenario scenario, ShrinkResult smallest, string folder)

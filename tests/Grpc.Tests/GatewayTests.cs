@@ -10,7 +10,7 @@ namespace Ocf.Grpc.Tests;
 /// <summary>A node, its gateway, and clients that <c>protoc</c> has made from <c>ocf.proto</c>.</summary>
 public sealed class GatewayTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-grpc-");
     private readonly List<Process> _processes = [];
@@ -49,11 +49,11 @@ public sealed class GatewayTests : IDisposable
     {
         using var channel = await ConnectAsync();
         var node = new Node.NodeClient(channel);
-        using var watch = node.WatchMembership(new WatchMembership(), deadline: DateTime.UtcNow + Patience);
+        using var watch = node.WatchMembership(new WatchMembership(), deadline: DateTime.UtcNow + Timeout);
         while (await watch.ResponseStream.MoveNext() && !watch.ResponseStream.Current.Standing.IsQuorate)
             Assert.Equal("only", watch.ResponseStream.Current.MembershipTold.Node);
 
-        var change = new ChangeState { Patience = Patience.Ticks };
+        var change = new ChangeState { Patience = Timeout.Ticks };
         change.Writes.Add(new StateWrite { Key = "limit", Value = "100" });
         var changed = await OnlyAsync(node.ChangeState(change));
         Assert.Equal(StateOutcome.Done, changed.StateChanged.Result.Outcome);
@@ -130,7 +130,7 @@ public sealed class GatewayTests : IDisposable
         var clock = Stopwatch.StartNew();
         while (!Accepts("grpc") || !Accepts("node"))
         {
-            Assert.True(clock.Elapsed < Patience, "the node or its gateway does not start");
+            Assert.True(clock.Elapsed < Timeout, "the node or its gateway does not start");
             await Task.Delay(20);
         }
 

@@ -11,7 +11,7 @@ public sealed class Browser : IAsyncLifetime
     private const string Program = "/usr/bin/chromium";
 
     /// <summary><c>./test</c> gives the browser only the processor time that the real nodes leave.</summary>
-    private const int PatienceMilliseconds = 300_000;
+    private const int TimeoutMilliseconds = 300_000;
 
     private static readonly string[] Arguments =
     [
@@ -43,7 +43,7 @@ public sealed class Browser : IAsyncLifetime
             ColorScheme = dark ? ColorScheme.Dark : ColorScheme.Light,
             ViewportSize = new ViewportSize { Width = 1280, Height = 800 },
         });
-        context.SetDefaultTimeout(PatienceMilliseconds);
+        context.SetDefaultTimeout(TimeoutMilliseconds);
         var window = new Window(await context.NewPageAsync());
         await window.Page.GotoAsync(new Uri(path).AbsoluteUri + hash);
         if (script) await window.Page.WaitForSelectorAsync("body[data-ready]");

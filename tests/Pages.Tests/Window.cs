@@ -34,9 +34,9 @@ public sealed class Window : IAsyncDisposable
     /// <summary>Asks until it is so. The page forbids what Playwright's own waiting would evaluate.</summary>
     public async Task Until(string condition)
     {
-        for (var patience = 6000; !await Ask<bool>(condition); patience--)
+        for (var timeout = 6000; !await Ask<bool>(condition); timeout--)
         {
-            Assert.True(patience > 0, $"never true: {condition}");
+            Assert.True(timeout > 0, $"never true: {condition}");
             await Page.WaitForTimeoutAsync(50);
         }
     }

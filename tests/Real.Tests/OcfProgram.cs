@@ -71,10 +71,10 @@ internal sealed class OcfProgram : IDisposable
     /// <summary>Waits for its end; gives back its exit code.</summary>
     public async Task<int> EndAsync(int seconds)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(seconds));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(seconds));
         try
         {
-            await _process.WaitForExitAsync(patience.Token);
+            await _process.WaitForExitAsync(timeout.Token);
         }
         catch (OperationCanceledException)
         {
@@ -89,7 +89,7 @@ internal sealed class OcfProgram : IDisposable
     public void Interrupt() => Signals.Send("INT", $"{Id}");
 
     /// <summary>A line of the log passes a queue and a pipe, so it may come after the effect that it names.</summary>
-    public Task UntilLoggedAsync(string text) => Patience.UntilAsync(() => Error.Contains(text), $"'{text}' is logged");
+    public Task UntilLoggedAsync(string text) => Polling.UntilAsync(() => Error.Contains(text), $"'{text}' is logged");
 
     public void Dispose()
     {

@@ -23,7 +23,7 @@ internal static class DebugStartCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Patience, stop);
+            var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Timeout, stop);
             var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
             var name = parsed.GetRequiredValue(id);
             if (file.FindResource(name) is not (>= 0 and var index))

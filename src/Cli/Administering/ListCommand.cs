@@ -13,7 +13,7 @@ internal static class ListCommand
         var command = new Command(name, description) { socket };
         command.SetAction(async (parsed, stop) =>
         {
-            var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Patience, stop);
+            var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Timeout, stop);
             write(Encoding.UTF8.GetString((await cluster.ReadAsync()).File));
             return ExitCode.Success;
         });

@@ -17,7 +17,7 @@ internal sealed class AgentStopwatch(
     /// <summary>The ports of what was stopped may be in use for a moment, which no start elsewhere meets.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     public ActionTimes Start { get; } = new("start");
 
@@ -70,7 +70,7 @@ internal sealed class AgentStopwatch(
     private async Task SettleAsync()
     {
         var since = Stopwatch.StartNew();
-        while (!(await CallAsync("monitor", MonitorInterval)).HasExited(0) && since.Elapsed < Patience)
+        while (!(await CallAsync("monitor", MonitorInterval)).HasExited(0) && since.Elapsed < Timeout)
             Unseen = since.Elapsed > Unseen ? since.Elapsed : Unseen;
     }
 

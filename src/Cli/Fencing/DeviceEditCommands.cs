@@ -63,7 +63,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         {
             var (id, words) = (parsed.GetRequiredValue(leading[0]), parsed.GetValue(_settings) ?? []);
             var edit = create(parsed, words);
-            var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Patience, default);
+            var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, default);
             var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
             var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), "");
             if (read.Value?.Cluster is not { } cluster) return (edit, null); // The change itself reports errors.

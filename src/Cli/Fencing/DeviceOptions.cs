@@ -31,17 +31,17 @@ internal sealed class DeviceOptions
 
     public string? Socket(ParseResult parsed) => parsed.GetValue(_socket);
 
-    public TimeSpan Patience(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
+    public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 
     public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)
             return Site(ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), null);
-        var running = new RunningCluster(Socket(parsed), Patience(parsed), CancellationToken.None);
+        var running = new RunningCluster(Socket(parsed), Timeout(parsed), CancellationToken.None);
         var file = (await running.ReadAsync()).File;
         return Site(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
 
         DeviceSite Site(ClusterConfiguration cluster, RunningCluster? runs) =>
-            new(cluster, new(cluster, parsed.GetValue(_folder)), runs, Socket(parsed), Patience(parsed));
+            new(cluster, new(cluster, parsed.GetValue(_folder)), runs, Socket(parsed), Timeout(parsed));
     }
 }

@@ -5,9 +5,9 @@ namespace Ocf.Cli;
 
 /// <summary>A cluster whose fence devices a command tries.</summary>
 /// <param name="Running">Null if there is only a file.</param>
-/// <param name="Patience">For each answer of the running cluster.</param>
+/// <param name="Timeout">For each answer of the running cluster.</param>
 internal sealed record DeviceSite(
-    ClusterConfiguration Cluster, FenceBench Bench, RunningCluster? Running, string? Socket, TimeSpan Patience)
+    ClusterConfiguration Cluster, FenceBench Bench, RunningCluster? Running, string? Socket, TimeSpan Timeout)
     : IDisposable
 {
     public void Dispose() => Bench.Dispose();

@@ -42,8 +42,8 @@ internal static class DeviceTestCommand
         {
             if (options.HasFile(parsed))
                 throw new CommandFailure(ExitCode.Usage, "'--mode status' asks a running node; use '--mode dry'");
-            using var patience = new CancellationTokenSource(options.Patience(parsed));
-            await AskNodeAsync(new Cluster(LocalNode.PathOf(options.Socket(parsed))), id, terminal, patience.Token);
+            using var timeout = new CancellationTokenSource(options.Timeout(parsed));
+            await AskNodeAsync(new Cluster(LocalNode.PathOf(options.Socket(parsed))), id, terminal, timeout.Token);
             return;
         }
 

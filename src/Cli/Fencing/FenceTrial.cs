@@ -8,7 +8,7 @@ internal static class FenceTrial
 {
     public static async Task TellAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
-        var running = new RunningCluster(socket, LocalNode.Patience, stop);
+        var running = new RunningCluster(socket, LocalNode.Timeout, stop);
         var cluster = ConfigurationApplier.Read((await running.ReadAsync()).File, "the running configuration").Cluster;
         var status = await LocalNode.StatusAsync(socket, stop);
         target = status.Spell(target);

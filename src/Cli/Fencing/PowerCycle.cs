@@ -138,7 +138,7 @@ internal sealed class PowerCycle
 
     private async Task<string?> AwaitLossAsync(CancellationToken stop)
     {
-        var end = DateTime.UtcNow + _site.Patience;
+        var end = DateTime.UtcNow + _site.Timeout;
         while (await _site.StatusAsync() is { } status && (status.Details.View is null || status.HasMember(_node)))
         {
             if (DateTime.UtcNow > end)

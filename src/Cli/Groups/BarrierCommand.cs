@@ -25,16 +25,16 @@ internal static class BarrierCommand
             [text, timeout, onTimeout, onLoss], async (parsed, cluster, stop) =>
             {
                 var isNumber = int.TryParse(parsed.GetRequiredValue(parties), out var count);
-                var patience = TimeSpan.FromSeconds(parsed.GetValue(timeout));
+                var waitTimeout = TimeSpan.FromSeconds(parsed.GetValue(timeout));
                 var options = new BarrierOptions
                 {
                     Parties = isNumber ? count : null,
                     Nodes = isNumber ? [] : parsed.GetRequiredValue(parties).Split(','),
                     OnLoss = parsed.GetWord<PartyLoss>(onLoss),
-                    Timeout = patience,
+                    Timeout = waitTimeout,
                     OnTimeout = parsed.GetWord<BarrierTimeout>(onTimeout),
                 };
-                using var joining = ClientCommand.Limited(patience, stop);
+                using var joining = ClientCommand.Limited(waitTimeout, stop);
                 await using var barrier =
                     await cluster.JoinBarrierAsync(parsed.GetRequiredValue(name), options, joining.Token);
                 var pass = await barrier.EnterAsync(parsed.GetValue(text) ?? "", stop);

@@ -16,11 +16,11 @@ internal static class ClientCommand
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction(async (parsed, stop) =>
         {
-            using var patience = Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+            using var waitTimeout = Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             return await RunAsync(
                 async () =>
                 {
-                    await run(parsed, ClusterAt(LocalNode.PathOf(parsed.GetValue(socket))), patience.Token);
+                    await run(parsed, ClusterAt(LocalNode.PathOf(parsed.GetValue(socket))), waitTimeout.Token);
                     return ExitCode.Success;
                 },
                 stop);

@@ -76,11 +76,11 @@ internal static class VoteCommand
             "propose", "Ask the voters, and end with 0 if they approve and with 1 if they reject", [group, text],
             [state, limit, voters, needed, majority, lenient], async (parsed, cluster, stop) =>
             {
-                var patience = TimeSpan.FromSeconds(parsed.GetValue(limit));
+                var timeout = TimeSpan.FromSeconds(parsed.GetValue(limit));
                 var proposal = new Proposal(
-                    parsed.GetRequiredValue(text), patience, parsed.GetValue(state), parsed.GetValue(lenient),
+                    parsed.GetRequiredValue(text), timeout, parsed.GetValue(state), parsed.GetValue(lenient),
                     parsed.GetValue(majority), parsed.GetValue(needed) ?? 0, parsed.GetValue(voters) ?? 1);
-                using var waiting = ClientCommand.Limited(patience, stop);
+                using var waiting = ClientCommand.Limited(timeout, stop);
                 await using var place =
                     await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), "", 0, waiting.Token);
                 // If too few have come, the refusal of the proposal says how many.

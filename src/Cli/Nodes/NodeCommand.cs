@@ -32,14 +32,14 @@ internal static class NodeCommand
         var format = new Option<LogFormat>("--log-format") { Description = "text or json" };
         var root = new Option<string?>("--agents") { Description = "Where resource agents are (OCF_ROOT)" };
         var fences = new Option<string?>("--fence-agents") { Description = "Where fence agents are" };
-        var patience = SecondsOption.Create("--stop-timeout", "Seconds that a clean stop may take");
+        var timeout = SecondsOption.Create("--stop-timeout", "Seconds that a clean stop may take");
         var ordinary = new Option<bool>("--no-realtime") { Description = "Use ordinary priority, and lock no memory" };
         var level = NumberOption.Optional(
             "--max-protocol-level", "N", "Offer no newer level, so that an upgrade can be taken back",
             ProtocolLevel.Oldest, ProtocolLevel.Newest);
         var command = new Command("run", "Run this machine's cluster daemon")
         {
-            config, node, data, socket, format, root, fences, patience, ordinary, level,
+            config, node, data, socket, format, root, fences, timeout, ordinary, level,
         };
         command.SetAction(parsed =>
         {
@@ -55,7 +55,7 @@ internal static class NodeCommand
                     LogFormat = parsed.GetValue(format),
                     AgentRoot = parsed.GetValue(root) ?? usual.AgentRoot,
                     FenceAgentFolder = parsed.GetValue(fences) ?? usual.FenceAgentFolder,
-                    StopTimeout = TimeSpan.FromSeconds(parsed.GetValue(patience)),
+                    StopTimeout = TimeSpan.FromSeconds(parsed.GetValue(timeout)),
                     Realtime = !parsed.GetValue(ordinary),
                     MaxProtocolLevel = parsed.GetValue(level) ?? usual.MaxProtocolLevel,
                 },

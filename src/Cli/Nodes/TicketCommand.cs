@@ -58,7 +58,7 @@ internal static class TicketCommand
 
             // What is held although no constraint needs it any more can be taken back.
             if (!isArbitrated && (state is not null || await cluster.State.GetAsync(ticket.Key, stop) is null))
-                await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Patience, stop));
+                await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
             if (parsed.GetValue(dryRun))
             {
                 var preview = cluster.Preview.AttributeAsync(ticket, state, stop);

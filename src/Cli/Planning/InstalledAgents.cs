@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// <summary>Asks the resource agents of this machine what they say of themselves.</summary>
 internal sealed class InstalledAgents : IDoctorTools
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, XElement?> _known = new(StringComparer.Ordinal);
 
@@ -29,7 +29,7 @@ internal sealed class InstalledAgents : IDoctorTools
         try
         {
             var environment = Launch.Of([path], ("OCF_ROOT", Root)).Environment;
-            var agent = new ChildSpec(path, ["meta-data"], environment, "", Patience, IsUrgent: false);
+            var agent = new ChildSpec(path, ["meta-data"], environment, "", Timeout, IsUrgent: false);
             var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaData }).Result.Output;
             using var reader = XmlReader.Create(
                 new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });

@@ -91,7 +91,7 @@ internal static class TransitionCommand
         const string name = "the running cluster";
         // The node describes itself as a CIB, and makes the choices of Ocf all the same.
         var input = ReadCib(name, AskForCib(), time, terminal) with { IsOfPacemaker = false };
-        var running = new RunningCluster(socket, LocalNode.Patience, CancellationToken.None);
+        var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
         return (input, () => SupposedCluster.Of(
             ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, name).Cluster,
             LocalNode.Status(socket)));

@@ -77,9 +77,9 @@ internal static class WhyCommand
     private static async Task<int> WriteHistoryAsync(
         string? socket, ClusterStatus status, string subject, string? only, TextWriter writer)
     {
-        using var patience = new CancellationTokenSource(LocalNode.Patience);
+        using var timeout = new CancellationTokenSource(LocalNode.Timeout);
         var entries = await new Cluster(LocalNode.PathOf(socket)).State
-            .ListAsync(StateTopic.PrefixOf(ResourceHistory.Key), patience.Token);
+            .ListAsync(StateTopic.PrefixOf(ResourceHistory.Key), timeout.Token);
         var meant = status.Resources.Where(each => each.IsPartOf(subject)).Select(each => each.Id).ToHashSet();
         var lines = new List<string>();
         foreach (var order in entries.SelectMany(entry => entry.Value.Split('\n')))

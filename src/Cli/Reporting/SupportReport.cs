@@ -31,7 +31,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         try
         {
             var path = LocalNode.PathOf(socket);
-            using (var limit = ClientCommand.Limited(LocalNode.Patience, stop))
+            using (var limit = ClientCommand.Limited(LocalNode.Timeout, stop))
                 await AddReplicatedAsync(new Cluster(path), limit.Token);
             await AddOutputAsync("status.txt", "status", "--socket", path);
             await AddOutputAsync("status.json", "status", "-o", "json", "--socket", path);

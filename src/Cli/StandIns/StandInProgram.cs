@@ -95,7 +95,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
     /// <summary>Agents often discard errors, so the status of every node shows the call.</summary>
     private async Task ReportAsync(string tool, string call)
     {
-        using var limit = new CancellationTokenSource(LocalNode.Patience);
+        using var limit = new CancellationTokenSource(LocalNode.Timeout);
         var cluster = new LiveCib(_socket, needsCurrent: false, limit.Token);
         var who = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
         try

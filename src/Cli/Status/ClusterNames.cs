@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 internal static class ClusterNames
 {
     /// <summary>A person who has pressed a key does not wait for longer.</summary>
-    public static TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(1);
+    public static TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(1);
 
     public static void CompleteNodes(this Argument argument) => argument.CompletionSources.Add(Nodes);
 
@@ -31,7 +31,7 @@ internal static class ClusterNames
         var socket = context.ParseResult.GetResult("--socket")?.Tokens is [var given] ? given.Value : null;
         try
         {
-            using var limit = new CancellationTokenSource(Patience);
+            using var limit = new CancellationTokenSource(Timeout);
             return names(LocalNode.Status(socket, limit.Token)).Select(name => new CompletionItem(name));
         }
         catch (CommandFailure)

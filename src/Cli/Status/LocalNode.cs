@@ -10,7 +10,7 @@ namespace Ocf.Cli;
 internal static class LocalNode
 {
     /// <summary>A node answers within milliseconds; one that does not is stuck.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     public static Option<string?> SocketOption() => new("--socket")
     {
@@ -35,7 +35,7 @@ internal static class LocalNode
     {
         var path = PathOf(socket);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Patience);
+        limit.CancelAfter(Timeout);
         try
         {
             return await call(new Cluster(path), limit.Token).ConfigureAwait(false);

@@ -27,7 +27,7 @@ internal static class PacemakerPresence
     public static async Task<string> WhereAsync(Cluster cluster, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(LocalNode.Patience);
+        limit.CancelAfter(LocalNode.Timeout);
         try
         {
             if (await cluster.ListMembersAsync(Controllers, limit.Token) is [_, ..] members)

@@ -9,7 +9,7 @@ namespace Ocf.Client;
 public sealed class ClusterBarrier : IClusterBarrier
 {
     /// <summary>A withdrawal waits so long for its answer. A new leader of the log takes a few seconds.</summary>
-    private static readonly TimeSpan WithdrawalPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Cluster _cluster;
     private readonly ServiceSession _session;
@@ -66,14 +66,14 @@ public sealed class ClusterBarrier : IClusterBarrier
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using var patience = new CancellationTokenSource();
+        using var timeout = new CancellationTokenSource();
         var orders = new List<Task>();
         var refusal = default(string);
         var enter = new EnterBarrier(ServiceSession.Place, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
             var told = await _session
-                .AskAsync<BarrierTold>(enter, patience.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
+                .AskAsync<BarrierTold>(enter, timeout.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
                 .ConfigureAwait(false);
             return refusal is null || told.Outcome == BarrierOutcome.Released
                 ? told
@@ -87,7 +87,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         }
         finally
         {
-            await patience.CancelAsync().ConfigureAwait(false);
+            await timeout.CancelAsync().ConfigureAwait(false);
             await ending.CancelAsync().ConfigureAwait(false);
             // The barrier itself learns whether the nodes are off.
             await Task.WhenAll(orders).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -96,9 +96,9 @@ public sealed class ClusterBarrier : IClusterBarrier
         async Task WithdrawAsync(ulong call)
         {
             await Task.Delay(Timeout.Infinite, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (patience.IsCancellationRequested) return;
-            patience.CancelAfter(WithdrawalPatience);
-            await _session.AskAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), patience.Token)
+            if (timeout.IsCancellationRequested) return;
+            timeout.CancelAfter(WithdrawalTimeout);
+            await _session.AskAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), timeout.Token)
                 .ConfigureAwait(false);
         }
 

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 public sealed class EventFeed : IDisposable
 {
     /// <summary>How long the end of a subscription waits for its cursor to move.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private readonly EventInbox _inbox;
     private readonly ReadyPipe _ready = new();
@@ -102,7 +102,7 @@ public sealed class EventFeed : IDisposable
         {
             Task moving;
             lock (_inbox.Gate) moving = _done is { Task.IsCompleted: true } ? _acknowledged : Task.CompletedTask;
-            Task.WaitAny([moving], Patience);
+            Task.WaitAny([moving], Timeout);
             lock (_inbox.Gate) End();
         }
     }

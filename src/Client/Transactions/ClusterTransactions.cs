@@ -193,12 +193,12 @@ public sealed class ClusterTransactions : IClusterTransactions
     IClusterTransactions IClusterTransactions.WithQuorumOf(string group) => WithQuorumOf(group);
 
     async Task<IClusterTransaction> IClusterTransactions.BeginAsync(
-        TimeSpan? patience, string? text, CancellationToken cancellation) =>
-        await BeginAsync(patience, text, cancellation).ConfigureAwait(false);
+        TimeSpan? timeout, string? text, CancellationToken cancellation) =>
+        await BeginAsync(timeout, text, cancellation).ConfigureAwait(false);
 
     async Task<IClusterTransaction> IClusterTransactions.BeginInScopeAsync(
-        TimeSpan? patience, string? text, CancellationToken cancellation) =>
-        await BeginInScopeAsync(patience, text, cancellation).ConfigureAwait(false);
+        TimeSpan? timeout, string? text, CancellationToken cancellation) =>
+        await BeginInScopeAsync(timeout, text, cancellation).ConfigureAwait(false);
 
     /// <summary>Null if the branch has to be tried again later: its program may still have it.</summary>
     private static async Task<BranchReport?> TryEndAsync(

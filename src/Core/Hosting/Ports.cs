@@ -16,7 +16,7 @@ public sealed record Ports(
     /// <summary>Without it no arbiter or quorum disk ever answers.</summary>
     internal IWitnesses? Witnesses { get; init; }
 
-    internal Alarm Dated(Alarm alarm) => alarm is DatedAlarm dated ? dated with { Date = Clock.Date } : alarm;
+    internal Alarm Dated(Alarm timer) => timer is DatedAlarm dated ? dated with { Date = Clock.Date } : timer;
 
     /// <summary>Hands what leaves the node, and is no message to others, to the port that takes it.</summary>
     internal void Pass(int component, Event leaving, Standing standing)

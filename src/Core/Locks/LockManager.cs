@@ -335,7 +335,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _lists.Begin(list, effects);
                 break;
             case LockPatienceOver over:
-                _wishes.OnPatienceOver(over, effects);
+                _wishes.OnTimeout(over, effects);
                 break;
             case LongWaitDue due:
                 _wishes.OnLongWait(due, now, effects);

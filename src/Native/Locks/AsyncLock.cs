@@ -44,7 +44,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         space.Add(this);
         _isPersistent = operation.Flags.HasFlag(LockFlags.Persistent);
         Begin(operation);
-        _call = Take(operation.Mode, operation.Patience, operation.Flags, told => OnAnswer(operation, told));
+        _call = Take(operation.Mode, operation.WaitTimeout, operation.Flags, told => OnAnswer(operation, told));
     }
 
     public void Convert(LockOperation operation)
@@ -58,7 +58,7 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
         if (!becomesPersistent) SendConversion(operation, told => OnAnswer(operation, told));
         else
             Take(
-                LockMode.Null, operation.Patience, LockFlags.Persistent | LockFlags.NoOrder,
+                LockMode.Null, operation.WaitTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 told => OnReplacement(operation, told));
     }
 
@@ -116,9 +116,9 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
                 Cancel(Errno.ETIMEDOUT);
     }
 
-    private ulong Take(LockMode mode, TimeSpan patience, LockFlags flags, Action<ClientTold> answered)
+    private ulong Take(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> answered)
     {
-        var take = new TakeLock(name, mode, patience, LockspaceClient.Program, owner, (uint)flags, space.Root);
+        var take = new TakeLock(name, mode, timeout, LockspaceClient.Program, owner, (uint)flags, space.Root);
         return space.Channel.Ask(take, told =>
         {
             if (told.Answer is LockTold { Outcome: LockOutcome.Wanted } wanted) blocking(wanted.Mode);
@@ -150,9 +150,9 @@ internal sealed class AsyncLock(LockspaceClient space, string name, string owner
 
     private void SendConversion(LockOperation operation, Action<ClientTold> answered)
     {
-        var patience = Covers(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.Patience;
+        var timeout = Covers(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.WaitTimeout;
         var flags = (uint)(operation.Flags & ~LockFlags.Persistent);
-        space.Channel.Ask(new ConvertLock(_call, operation.Mode, patience, operation.Value, flags), answered);
+        space.Channel.Ask(new ConvertLock(_call, operation.Mode, timeout, operation.Value, flags), answered);
     }
 
     private void SendRelease(ErrnoException? writeFault)

@@ -19,7 +19,7 @@ internal sealed class LockOperation(Action<ErrnoException?> completed)
     public bool ChangesValue => Value is not null || Flags.HasFlag(LockFlags.InvalidateValue);
 
     /// <summary>The node only learns whether to queue: its own timeouts pause in a recovery and end at a day.</summary>
-    public TimeSpan Patience => Wait == TimeSpan.Zero ? Wait : Timeout.InfiniteTimeSpan;
+    public TimeSpan WaitTimeout => Wait == TimeSpan.Zero ? Wait : Timeout.InfiniteTimeSpan;
 
     public void Complete(ErrnoException? fault) => completed(fault);
 }

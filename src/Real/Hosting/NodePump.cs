@@ -119,9 +119,9 @@ internal sealed class NodePump : IDisposable
     private bool Turn(NodeHost host)
     {
         // As an unsigned number "for ever" is the longest wait.
-        var patience = _clock.UntilNext();
-        foreach (var port in _ports) patience = unchecked((int)Math.Min((uint)patience, (uint)port.UntilDue));
-        _mailbox.Wait(patience);
+        var timeout = _clock.UntilNext();
+        foreach (var port in _ports) timeout = unchecked((int)Math.Min((uint)timeout, (uint)port.UntilDue));
+        _mailbox.Wait(timeout);
         // Also if an alarm is due: a node that was held up must hear its peers before it judges their silence.
         Poller.Serve();
         if (!_mailbox.Take(_batch, out var count, out var durable)) return false;

@@ -16,7 +16,7 @@ public sealed class RealClock : IClock
 
     private readonly TimeProvider _time;
     private readonly long _began;
-    private PriorityQueue<(int Component, Alarm Alarm), (long Due, long Order)> _timers = new();
+    private PriorityQueue<(int Component, Alarm Timer), (long Due, long Order)> _timers = new();
     private long _order;
     private int _sweepAt = FewTimers;
 
@@ -64,7 +64,7 @@ public sealed class RealClock : IClock
             _timers.Dequeue();
             var late = new TimeSpan(now - at.Due);
             if (late > WorstLateness) WorstLateness = late;
-            host.OnAlarm(timer.Component, timer.Alarm);
+            host.OnAlarm(timer.Component, timer.Timer);
         }
     }
 
@@ -72,7 +72,7 @@ public sealed class RealClock : IClock
     private void DropStale(Stack stack)
     {
         var live = _timers.UnorderedItems.Where(timer =>
-            stack.Components[timer.Element.Component] is not IBacklog owner || !owner.IsStale(timer.Element.Alarm));
+            stack.Components[timer.Element.Component] is not IBacklog owner || !owner.IsStale(timer.Element.Timer));
         _timers = new(live);
         _sweepAt = Math.Max(FewTimers, 2 * Count);
     }

@@ -86,8 +86,8 @@ internal sealed class ControlCommands
     }
 
     /// <summary>A clean stop of this node, which no program can veto. It overtakes no release of a lock.</summary>
-    public void Leave(TimeSpan patience) => _node.Pump.PostAsked(
-        new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = patience });
+    public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
+        new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = timeout });
 
     private static ControlAnswer Tell(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));

@@ -20,7 +20,7 @@ internal sealed class ControlSession(
     /// <summary>An administrator may ask about a whole cluster file.</summary>
     private const int MaxAdministratorLine = 2 * StateLimits.Value;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _ending = new();
     private ProgramCalls? _calls;
@@ -73,7 +73,7 @@ internal sealed class ControlSession(
     private async Task<bool> TalksInFramesAsync()
     {
         using var watched = commands.Watch(client, _ending.Token);
-        var readable = watched.WhenReadableAsync().WaitAsync(Patience);
+        var readable = watched.WhenReadableAsync().WaitAsync(Timeout);
         // Lines are no work for the node's thread.
         await readable.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await readable.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
@@ -126,16 +126,16 @@ internal sealed class ControlSession(
 
     private async Task<byte[]?> ReadAsync(LineReader lines)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        patience.CancelAfter(Patience);
-        return await lines.ReadAsync(patience.Token).ConfigureAwait(false);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        timeout.CancelAfter(Timeout);
+        return await lines.ReadAsync(timeout.Token).ConfigureAwait(false);
     }
 
     private async Task AnswerAsync(Stream stream, ControlAnswer answer)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        patience.CancelAfter(Patience);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        timeout.CancelAfter(Timeout);
         var bytes = JsonSerializer.SerializeToUtf8Bytes(answer, ControlJson.Default.ControlAnswer);
-        await stream.WriteAsync((byte[])[.. bytes, (byte)'\n'], patience.Token).ConfigureAwait(false);
+        await stream.WriteAsync((byte[])[.. bytes, (byte)'\n'], timeout.Token).ConfigureAwait(false);
     }
 }

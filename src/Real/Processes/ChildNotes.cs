@@ -19,7 +19,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
         read -r ocf_stat < /proc/self/stat && ocf_note $ocf_stat || exit 1
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The note of a child that has not become its program yet.</summary>
     private readonly string _note = $"OCF_RUNNER={IdentityOf(dataDirectory)}";
@@ -38,7 +38,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
         // The environment of a stranger that waits for a lost file system may be unreadable until repaired.
         var leaders = ProcessEntry.All().FindAll(each => each.Id == each.Session);
         var reads = leaders.ConvertAll(each => Task.Run(() => IsNoted(each) ? each : null));
-        Task.WhenAll(reads).Wait(Patience);
+        Task.WhenAll(reads).Wait(Timeout);
         var noted = reads.Where(each => each.IsCompleted).Select(each => each.Result).Concat(ReadFiles());
         return noted.OfType<ProcessEntry>().Count(EndSession);
     }
@@ -71,7 +71,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
 
         // Stopped, it starts no more; it dies last, for as long as it is there no other process has its number.
         _ = Libc.Signal(leader.Id, Libc.Stop);
-        for (var until = Environment.TickCount64 + Patience.TotalMilliseconds; IsAlive(leader); Thread.Sleep(1))
+        for (var until = Environment.TickCount64 + Timeout.TotalMilliseconds; IsAlive(leader); Thread.Sleep(1))
         {
             var others = ProcessEntry.All().Where(each => each.Session == leader.Id && each.Id != leader.Id);
             ProcessEntry.Signal(others.DefaultIfEmpty(leader).Select(each => each.Id), ProcessEntry.Kill);

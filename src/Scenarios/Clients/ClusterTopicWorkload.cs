@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
@@ -18,7 +18,7 @@ internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload
         var topic = dice.Below(3) == 0
             ? dice.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)dice.Below(ClusterTopic.All.Count)].Name;
-        var open = new UseTopic(topic, TopicAct.Open, "", 0, "", Patience);
+        var open = new UseTopic(topic, TopicAct.Open, "", 0, "", Timeout);
         // The present view comes again after a removal, which would hide a view that is published twice.
         var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class EventWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private PublishEvent? _last;
     private long _published;
@@ -31,7 +31,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         }
 
         var open = new UseTopic(
-            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, "", Patience);
+            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, "", Timeout);
         new Reader(this, node, dice, open).Begin(open);
     }
 
@@ -43,7 +43,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
         var text = $"{Id}/{++_published}";
         TimeSpan? retention = dice.Below(5) == 0 ? TimeSpan.FromSeconds(dice.Below(5)) : null;
         return _last = new PublishEvent(
-            DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Patience);
+            DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Timeout);
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
@@ -111,7 +111,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             answer => then(answer is StateTold { Entries: [var entry] } ? entry : default));
 
         private void Change(LeaseChange change, Action<bool> then) => Ask(
-            new ChangeState(change.Conditions, change.Writes, "", Patience),
+            new ChangeState(change.Conditions, change.Writes, "", Timeout),
             answer => then(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
 
         private void Ask(ClientRequest request, Action<ClientAnswer?> then) =>

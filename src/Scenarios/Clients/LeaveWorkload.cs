@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>The orders of the verb <c>restart</c> have this time too.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
@@ -33,7 +33,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (_hasOrdered || answer is not MembershipTold { Members: [_, ..] members }) return;
             _hasOrdered = true;
             var member = members[(int)Dice.Below(members.Count)];
-            Ask(new OrderGiven(OperatorAction.Leave, member.Name, "", Patience, true, Life: member.Incarnation));
+            Ask(new OrderGiven(OperatorAction.Leave, member.Name, "", Timeout, true, Life: member.Incarnation));
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             if (last is null) Ask(new WatchMembership());
             if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
             if (last is not null && told.Step == LeaveStep.Start && !_lacksQuorum)
-                _worksUntil = _stage.Now + Patience.Ticks / 4;
+                _worksUntil = _stage.Now + Timeout.Ticks / 4;
         }
 
         /// <summary>Another member may come back after it has left.</summary>

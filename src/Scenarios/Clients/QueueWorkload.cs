@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class QueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private PutInQueue? _last;
     private long _put;
@@ -26,7 +26,7 @@ internal sealed class QueueWorkload(IClientStage stage, Workload workload) : Cli
     {
         if (_last is not null && dice.Below(5) == 0) return _last;
         var text = $"{Id}/{++_put}";
-        return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
+        return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Timeout);
     }
 
     private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : ChainingClient(queues, node, dice)

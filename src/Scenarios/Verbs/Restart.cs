@@ -12,7 +12,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     private static readonly SpanDistribution UsualDownFor = SpanDistribution.Fixed(TimeSpan.FromSeconds(1));
 
     /// <summary>A service manager kills what has not ended so long after it was asked to (TimeoutStopSec).</summary>
-    private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(90);
 
     /// <summary>A fencing counts only if the device still finds the node off when it is asked afterwards.</summary>
     private static readonly TimeSpan OffAfterFencing = TimeSpan.FromSeconds(5);
@@ -89,7 +89,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         stage.Tell(node, new LeaveWanted());
         stage.Acts.Command(OperatorAction.Leave, node, 0);
         stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
-        stage.After(StopPatience, () =>
+        stage.After(StopTimeout, () =>
         {
             if (stage.Acts.IncarnationOf(node) == incarnation) stage.Acts.Kill(node, "did not end in time and is killed");
         });

@@ -219,7 +219,7 @@ internal sealed class CausalWalk(RecordedRun run)
         {
             Heartbeat or Acknowledge or RunAction or BeatDue or SilenceDue or KeepAlive or KeepAliveDue => "",
             Message message => $"gets {message.GetType().Name} from {run.NameOf(happened.From ?? default)}",
-            Alarm alarm => Waited(happened, alarm),
+            Alarm timer => Waited(happened, timer),
             _ => "",
         };
         if (text == "") return;
@@ -227,13 +227,13 @@ internal sealed class CausalWalk(RecordedRun run)
         _facts.Add(new Clue(happened.Number, happened.Time, happened.Node, text, weight));
     }
 
-    private string Waited(RecordedEvent happened, Alarm alarm)
+    private string Waited(RecordedEvent happened, Alarm timer)
     {
         if (happened.Cause == 0) return "";
         var waited = happened.Time - run.EventAt(happened.Cause).Time;
         return waited < LongWait.Ticks
             ? ""
-            : $"is woken by {alarm.GetType().Name}, set {waited / TimeSpan.TicksPerMillisecond / 1000m:F3} s before";
+            : $"is woken by {timer.GetType().Name}, set {waited / TimeSpan.TicksPerMillisecond / 1000m:F3} s before";
     }
 
     private static int WeightOf(Happening what) => what switch

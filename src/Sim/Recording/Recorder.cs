@@ -29,7 +29,7 @@ internal sealed class Recorder(World world) : IRecorder
     {
         if (IsFull) return;
         var code = occurrence.Part is SimNode ? occurrence.Code : -1;
-        var isAddressed = code is NodeInput.Alarm or NodeInput.Reply;
+        var isAddressed = code is NodeInput.Timer or NodeInput.Reply;
         _events.Add(new RecordedEvent(
             _simulation.Events,
             _simulation.Now,
@@ -75,7 +75,7 @@ internal sealed class Recorder(World world) : IRecorder
         SimNode => occurrence.Code switch
         {
             NodeInput.Message => RecordedKind.Message,
-            NodeInput.Alarm => RecordedKind.Alarm,
+            NodeInput.Timer => RecordedKind.Alarm,
             NodeInput.Durable => RecordedKind.Durable,
             NodeInput.Reply => RecordedKind.Reply,
             NodeInput.Command => RecordedKind.Command,

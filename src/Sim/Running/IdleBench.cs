@@ -60,11 +60,11 @@ public static class IdleBench
     public static ClusterConfiguration Cluster(int nodes)
     {
         var groups = new ResourceGroup[nodes];
-        var patience = TimeSpan.FromSeconds(20);
+        var timeout = TimeSpan.FromSeconds(20);
         for (var i = 0; i < nodes; i++)
         {
             var resource = new Resource(
-                i, $"r{i + 1}", "ocf:heartbeat:Dummy", [], TimeSpan.FromSeconds(10), patience, patience, patience, 0,
+                i, $"r{i + 1}", "ocf:heartbeat:Dummy", [], TimeSpan.FromSeconds(10), timeout, timeout, timeout, 0,
                 TimeSpan.Zero);
             groups[i] = new ResourceGroup(i, resource.Id, [resource], new int[nodes], 0, true);
         }
@@ -74,6 +74,6 @@ public static class IdleBench
         var all = NodeSet.FirstNodes(nodes);
         return new ClusterConfiguration(
             "bench", names, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
-            [new FencingDevice(0, "pdu", "sim:power-switch", all, [], patience, new TimeSpan[nodes])], groups);
+            [new FencingDevice(0, "pdu", "sim:power-switch", all, [], timeout, new TimeSpan[nodes])], groups);
     }
 }

@@ -5,7 +5,7 @@ internal static class NodeInput
 {
     public const int Message = 0;
 
-    public const int Alarm = 1;
+    public const int Timer = 1;
 
     public const int Durable = 2;
 

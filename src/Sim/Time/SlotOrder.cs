@@ -87,7 +87,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
         var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
         return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from)
         {
-            IsRoutine = occurrence.Code == NodeInput.Alarm
+            IsRoutine = occurrence.Code == NodeInput.Timer
                 || occurrence.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,
         };
     }

@@ -23,8 +23,8 @@ internal sealed class AppendTransaction(
     {
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
-        var patience = TimeSpan.FromMilliseconds(dice.Between(1000, 20_000));
-        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "") { Call = _call });
+        var timeout = TimeSpan.FromMilliseconds(dice.Between(1000, 20_000));
+        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(timeout, "") { Call = _call });
     }
 
     public void Told(ClientAnswer answer, bool isLast)

@@ -112,9 +112,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         {
             var flags = _isOrphan ? LockFlags.Adopt : Draw(TakeFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
             var mode = _mode ?? plan.DrawMode(dice);
-            var patience = dice.Below(4) == 0 ? TimeSpan.Zero : DrawPatience();
+            var timeout = dice.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (dice.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
-            Ask(new TakeLock(plan.Name, mode, patience, _text, "", (uint)flags, _call.Number - 1, plan.Range)
+            Ask(new TakeLock(plan.Name, mode, timeout, _text, "", (uint)flags, _call.Number - 1, plan.Range)
             {
                 Call = _call, Name = plan.Bytes == default ? plan.Name : "", BinaryName = plan.Bytes,
             });
@@ -147,7 +147,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
         Ledger.Converts(plan.Path, this, least, null);
         Ledger.Converts(plan.Path, this, mode, _conversion.Value);
         var value = _conversion.Value is { } number ? LockLedger.ValueOf(number) : (Payload?)null;
-        Ask(new ConvertLock(_call.Number, mode, DrawPatience(), value, (uint)flags) { Call = Later(1) });
+        Ask(new ConvertLock(_call.Number, mode, DrawTimeout(), value, (uint)flags) { Call = Later(1) });
         if (!isDown && dice.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
     }
 
@@ -188,7 +188,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
     private LockFlags Draw(LockFlags[] flags) => dice.Below(3) == 0 ? flags[dice.Below(flags.Length)] : LockFlags.None;
 
-    private TimeSpan DrawPatience() =>
+    private TimeSpan DrawTimeout() =>
         dice.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(dice.Between(1, 3000));
 
     private ClientCall Later(ulong by) => _call with { Number = _call.Number + by };

@@ -28,8 +28,8 @@ internal sealed class TransactionClient(
     {
         _call = node.Clients.Connect(this);
         _lastCall = _call.Number;
-        var patience = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
-        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "", QuorumOf: group) { Call = _call });
+        var timeout = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
+        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(timeout, "", QuorumOf: group) { Call = _call });
     }
 
     public void Told(ClientAnswer answer, bool isLast)

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 internal sealed class OperatorClients(World world) : IWorldPart
 {
     /// <summary>The time within which a daemon is asked to answer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later an answer may come, after whatever kept the node from working is over.</summary>
     private static readonly long Grace = TimeSpan.FromSeconds(2).Ticks;
@@ -37,7 +37,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         var command = new OperatorCommand(action, node, subject)
         {
             Subject = id,
-            Patience = Patience,
+            Patience = Timeout,
             Until = until,
             IsForced = action == OperatorAction.Leave,
         };
@@ -129,8 +129,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The time for an answer begins when the node can hear the command, which a frozen node cannot.</summary>
     private void ExpectHearing(GivenCommand given)
     {
-        if (given.Listener.IsWell) given.Due = given.Listener.Now.Ticks + Patience.Ticks + Grace;
-        Watch(given, given.Due is null ? Grace : Patience.Ticks + Grace);
+        if (given.Listener.IsWell) given.Due = given.Listener.Now.Ticks + Timeout.Ticks + Grace;
+        Watch(given, given.Due is null ? Grace : Timeout.Ticks + Grace);
     }
 
     private void Watch(GivenCommand given, long delay) =>

@@ -15,7 +15,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly World _world;
     private readonly NodeInbox _inbox;
     private readonly MachineSleep _sleep;
-    private readonly NodeAlarms _alarms;
+    private readonly NodeTimers _timers;
     private readonly Dice _dice;
     private int _departures;
     private ulong _refusedUpTo;
@@ -32,7 +32,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var clock = id.Index < world.Options.Clocks.Count ? world.Options.Clocks[id.Index] : ClockModel.Right;
         // A monotonic clock is never negative, and its origin means nothing.
         Clock = new NodeClock(Math.Abs(clock.Offset.Ticks), clock.DriftPpm);
-        _alarms = new NodeAlarms(world.Simulation, this, Clock);
+        _timers = new NodeTimers(world.Simulation, this, Clock);
         Disk = new SimDisk(world, this);
         Agents = new SimAgents(world, this);
         _inbox = new NodeInbox(world, this);
@@ -120,10 +120,10 @@ internal sealed class SimNode : IWorldPart, IClock
     public Instant Now => new(Clock.Read(_world.Simulation.Now));
     public long Date => Clock.Date(_world.Simulation.Now);
 
-    public void WakeAfter(TimeSpan delay, int component, Alarm alarm)
+    public void WakeAfter(TimeSpan delay, int component, Alarm timer)
     {
         var due = Clock.Read(_world.Simulation.Now) + delay.Ticks;
-        _alarms.Set(new Occurrence(this, NodeInput.Alarm, IncarnationCount, component, alarm, (ulong)due));
+        _timers.Set(new Occurrence(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)due));
     }
 
     public void Schedule(long delay, int code, long number, object? content = null) =>
@@ -299,12 +299,12 @@ internal sealed class SimNode : IWorldPart, IClock
     }
 
     /// <summary>Has the clock stand still, until it is thawed as often as it was frozen.</summary>
-    public void FreezeClock() => _alarms.Freeze();
+    public void FreezeClock() => _timers.Freeze();
 
-    public void ThawClock() => _alarms.Thaw();
+    public void ThawClock() => _timers.Thaw();
 
     /// <summary>Changes how fast the clock runs, and with it when every alarm that is set will ring.</summary>
-    public void Drift(long ppm) => _alarms.Drift(ppm);
+    public void Drift(long ppm) => _timers.Drift(ppm);
 
     public void Handle(in Occurrence occurrence)
     {
@@ -344,7 +344,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     private void Handle(NodeHost host, in Occurrence occurrence)
     {
-        Digest = occurrence.Code == NodeInput.Alarm ? 0 : occurrence.Digest;
+        Digest = occurrence.Code == NodeInput.Timer ? 0 : occurrence.Digest;
         Program.Tell(host, occurrence);
         EndIfHalted(host);
     }

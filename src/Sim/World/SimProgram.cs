@@ -36,8 +36,8 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
             case (NodeInput.Message, Message { Channel: not Channel.Local } message):
                 host.OnMessage(new NodeId((byte)number), Read(message));
                 break;
-            case (NodeInput.Alarm, Alarm alarm):
-                host.OnAlarm(number, alarm);
+            case (NodeInput.Timer, Alarm timer):
+                host.OnAlarm(number, timer);
                 break;
             case (NodeInput.Durable, _):
                 host.OnDurable(occurrence.Number);

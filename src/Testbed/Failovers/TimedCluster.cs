@@ -10,7 +10,7 @@ internal sealed class TimedCluster : IDisposable
     private const int Nodes = 3;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-moves-");
     private readonly List<PinnedProcess> _nodes = [];
@@ -102,7 +102,7 @@ internal sealed class TimedCluster : IDisposable
 
     private async Task<Run[]> UntilAsync(Func<Run[], bool> holds, CancellationToken stop)
     {
-        for (var end = DateTime.UtcNow + Patience; DateTime.UtcNow < end; await Task.Delay(Interval / 4, stop))
+        for (var end = DateTime.UtcNow + Timeout; DateTime.UtcNow < end; await Task.Delay(Interval / 4, stop))
             if (Read() is var all && holds(all))
                 return all;
         throw new CommandFailure(ExitCode.ClaimFailed, "the resource was not started within a minute");

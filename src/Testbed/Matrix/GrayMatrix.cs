@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, CancellationToken stop)
 {
     /// <summary>Long enough to measure a failover that misses its bound.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     // By the number of nodes: the p99 of the failover.
     private readonly Dictionary<int, TimeSpan> _quiet = [];
@@ -24,7 +24,7 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
 
     private List<GrayRun> RunAll(GrayCell cell)
     {
-        var scenario = EmbeddedScenario.Parse(cell.Write(seeds, Patience), cell.Name);
+        var scenario = EmbeddedScenario.Parse(cell.Write(seeds, Timeout), cell.Name);
         var options = new RunOptions { StopAtFailure = false };
         var runs = new List<GrayRun>();
         SeedSweep.Run(

@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <summary>The program <c>ocf</c>, on one core that the client leaves to it.</summary>
 internal sealed class PinnedProcess : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
     private readonly Process _process;
@@ -27,7 +27,7 @@ internal sealed class PinnedProcess : IDisposable
         _process.ErrorDataReceived += (_, line) => said = line.Data ?? said;
         _process.BeginErrorReadLine();
         for (var clock = Stopwatch.StartNew(); !File.Exists(socket); Thread.Sleep(Pause))
-            if (_process.HasExited || clock.Elapsed > Patience)
+            if (_process.HasExited || clock.Elapsed > Timeout)
                 throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {said}");
     }
 

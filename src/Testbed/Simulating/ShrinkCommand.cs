@@ -30,13 +30,13 @@ internal static class ShrinkCommand
         {
             var run = Find(parsed.GetRequiredValue(file), parsed.GetValue(seed), search(parsed), terminal);
             var clock = Stopwatch.StartNew();
-            var patience = TimeSpan.FromSeconds(parsed.GetValue(seconds));
+            var timeout = TimeSpan.FromSeconds(parsed.GetValue(seconds));
             using var progress = new ProgressLine(terminal, parsed.GetValue(runs));
             var done = 0;
             var budget = new ShrinkBudget
             {
                 Runs = parsed.GetValue(runs),
-                IsTimeUp = () => clock.Elapsed >= patience || stop.IsCancellationRequested,
+                IsTimeUp = () => clock.Elapsed >= timeout || stop.IsCancellationRequested,
                 Progress = now =>
                 {
                     progress.Advance($"runs, {Words.Count(now.Steps, "step")}", now.Runs - done);

@@ -20,7 +20,7 @@ internal sealed class CrashSite : IDisposable
     public const string Member = "c";
 
     private static readonly string[] Names = [Coordinator, Participant, Member];
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly Dictionary<string, ServerProcess> _nodes = [];
@@ -75,7 +75,7 @@ internal sealed class CrashSite : IDisposable
         foreach (var (name, node) in _nodes)
             while (!await IsWholeAsync(name, stop))
             {
-                if (clock.Elapsed > Patience)
+                if (clock.Elapsed > Timeout)
                     throw new CommandFailure(ExitCode.Unavailable, $"node {name} does not join: {node.LastWords}");
                 await Task.Delay(Pause, stop);
             }

@@ -11,7 +11,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     private const string PostgreSqlHome = "/usr/lib/postgresql";
     private const string Cure = "the test needs Debian's packages postgresql and mariadb-server";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly ServerProcess _server = new($"{folder}.log", command);
@@ -87,7 +87,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             }
             catch (DbException fault)
             {
-                if (clock.Elapsed > Patience)
+                if (clock.Elapsed > Timeout)
                     throw new CommandFailure(ExitCode.Unavailable, $"{fault.Message}: {_server.LastWords}");
             }
         }

@@ -13,7 +13,7 @@ namespace Ocf.Tests;
 /// <summary>The topics to which the cluster publishes. Each line is held against its schema.</summary>
 public sealed class ClusterTopicTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(9);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(9);
 
     private MiniCluster _cluster = TestClient.Formed(3);
 
@@ -21,13 +21,13 @@ public sealed class ClusterTopicTests
     [Fact]
     public void The_components_publish_their_changes()
     {
-        foreach (var topic in ClusterTopic.All) Ask(new UseTopic(topic.Name, TopicAct.Open, "", null, "", Patience));
+        foreach (var topic in ClusterTopic.All) Ask(new UseTopic(topic.Name, TopicAct.Open, "", null, "", Timeout));
         Ask(new JoinGroup("g", "", IsMember: true), node: 2);
         Ask(new HoldEntry("elections/e", "me \"too\"", IsExclusive: true), node: 2);
         Ask(new JoinVoting("v", "", 1)).Ask(new ProposeVote(1, new Ocf.Groups.Proposal("", null, "v2")));
         Ask(new JoinBarrier("b", BarrierParties.Count, 2, [], PartyLoss.Break));
-        Ask(new BeginTransaction(Patience, "t"));
-        Ask(new PutInQueue("q", "text", 0, "", Patience));
+        Ask(new BeginTransaction(Timeout, "t"));
+        Ask(new PutInQueue("q", "text", 0, "", Timeout));
         _cluster.Nodes[0].Set(new AttributeName("forever", "n0", "rack").Key, "7");
         _cluster.Nodes[2].Crash();
         _cluster.RunSeconds(10);
@@ -49,7 +49,7 @@ public sealed class ClusterTopicTests
         _cluster = new MiniCluster(3).BootAll(); // It fences no node.
         _cluster.RunSeconds(5);
         foreach (var topic in (string[])[Topics.Liveness, Topics.Quorum])
-            Ask(new UseTopic(topic, TopicAct.Open, "", null, "", Patience));
+            Ask(new UseTopic(topic, TopicAct.Open, "", null, "", Timeout));
         _cluster.Isolate(2);
         _cluster.RunSeconds(5);
         Assert.Equal(["node=n2 condition=suspect", "node=n2 condition=dead"], LinesOf(Topics.Liveness));
@@ -63,7 +63,7 @@ public sealed class ClusterTopicTests
     [Fact]
     public void A_deadlock_is_published()
     {
-        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Timeout));
         foreach (var (name, owner) in ((string, string)[])[("x", "a"), ("y", "b"), ("y", "a"), ("x", "b")])
             Ask(new TakeLock(name, LockMode.Exclusive, TimeSpan.FromMinutes(1), "", owner));
         _cluster.RunSeconds(5);
@@ -74,12 +74,12 @@ public sealed class ClusterTopicTests
     [Fact]
     public void Lockspaces_and_recoveries_are_published()
     {
-        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Timeout));
         Ask(new OpenLockspace("none", null, false, false, ""), node: 1);
         var user = Ask(new OpenLockspace("files", new(32, false, false, []), false, false, ""), node: 1);
         _cluster.Nodes[2].Crash();
         _cluster.RunSeconds(10);
-        user.Ask(new TakeLock("x", LockMode.Exclusive, Patience, "", "")).End(hasDied: true);
+        user.Ask(new TakeLock("x", LockMode.Exclusive, Timeout, "", "")).End(hasDied: true);
         Assert.Equal(
             ["node=n1 lockspace=\"files\" change=opened", "node=n1 lockspace=\"files\" change=closed"],
             LinesOf(Topics.Locks).Where(line => line.Contains("lockspace=")));
@@ -90,7 +90,7 @@ public sealed class ClusterTopicTests
     [Fact]
     public void Each_node_publishes_what_its_components_find()
     {
-        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Timeout));
         Ask(new JoinGroup("g", "", true, new GroupRules(false, false, GroupQuorumRule.Majority)), node: 1);
         var (self, other, device) = (new NodeId(1), new NodeId(0), _cluster.Configuration.Fencing[0].Id);
         Event[] found =
@@ -116,7 +116,7 @@ public sealed class ClusterTopicTests
         var resources = ResourceCluster.Up(TestResources.Cluster(3, 1));
         _cluster = resources.World;
         Assert.Empty(_cluster.Nodes.SelectMany(node => node.Raised).OfType<StateEntered>());
-        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Timeout));
         resources.Command(1, OperatorAction.Leave, 0);
         _cluster.RunSeconds(10);
         var told = Ask(new ReadEvents(Topics.Nodes, 0, []), node: 1).Last<EventsTold>();
@@ -134,9 +134,9 @@ public sealed class ClusterTopicTests
     [Fact]
     public void A_burst_of_news_leaves_room_for_clients_and_keeps_its_last_line()
     {
-        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Timeout));
         for (var i = 0; i < 1100; i++) _cluster.Nodes[0].Raise(new StateEntered($"r{i}", ResourceState.Stopped));
-        var opened = Ask(new UseTopic("mine", TopicAct.Open, "", null, "", Patience)).Last<StateChanged>();
+        var opened = Ask(new UseTopic("mine", TopicAct.Open, "", null, "", Timeout)).Last<StateChanged>();
         Assert.Equal(StateOutcome.Done, opened.Result.Outcome);
         _cluster.RunSeconds(2);
         var told = Ask(new ReadEvents(Topics.Nodes, 1099, [])).Last<EventsTold>();
@@ -152,7 +152,7 @@ public sealed class ClusterTopicTests
         _cluster = new MiniCluster(new ClusterConfiguration(
             usual.Name, nodes, usual.Quorum, usual.Timing, usual.Properties, usual.Fencing, [])).BootAll();
         _cluster.RunSeconds(10);
-        Ask(new UseTopic(Topics.Membership, TopicAct.Open, "", null, "", Patience));
+        Ask(new UseTopic(Topics.Membership, TopicAct.Open, "", null, "", Timeout));
         _cluster.Nodes[3].Crash();
         _cluster.RunSeconds(10);
         Assert.Equal([true, false], LinesOf(Topics.Membership).Select(line => line.EndsWith(" remotes=n3")));
@@ -166,7 +166,7 @@ public sealed class ClusterTopicTests
         var revision = Ask(change, node: 1).Last<StateChanged>().Result.Revision;
         Ask(change);
         Ask(Change("b") with { Conditions = [new("a", 0)] });
-        Ask(new UseTopic(Topics.Audit, TopicAct.Remove, "", 1, "", Patience));
+        Ask(new UseTopic(Topics.Audit, TopicAct.Remove, "", 1, "", Timeout));
         Ask(Change(StateTopic.KeyOf(Topics.Audit, 1)));
         foreach (var node in _cluster.Nodes) node.Crash();
         _cluster.BootAll().RunSeconds(10);
@@ -215,7 +215,7 @@ public sealed class ClusterTopicTests
     }
 
     private static ChangeState Change(string key) =>
-        new([], [new(key, "x")], "", Patience) { Author = new StateAuthor("uid=7", 1234) };
+        new([], [new(key, "x")], "", Timeout) { Author = new StateAuthor("uid=7", 1234) };
 
     private TestClient Ask(ClientRequest request, int node = 0) => new TestClient(_cluster, node).Ask(request);
 

@@ -137,9 +137,9 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         if (IsOn) _host?.OnMessage(from, message);
     }
 
-    void IClock.WakeAfter(TimeSpan delay, int component, Alarm alarm)
+    void IClock.WakeAfter(TimeSpan delay, int component, Alarm timer)
     {
-        WhileAlive(delay, host => host.OnAlarm(component, alarm));
+        WhileAlive(delay, host => host.OnAlarm(component, timer));
         CountEffect(isRoutine: true);
     }
 

@@ -72,7 +72,7 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
 
     public NodeHost StartTwice(Stepper step) => Start([new Scripted(step), new Scripted(step)], []);
 
-    public void WakeAfter(TimeSpan delay, int component, Alarm alarm)
+    public void WakeAfter(TimeSpan delay, int component, Alarm timer)
     {
         Wakes++;
         OnWake?.Invoke();

@@ -13,7 +13,7 @@ internal sealed class LockPair
 {
     private readonly LockManager?[] _nodes = [new(new NodeId(0), Configuration), new(new NodeId(1), Configuration)];
     private readonly Queue<(int From, int To, Event Event)> _underWay = [];
-    private readonly List<(int Node, Event Alarm)> _alarms = [];
+    private readonly List<(int Node, Event Timer)> _timers = [];
     private readonly Effects _effects = new();
     private readonly Action<Answered> _hear;
     private ulong _epoch;
@@ -52,10 +52,10 @@ internal sealed class LockPair
     /// <remarks>What they send meanwhile stays under way.</remarks>
     public void Rest()
     {
-        while (_alarms is [var (node, alarm), ..])
+        while (_timers is [var (node, timer), ..])
         {
-            _alarms.RemoveAt(0);
-            Ask(node, alarm);
+            _timers.RemoveAt(0);
+            Ask(node, timer);
         }
     }
 
@@ -87,7 +87,7 @@ internal sealed class LockPair
             var effect = _effects[i];
             foreach (var node in effect.To) _underWay.Enqueue((to, node.Index, effect.Event));
             if (effect is { Kind: EffectKind.After, Delay.Ticks: 0 }) _underWay.Enqueue((to, to, effect.Event));
-            if (effect.Event is MasterAlarm) _alarms.Add((to, effect.Event));
+            if (effect.Event is MasterAlarm) _timers.Add((to, effect.Event));
             if (effect.Event is Answered answered) _hear(answered);
         }
 

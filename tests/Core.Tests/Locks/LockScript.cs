@@ -70,7 +70,7 @@ internal sealed class LockScript
         string? Get(string key) => words.FirstOrDefault(word => word.StartsWith($"{key}="))?[(key.Length + 1)..];
         var mode = (LockMode)words.Max(word => Array.IndexOf(Modes, word));
         var flags = (uint)words.Sum(word => Enum.TryParse<LockFlags>(word, out var flag) ? (int)flag : 0);
-        var patience = TimeSpan.FromTicks(words.Contains("try") ? 0 : -1);
+        var timeout = TimeSpan.FromTicks(words.Contains("try") ? 0 : -1);
         var (own, parent) = (_taken.GetValueOrDefault(words[0]), _taken.GetValueOrDefault(Get("in") ?? ""));
         var (name, text) = (Get("name") ?? _name, words[0][..1]);
         var range = Get("range") is { } ends ? new LockRange(ends[0], ends[^1], text[0]) : null;
@@ -79,11 +79,11 @@ internal sealed class LockScript
             [.. (Get("masters") ?? "").Select(NodeOf)]);
         return words[1] switch
         {
-            "take" => new TakeLock(name, mode, patience, text, "", flags, parent, range)
+            "take" => new TakeLock(name, mode, timeout, text, "", flags, parent, range)
             {
                 Signal = ulong.Parse(Get("signal") ?? "0"),
             },
-            "to" => new ConvertLock(own, mode, patience, LockUser.ValueOf(Get("value")), flags),
+            "to" => new ConvertLock(own, mode, timeout, LockUser.ValueOf(Get("value")), flags),
             "cancel" => new CancelLock(own, words.Contains("deadlock")),
             "release" => new ReleaseLock(own, Enum.Parse<ReleaseScope>(words[2])),
             "open" => new OpenLockspace(name, rules, words.Contains("new"), false, text),

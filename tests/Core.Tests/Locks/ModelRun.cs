@@ -45,7 +45,7 @@ internal sealed class ModelRun
         }
 
         var call = new ClientCall((ulong)at, ++_calls);
-        var patience = kind == "try" ? TimeSpan.Zero : Forever;
+        var timeout = kind == "try" ? TimeSpan.Zero : Forever;
         if (kind is "release" or "die")
         {
             (Held[at], Pending[at]) = (null, null);
@@ -55,8 +55,8 @@ internal sealed class ModelRun
 
         (Pending[at], _asked[at]) = (kind == "cancel" ? step with { Mode = Pending[at]!.Value.Mode } : step, _calls);
         LockRequest request = kind == "cancel" ? new CancelLock(_taken[at])
-            : Held[at] is null ? new TakeLock(Name, mode, patience, "", "")
-            : new ConvertLock(_taken[at], mode, patience, LockUser.ValueOf(value));
+            : Held[at] is null ? new TakeLock(Name, mode, timeout, "", "")
+            : new ConvertLock(_taken[at], mode, timeout, LockUser.ValueOf(value));
         if (request is TakeLock) _taken[at] = _calls;
         Pair.Ask(_nodes[at], request with { Call = call });
     }

@@ -111,7 +111,7 @@ public sealed class Section4_3_6_GroupTransactions
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_contradiction_is_told_once_it_is_agreed_or_the_patience_is_over(bool isSingle)
+    public void A_contradiction_is_told_once_it_is_agreed_or_the_timeout_is_over(bool isSingle)
     {
         var user = isSingle ? new TransactionUser(_cluster, 0, _orders).Begin() : Begun(0);
         user.Report(BranchState.Worked);

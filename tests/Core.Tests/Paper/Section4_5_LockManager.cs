@@ -56,8 +56,8 @@ public sealed class Section4_5_LockManager
         var first = users[0].Take("a");
         _cluster.RunSeconds(1);
         TimeSpan[] forever = [TimeSpan.FromTicks(-1), TimeSpan.MinValue, TimeSpan.MaxValue];
-        var calls = forever.Select(patience => users[1].Ask(
-            call => new TakeLock("a", LockMode.ConcurrentRead, patience, "", "") { Call = call })).ToArray();
+        var calls = forever.Select(timeout => users[1].Ask(
+            call => new TakeLock("a", LockMode.ConcurrentRead, timeout, "", "") { Call = call })).ToArray();
         _cluster.RunSeconds(100);
         Assert.All(calls, call => Assert.Null(users[1].OutcomeOf(call)));
         users[0].End(first);

@@ -94,7 +94,7 @@ public sealed class TestProcess
 
     public override string ToString() => string.Join('\n', [_title, .. Lines.TakeLast(ShownLines)]);
 
-    internal TimeSpan Limit { get; init; } = Patience.Limit;
+    internal TimeSpan Limit { get; init; } = Polling.Limit;
 
     private void Await(string what, Func<bool> condition)
     {

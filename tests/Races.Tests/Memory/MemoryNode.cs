@@ -114,8 +114,8 @@ internal sealed class MemoryNode(TimeProvider time) : IClock, IDisk, INetwork, I
         }
     }
 
-    void IClock.WakeAfter(TimeSpan delay, int component, Alarm alarm) =>
-        After(delay, host => host.OnAlarm(component, alarm));
+    void IClock.WakeAfter(TimeSpan delay, int component, Alarm timer) =>
+        After(delay, host => host.OnAlarm(component, timer));
 
     void IDisk.Write(long sequence, Record record)
     {

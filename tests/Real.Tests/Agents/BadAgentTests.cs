@@ -115,7 +115,7 @@ public sealed class BadAgentTests : IDisposable
         Environment.SetEnvironmentVariable("DOTNET_TEST_SECRET", "1");
         _folder.Script("resource.d/test/looks", "ls -l /proc/$$/fd; env; exit 0");
         var run = await _bench.RunAsync(
-            new AgentInvocation(new AgentName("test", "looks"), "r", "start", Patience.Limit));
+            new AgentInvocation(new AgentName("test", "looks"), "r", "start", Polling.Limit));
         var lines = run.Output.Split('\n');
         var files = lines.Where(line => line.Contains(" -> ") && !line.Contains("pipe:")).ToArray();
         Assert.All(files, file => Assert.EndsWith("/looks", file));

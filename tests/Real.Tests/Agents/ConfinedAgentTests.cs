@@ -56,16 +56,16 @@ public sealed class ConfinedAgentTests : IDisposable
         var group = File.ReadLines($"/proc/{service}/cgroup").Last().Split('/')[^2];
         Assert.True(Directory.Exists(Cgroup.Own?.Below(group).Folder));
         var hanging = RunAsync("monitor", options, seconds: 1);
-        await Patience.UntilAsync(() => File.Exists(ready), "the monitor has started its daemon");
+        await Polling.UntilAsync(() => File.Exists(ready), "the monitor has started its daemon");
         _time.AutoAdvanceAmount = TimeSpan.FromMilliseconds(500);
         var hung = await hanging;
         _time.AutoAdvanceAmount = TimeSpan.Zero;
         Assert.Equal(AgentOutcome.TimedOut, hung.Outcome);
-        await Patience.UntilGoneAsync(hung.Output);
-        Assert.False(Patience.IsGone(service));
+        await Polling.UntilGoneAsync(hung.Output);
+        Assert.False(Polling.IsGone(service));
         Assert.True((await RunAsync("stop", options)).HasExited(0));
         Assert.False(Directory.Exists(Cgroup.Own?.Below(group).Folder));
-        await Patience.UntilGoneAsync(service);
+        await Polling.UntilGoneAsync(service);
     }
 
     private Task<AgentRun> RunAsync(string action, ProcessOptions options, int seconds = 60) => _bench.RunAsync(

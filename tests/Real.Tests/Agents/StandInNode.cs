@@ -40,7 +40,7 @@ internal sealed class StandInNode : IDisposable
         _node = new OcfProgram(
             "node", "run", "--config", Folder.At("cluster.yaml"), "--node", "n1", "--data", Folder.At("data"),
             "--socket", Socket);
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             async () =>
             {
                 Assert.False(_node.HasExited, _node.Error);

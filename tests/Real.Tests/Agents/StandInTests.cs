@@ -134,7 +134,7 @@ public sealed class StandInTests : IDisposable
         Assert.True((await cluster.GetStatusAsync()).Nodes[1].IsStandby);
         await ExpectAsync("crm_resource --fail --resource vm", 3);
         await ExpectAsync("crm_resource --fail --resource db", 0);
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             async () => (await cluster.GetStatusAsync())["db"].Instances is [{ FailCount: 1 }], "the failure counts");
     }
 

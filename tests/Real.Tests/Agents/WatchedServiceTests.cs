@@ -32,7 +32,7 @@ public sealed class WatchedServiceTests : IDisposable
         var pinned = await Health.Of("app").PinAsync(Stop);
         Assert.True(await pinned.ReportAsync(ResourceHealth.Ok, cancellation: Stop));
         var pid = int.Parse(File.ReadAllText(_folder.At("pid")));
-        await Patience.UntilAsync(() => IsWatched(pid), "the node has a descriptor of the process");
+        await Polling.UntilAsync(() => IsWatched(pid), "the node has a descriptor of the process");
         using (var service = Process.GetProcessById(pid)) service.Kill();
         await StartedAsync(2);
         Assert.False(await first.ReportAsync(ResourceHealth.Failed, cancellation: Stop));
@@ -80,7 +80,7 @@ public sealed class WatchedServiceTests : IDisposable
         return search.ExitCode == 0;
     }
 
-    private Task StartedAsync(int times) => Patience.UntilAsync(() => Starts.Length >= times, $"start {times}", 60);
+    private Task StartedAsync(int times) => Polling.UntilAsync(() => Starts.Length >= times, $"start {times}", 60);
 
     private async Task<string> OcfAsync(params string[] arguments)
     {

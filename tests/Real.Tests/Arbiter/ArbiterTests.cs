@@ -117,7 +117,7 @@ public sealed class ArbiterTests : IAsyncLifetime
         var silent = new List<Socket>();
         while (silent.Count < ArbiterListener.MaxHandshakes) silent.Add(await ConnectAsync());
         await IdentityAsync(_web);
-        Assert.Equal(0, await silent[0].ReceiveAsync(new byte[1]).WaitAsync(Patience.Limit));
+        Assert.Equal(0, await silent[0].ReceiveAsync(new byte[1]).WaitAsync(Polling.Limit));
         await AdvanceUntilAsync(silent[^1].ReceiveAsync(new byte[1]));
         silent.ForEach(socket => socket.Dispose());
     }
@@ -149,7 +149,7 @@ public sealed class ArbiterTests : IAsyncLifetime
 
     private static async Task<ulong> IdentityAsync(ArbiterClient client)
     {
-        var (answer, fault) = await client.AskAsync(Poll).WaitAsync(Patience.Limit);
+        var (answer, fault) = await client.AskAsync(Poll).WaitAsync(Polling.Limit);
         Assert.True(fault == "", fault);
         return Assert.IsType<VoteVerdict>(answer).Identity;
     }
@@ -166,7 +166,7 @@ public sealed class ArbiterTests : IAsyncLifetime
         return (await client.AskAsync(Poll)).Fault;
     }
 
-    private Task AdvanceUntilAsync(Task closed) => Patience.UntilAsync(
+    private Task AdvanceUntilAsync(Task closed) => Polling.UntilAsync(
         () =>
         {
             _time.Advance(TimeSpan.FromSeconds(1));

@@ -27,11 +27,11 @@ public sealed class HeuristicsTests : IDisposable
         using var folder = new TemporaryFolder();
         var file = folder.At("pid");
         var run = RunAsync($"trap '' TERM; sleep 600 & echo $! > {file}.new; mv {file}.new {file}; wait");
-        await Patience.UntilAsync(() => File.Exists(file), "the command runs");
+        await Polling.UntilAsync(() => File.Exists(file), "the command runs");
         _time.Advance(Timeout);
         Assert.EndsWith("timed out after 1 s", await run);
         _time.AutoAdvanceAmount = RunningChild.Grace;
-        await Patience.UntilGoneAsync((await File.ReadAllTextAsync(file)).Trim());
+        await Polling.UntilGoneAsync((await File.ReadAllTextAsync(file)).Trim());
     }
 
     private async Task<string> RunAsync(string command)
@@ -41,6 +41,6 @@ public sealed class HeuristicsTests : IDisposable
             default, ClusterKey.FromSecret(new byte[32], "web"), _children,
             (_, reply) => replied.SetResult(((HeuristicsReply)reply).Fault)) { Time = _time };
         port.Ask(0, new HeuristicsCall(1, [new("first", "true"), new("second", command)], Timeout));
-        return await replied.Task.WaitAsync(Patience.Limit);
+        return await replied.Task.WaitAsync(Polling.Limit);
     }
 }

@@ -63,7 +63,7 @@ public sealed class QuorumDiskTests : IDisposable
     private static byte[] ContentOf(QuorumDiskReply reply) => [.. reply.Sectors.SelectMany(one => one.Bytes.ToArray())];
 
     private QuorumDiskReply Exchange(QuorumDiskFile disk, byte node, ulong identity, params byte[] content) =>
-        disk.Exchange(new NodeId(node), new QuorumDiskCall(1, Device, identity, new Payload(content), Patience.Limit));
+        disk.Exchange(new NodeId(node), new QuorumDiskCall(1, Device, identity, new Payload(content), Polling.Limit));
 
     private QuorumDiskFile Create(int length)
     {

@@ -23,7 +23,7 @@ public sealed class SiteTests : ChangingCluster
         var tickets = await StartArbiterAsync();
         foreach (var site in Sites)
         {
-            await Patience.UntilAsync(() => File.Exists(SocketOf(site)), $"{site} runs");
+            await Polling.UntilAsync(() => File.Exists(SocketOf(site)), $"{site} runs");
             await new Cluster(SocketOf(site)).WatchMembershipAsync().FirstAsync(each => each.IsQuorate);
             await ApplyAsync(site, tickets + """
                 constraints: [{ticket: vip needs geo}]
@@ -100,5 +100,5 @@ public sealed class SiteTests : ChangingCluster
     private string SocketOf(string site) => Folder.At($"{site}.sock");
 
     private Task UntilRunsAsync(string site) =>
-        Patience.UntilAsync(() => File.Exists(Folder.At($"{site}/running-")), $"{site} runs the resource", 120);
+        Polling.UntilAsync(() => File.Exists(Folder.At($"{site}/running-")), $"{site} runs the resource", 120);
 }

@@ -135,15 +135,15 @@ public sealed class SplitTests(ITestOutputHelper output) : ChangingCluster
         var views = _views.Where(seen => seen.At > cut && IsHalf(seen.View));
         if (fault == Fault.KillDuringVote)
         {
-            await Patience.UntilAsync(views.Any, "a half has its view");
+            await Polling.UntilAsync(views.Any, "a half has its view");
             await Task.Delay(Random.Shared.Next(20));
             Nodes[Arbiter].Dispose();
             await StartArbiterAsync();
         }
 
-        await Patience.UntilAsync(writes.Any, $"a half writes in round {round}");
+        await Polling.UntilAsync(writes.Any, $"a half writes in round {round}");
         var winners = half.Contains(writes.First().Node) ? half : rest;
-        await Patience.UntilAsync(() => views.Any(seen => !winners.Contains(seen.View.Node)), "the loser has its view");
+        await Polling.UntilAsync(() => views.Any(seen => !winners.Contains(seen.View.Node)), "the loser has its view");
         if (fault == Fault.KillAfterVote)
         {
             Nodes[Arbiter].Dispose();
@@ -154,7 +154,7 @@ public sealed class SplitTests(ITestOutputHelper output) : ChangingCluster
 
         // The loser gets time to do wrong, and the winner goes on, also without the arbiter.
         var until = _clock.Elapsed + 2 * _token;
-        await Patience.UntilAsync(() => writes.Any(write => write.Began > until), "the winner still writes");
+        await Polling.UntilAsync(() => writes.Any(write => write.Began > until), "the winner still writes");
         var quorate = views.Where(seen => seen.View.IsQuorate).ToList();
         Assert.Empty(writes.Select(write => write.Node).Union(quorate.Select(seen => seen.View.Node)).Except(winners));
         output.WriteLine(
@@ -170,9 +170,9 @@ public sealed class SplitTests(ITestOutputHelper output) : ChangingCluster
         var since = _clock.Elapsed;
         foreach (var node in _members)
         {
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 () => _writes.Any(write => write.Node == node && write.Began > since), $"{node} writes");
-            if (witness != "none") await Patience.UntilAsync(() => HasWitnessAsync(node), $"{node} has the {witness}");
+            if (witness != "none") await Polling.UntilAsync(() => HasWitnessAsync(node), $"{node} has the {witness}");
         }
     }
 

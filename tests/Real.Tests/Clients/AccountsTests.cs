@@ -5,7 +5,7 @@ namespace Ocf.Tests;
 public sealed class AccountsTests
 {
     [Fact]
-    public Task Users_and_groups_are_found_or_known_to_be_missing() => Patience.UntilAsync(
+    public Task Users_and_groups_are_found_or_known_to_be_missing() => Polling.UntilAsync(
         () => Accounts.FindUser("root") == new Account(0) && Accounts.FindGroup("root") == new Account(0)
             && Accounts.FindGroup("no-such-group") == new Account(),
         "all three are answered");
@@ -18,7 +18,7 @@ public sealed class AccountsTests
         Assert.Null(Accounts.Ask(key, LookUp));
         Assert.Null(Accounts.Ask(key, LookUp));
         answers.Release();
-        await Patience.UntilAsync(() => Accounts.Ask(key, LookUp) is not null, "the late answer is taken");
+        await Polling.UntilAsync(() => Accounts.Ask(key, LookUp) is not null, "the late answer is taken");
         Assert.Equal(new Account(1), Accounts.Ask(key, LookUp));
         Assert.InRange(lookups, 1, 2);
         answers.Release();

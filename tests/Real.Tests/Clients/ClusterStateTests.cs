@@ -101,7 +101,7 @@ public sealed class ClusterStateTests : IDisposable
         using var script = new OcfProgram(words);
         Assert.Equal((110, ""), (await script.EndAsync(90), script.Output));
         Assert.Contains("add --resync", script.Error);
-        await Patience.UntilAsync(() => resynced.Output.Contains("local/c"), "all entries are printed", 90);
+        await Polling.UntilAsync(() => resynced.Output.Contains("local/c"), "all entries are printed", 90);
         Assert.StartsWith("3: changes are missing; all entries follow\n3: local/a = 1\n", resynced.Output);
     }
 

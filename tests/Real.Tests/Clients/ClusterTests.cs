@@ -9,19 +9,19 @@ namespace Ocf.Tests;
 public sealed class ClusterTests : IDisposable
 {
     private readonly LocalNode _local = new();
-    private readonly CancellationTokenSource _patience = new(TimeSpan.FromMinutes(2));
+    private readonly CancellationTokenSource _timeout = new(TimeSpan.FromMinutes(2));
 
     public void Dispose()
     {
         _local.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
     }
 
     /// <summary>X8: without its node a program must not act. When the node is back, the watch goes on.</summary>
     [Fact]
     public async Task A_watch_outlives_its_node()
     {
-        var told = new Cluster(_local.Socket).WatchMembershipAsync(_patience.Token).GetAsyncEnumerator();
+        var told = new Cluster(_local.Socket).WatchMembershipAsync(_timeout.Token).GetAsyncEnumerator();
         await told.MoveNextAsync();
         Assert.Same(Membership.Unknown, told.Current);
         ulong view = 0;
@@ -46,7 +46,7 @@ public sealed class ClusterTests : IDisposable
     public async Task Numbered_memberships_go_on_in_the_next_incarnation_of_the_node()
     {
         _local.Start();
-        var watch = new Cluster(_local.Socket).WatchNumberedMembershipAsync(_patience.Token);
+        var watch = new Cluster(_local.Socket).WatchNumberedMembershipAsync(_timeout.Token);
         await using var told = watch.GetAsyncEnumerator();
         await told.MoveNextAsync();
         Assert.Equal(1UL, told.Current.Sequence);
@@ -63,14 +63,14 @@ public sealed class ClusterTests : IDisposable
     public async Task The_membership_can_be_asked_for_once()
     {
         _local.Start();
-        Assert.Equal("only", (await new Cluster(_local.Socket).GetMembershipAsync(_patience.Token)).Node);
+        Assert.Equal("only", (await new Cluster(_local.Socket).GetMembershipAsync(_timeout.Token)).Node);
     }
 
     [Fact]
     public async Task Without_a_node_the_exception_says_where_none_answers()
     {
         var fault = await Assert.ThrowsAsync<NodeUnavailableException>(
-            () => new Cluster(_local.Socket).GetMembershipAsync(_patience.Token));
+            () => new Cluster(_local.Socket).GetMembershipAsync(_timeout.Token));
         Assert.Contains($"{_local.Socket}: no node answers there", fault.Message);
     }
 
@@ -79,9 +79,9 @@ public sealed class ClusterTests : IDisposable
     {
         _local.Start();
         var orders = new Cluster(_local.Socket).Orders;
-        await orders.StandbyAsync(cancellation: _patience.Token);
+        await orders.StandbyAsync(cancellation: _timeout.Token);
         Assert.False((await _local.Node.AskAsync(stack => stack.Of<IManager>().Standby)).IsEmpty);
-        await orders.UnstandbyAsync("only", _patience.Token);
+        await orders.UnstandbyAsync("only", _timeout.Token);
         Assert.True((await _local.Node.AskAsync(stack => stack.Of<IManager>().Standby)).IsEmpty);
         var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => orders.MoveAsync("vip", "only"));
         Assert.Equal("there is no resource or group 'vip'", refused.Message);
@@ -93,9 +93,9 @@ public sealed class ClusterTests : IDisposable
     {
         _local.Start();
         var orders = new Cluster(_local.Socket).Orders;
-        Assert.False(await orders.UnstandbyAsync(cancellation: _patience.Token));
-        Assert.True(await orders.StandbyAsync(cancellation: _patience.Token));
-        Assert.False(await orders.StandbyAsync(cancellation: _patience.Token));
+        Assert.False(await orders.UnstandbyAsync(cancellation: _timeout.Token));
+        Assert.True(await orders.StandbyAsync(cancellation: _timeout.Token));
+        Assert.False(await orders.StandbyAsync(cancellation: _timeout.Token));
     }
 
     /// <summary>X12: the program gives the order again, and the cluster knows whether it has carried it out.</summary>
@@ -103,7 +103,7 @@ public sealed class ClusterTests : IDisposable
     public async Task An_order_outlives_the_node_that_heard_it()
     {
         _local.Start();
-        var ordered = new Cluster(_local.Socket).Orders.StandbyAsync("only", _patience.Token);
+        var ordered = new Cluster(_local.Socket).Orders.StandbyAsync("only", _timeout.Token);
         _local.Crash();
         _local.Start();
         await ordered;
@@ -123,7 +123,7 @@ public sealed class ClusterTests : IDisposable
                 await Task.Delay(Timeout.Infinite, lost).ContinueWith(_ => _local.Start(), TaskScheduler.Default);
                 lost.ThrowIfCancellationRequested();
             },
-            _patience.Token);
+            _timeout.Token);
         await working;
         Assert.Equal(2, begun);
     }
@@ -139,7 +139,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Equal(HealthStatus.Degraded, (await check.CheckHealthAsync(context)).Status);
         _local.Start();
         while ((await check.CheckHealthAsync(context)).Status != HealthStatus.Healthy)
-            await Task.Delay(10, _patience.Token);
+            await Task.Delay(10, _timeout.Token);
     }
 
     [Fact]

@@ -49,8 +49,8 @@ public sealed class CoordinationTests : IDisposable
     public async Task A_party_enters_again_after_it_has_cancelled_and_learns_that_its_node_has_ended()
     {
         await using var barrier = await Cluster.JoinBarrierAsync("b", new() { Parties = 2 });
-        using var patience = new CancellationTokenSource(50);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => barrier.EnterAsync("", patience.Token));
+        using var timeout = new CancellationTokenSource(50);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => barrier.EnterAsync("", timeout.Token));
         var waiting = barrier.EnterAsync();
         var second = await Assert.ThrowsAsync<RequestRefusedException>(() => barrier.EnterAsync());
         Assert.Equal(RefusalReason.Busy, second.Reason);
@@ -65,9 +65,9 @@ public sealed class CoordinationTests : IDisposable
         await using var barrier = await Cluster.JoinBarrierAsync("b", new() { Parties = 1 });
         for (var generation = 1UL; generation <= 10; generation++)
         {
-            using var patience = new CancellationTokenSource();
-            var entering = barrier.EnterAsync("", patience.Token);
-            await patience.CancelAsync();
+            using var timeout = new CancellationTokenSource();
+            var entering = barrier.EnterAsync("", timeout.Token);
+            await timeout.CancelAsync();
             var pass = await entering;
             Assert.Equal((generation, true), (pass.Generation, pass.IsSerial));
         }
@@ -133,7 +133,7 @@ public sealed class CoordinationTests : IDisposable
 
         using var script = new OcfProgram(
             "queue", "work", "q", "--socket", _local.Socket, "--", "/bin/sh", "-c", "echo $OCF_MESSAGE$OCF_ATTEMPT");
-        await Patience.UntilAsync(() => script.Output.Length >= 6, "the script has two messages");
+        await Polling.UntilAsync(() => script.Output.Length >= 6, "the script has two messages");
         Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 
@@ -171,7 +171,7 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(["a2", "b2"], await both.Take(2).ToListAsync());
         using var published = await OcfProgram.RunAsync(90, "event", "publish", "a", "last", "--socket", _local.Socket);
         using var shell = new OcfProgram("event", "read", "a", "b", "--cursor", "c", "--socket", _local.Socket);
-        await Patience.UntilAsync(() => shell.HasExited || shell.Output.Contains("last"), "the events are printed", 90);
+        await Polling.UntilAsync(() => shell.HasExited || shell.Output.Contains("last"), "the events are printed", 90);
         Assert.Equal("b 2: \na 3: last\n", shell.Output);
     }
 

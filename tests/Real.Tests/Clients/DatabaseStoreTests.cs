@@ -157,8 +157,8 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         await branch.DisposeAsync();
         // The server ends the connection after its answer, and no other connection can commit the branch before.
         const string attached = "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_mysql_thread_id <> 0";
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (await CountAsync(attached) > 0) await Task.Delay(200, patience.Token);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (await CountAsync(attached) > 0) await Task.Delay(200, timeout.Token);
         Assert.Contains("pool/1", await Stock.ListPreparedAsync(default));
         Assert.True(await Stock.CommitAsync("pool/1", default));
         Assert.Equal(1, await CountAsync("SELECT COUNT(*) FROM t WHERE number = 2"));

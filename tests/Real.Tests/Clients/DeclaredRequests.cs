@@ -19,16 +19,16 @@ internal static class DeclaredRequests
     public static ClientRequest Of(string name) => (ClientRequest)MakeEmpty(All.Single(type => type.Name == name));
 
     /// <summary>Every request, about things that are called "x", and with that time wherever it takes one.</summary>
-    public static IEnumerable<ClientRequest> Filled(TimeSpan patience) =>
-        All.Select(type => (ClientRequest)Fill(type, type.Name, patience));
+    public static IEnumerable<ClientRequest> Filled(TimeSpan timeout) =>
+        All.Select(type => (ClientRequest)Fill(type, type.Name, timeout));
 
     /// <param name="key">The key by which a repetition is recognised.</param>
-    private static object Fill(Type type, string key, TimeSpan patience)
+    private static object Fill(Type type, string key, TimeSpan timeout)
     {
         var constructor = type.GetConstructors()[0];
         return constructor.Invoke([.. constructor.GetParameters().Select(parameter => parameter switch
         {
-            { Name: "Patience" } => patience,
+            { Name: "Patience" } => timeout,
             { Name: "Once" } => key,
             { Name: "Key" } when type == typeof(HoldEntry) => "held", // Another request writes "x" for good.
             { Name: "Count" } when type == typeof(JoinBarrier) => 1,

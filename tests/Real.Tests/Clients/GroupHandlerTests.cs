@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 /// <summary>A member that takes its events on a thread of its own.</summary>
 public sealed class GroupHandlerTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     private readonly LocalNode _local = new LocalNode().Start();
 
@@ -22,9 +22,9 @@ public sealed class GroupHandlerTests : IDisposable
         var group = await Cluster.JoinAsync("count", new GroupOptions { Handler = Count });
         var reading = group.ReadAsync().CountAsync().AsTask();
         await group.SendAsync("0");
-        await done.Task.WaitAsync(Patience);
-        await group.DisposeAsync().AsTask().WaitAsync(Patience);
-        Assert.Equal(0, await reading.WaitAsync(Patience));
+        await done.Task.WaitAsync(Timeout);
+        await group.DisposeAsync().AsTask().WaitAsync(Timeout);
+        Assert.Equal(0, await reading.WaitAsync(Timeout));
         Assert.Equal(Enumerable.Range(0, 100), heard.Select(each => each.Number));
         Assert.Single(heard.Select(each => each.Thread).Distinct());
 
@@ -45,8 +45,8 @@ public sealed class GroupHandlerTests : IDisposable
         var bursts = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var group = await Cluster.JoinAsync("flood", new GroupOptions { Handler = Hear });
         var others = Enumerable.Range(1, 2).Select(sender => Task.Run(() => Burst(group, sender))).ToList();
-        await Task.WhenAll([bursts.Task.Unwrap(), .. others]).WaitAsync(Patience);
-        await group.SendAsync(BitConverter.GetBytes(-1)).WaitAsync(Patience);
+        await Task.WhenAll([bursts.Task.Unwrap(), .. others]).WaitAsync(Timeout);
+        await group.SendAsync(BitConverter.GetBytes(-1)).WaitAsync(Timeout);
         lock (heard)
             foreach (var sender in Enumerable.Range(0, 3))
                 Assert.Equal(
@@ -68,8 +68,8 @@ public sealed class GroupHandlerTests : IDisposable
     {
         var sending = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
         var group = await Cluster.JoinAsync("stuck", new GroupOptions { Handler = Wait });
-        var sent = await sending.Task.WaitAsync(Patience);
-        await group.DisposeAsync().AsTask().WaitAsync(Patience);
+        var sent = await sending.Task.WaitAsync(Timeout);
+        await group.DisposeAsync().AsTask().WaitAsync(Timeout);
         await Assert.ThrowsAsync<NodeUnavailableException>(() => sent);
 
         void Wait(Group own, GroupEvent happened)
@@ -87,7 +87,7 @@ public sealed class GroupHandlerTests : IDisposable
             "sum", new GroupOptions { Handler = (_, _) => { }, State = () => new byte[] { 7 } });
         await first.SendAsync("here");
         await using var second = await Cluster.JoinAsync("sum", new GroupOptions { State = () => default });
-        var state = await second.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Patience);
+        var state = await second.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Timeout);
         Assert.Equal([7], state.Content.ToArray());
     }
 
@@ -98,8 +98,8 @@ public sealed class GroupHandlerTests : IDisposable
         await other.SendAsync("here");
         await using var failing = await Cluster.JoinAsync(
             "chat", new GroupOptions { Handler = (_, _) => throw new FormatException() });
-        await Assert.ThrowsAsync<FormatException>(() => failing.ReadAsync().CountAsync().AsTask().WaitAsync(Patience));
+        await Assert.ThrowsAsync<FormatException>(() => failing.ReadAsync().CountAsync().AsTask().WaitAsync(Timeout));
         var gone = other.ReadAsync().OfType<GroupMembers>().SelectMany(members => members.Gone);
-        Assert.Equal(GoneBecause.Died, (await gone.FirstAsync().AsTask().WaitAsync(Patience)).Because);
+        Assert.Equal(GoneBecause.Died, (await gone.FirstAsync().AsTask().WaitAsync(Timeout)).Because);
     }
 }

@@ -20,9 +20,9 @@ public sealed class GroupPlaceTests
         var rest = new TaskCompletionSource();
         var asking = first.TryAskAsync((_, _) => rest.Task);
         Assert.True(line.TryReserve());
-        using var patience = new CancellationTokenSource();
-        var joining = new GroupPlace(line).JoinAsync(Join, patience.Token);
-        await patience.CancelAsync();
+        using var timeout = new CancellationTokenSource();
+        var joining = new GroupPlace(line).JoinAsync(Join, timeout.Token);
+        await timeout.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => joining.WaitAsync(Limit));
         rest.SetResult();
 

@@ -50,7 +50,7 @@ public sealed class GroupTests : IDisposable
         await using var group = await Cluster.JoinAsync("g", "a");
         await using var lead = await Cluster.LeadAsync("e");
         using var cat = new OcfProgram("group", "cat", "g", "--socket", _local.Socket);
-        await Patience.UntilAsync(() => cat.Output.Contains("members: a on only"), "it listens");
+        await Polling.UntilAsync(() => cat.Output.Contains("members: a on only"), "it listens");
         string[] commands = ["group list", "group send g hello", "election leader e", "barrier b 2", "barrier b 2"];
         var outputs = await Task.WhenAll(commands.Select(async command =>
         {
@@ -59,7 +59,7 @@ public sealed class GroupTests : IDisposable
         }));
         Assert.Equal(
             ["g: 1 member\n", "", "only\n", "first\n", "passed\n"], [.. outputs[..3], .. outputs[3..].Order()]);
-        await Patience.UntilAsync(() => cat.Output.Contains("(no member): hello"), "it hears");
+        await Polling.UntilAsync(() => cat.Output.Contains("(no member): hello"), "it hears");
     }
 
     /// <summary>GM1: names that differ only in bytes that are no text are different groups.</summary>

@@ -31,9 +31,9 @@ public sealed class HeldProgramTests : IDisposable
         first.Kill();
         var cluster = new Cluster(_local.Socket);
         await using IAsyncDisposable next = kind == "lock"
-            ? await cluster.Locks.AcquireAsync("x").WaitAsync(Patience.Limit)
-            : await cluster.LeadAsync("x").WaitAsync(Patience.Limit);
-        Assert.True(Patience.IsGone(Read("daemon")));
+            ? await cluster.Locks.AcquireAsync("x").WaitAsync(Polling.Limit)
+            : await cluster.LeadAsync("x").WaitAsync(Polling.Limit);
+        Assert.True(Polling.IsGone(Read("daemon")));
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class HeldProgramTests : IDisposable
         using var first = await HoldAsync("lock", Daemon);
         _local.Crash();
         Assert.NotEqual(0, await first.EndAsync(120));
-        Assert.True(Patience.IsGone(Read("daemon")));
+        Assert.True(Polling.IsGone(Read("daemon")));
         Assert.Contains("the lock 'x' was lost", first.Error);
     }
 
@@ -51,7 +51,7 @@ public sealed class HeldProgramTests : IDisposable
     {
         using var first = await HoldAsync("lock", $"{Daemon}\necho $PPID > guard");
         Signals.Send("KILL", Read("guard"));
-        await Patience.UntilGoneAsync(Read("daemon"));
+        await Polling.UntilGoneAsync(Read("daemon"));
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class HeldProgramTests : IDisposable
     {
         using var first = await HoldAsync("election", Daemon, "--lease", "3");
         Signals.Send("STOP", $"{first.Id}");
-        await Patience.UntilGoneAsync(Read("daemon"));
+        await Polling.UntilGoneAsync(Read("daemon"));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class HeldProgramTests : IDisposable
     {
         using var ran = Start("lock", "--", "sh", "-c", "sleep 600 & echo $! > left; exit 3");
         Assert.Equal(3, await ran.EndAsync(120));
-        Assert.True(Patience.IsGone(Read("left")));
+        Assert.True(Polling.IsGone(Read("left")));
     }
 
     [Fact]
@@ -93,8 +93,8 @@ public sealed class HeldProgramTests : IDisposable
         var script = $"exec > /dev/null 2>&1\nsleep 600 & echo $! > left\n{Daemon}";
         using var ran = Start("lock", "--", "sh", "-c", script);
         Assert.Equal(0, await ran.EndAsync(120));
-        await using var next = await new Cluster(_local.Socket).Locks.AcquireAsync("x").WaitAsync(Patience.Limit);
-        Assert.Equal((true, false), (Patience.IsGone(Read("left")), Patience.IsGone(Read("daemon"))));
+        await using var next = await new Cluster(_local.Socket).Locks.AcquireAsync("x").WaitAsync(Polling.Limit);
+        Assert.Equal((true, false), (Polling.IsGone(Read("left")), Polling.IsGone(Read("daemon"))));
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class HeldProgramTests : IDisposable
     {
         var script = $"{preparation}\n: > ready; while [ -e ready ]; do sleep 0.2; done";
         var program = Start(kind, [.. options, "--", "sh", "-c", script]);
-        await Patience.UntilAsync(() => File.Exists(_folder.At("ready")), "the command runs");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("ready")), "the command runs");
         return program;
     }
 }

@@ -83,7 +83,7 @@ public sealed class HostileClientTests : IDisposable
 
     /// <summary>X10: a timeout that was not reached is forgotten, and one that is due still comes.</summary>
     [Fact]
-    public async Task Requests_that_are_over_leave_no_alarms()
+    public async Task Requests_that_are_over_leave_no_timers()
     {
         using var client = await _local.ConnectAsync();
         var take = new TakeLock("x", LockMode.Exclusive, TimeSpan.FromHours(1), "", "");

@@ -26,7 +26,7 @@ public sealed class IdleConnectionTests : IDisposable
     {
         var (idle, connection) = await KeepOneAsync();
         _node.Crash();
-        await Patience.UntilAsync(() => !connection.IsQuiet, "the node has closed the connection");
+        await Polling.UntilAsync(() => !connection.IsQuiet, "the node has closed the connection");
         Assert.Null(idle.Take());
     }
 
@@ -35,7 +35,7 @@ public sealed class IdleConnectionTests : IDisposable
     {
         var (idle, connection) = await KeepOneAsync();
         _time.Advance(TimeSpan.FromSeconds(1));
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () => Xunit.Record.Exception(() => connection.IsQuiet) is ObjectDisposedException, "it is closed");
         Assert.Null(idle.Take());
     }

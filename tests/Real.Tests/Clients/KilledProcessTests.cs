@@ -18,7 +18,7 @@ public sealed class KilledProcessTests : IDisposable
     private string Socket => _folder.At("node");
 
     private Topic Topic =>
-        new Cluster(new ClusterOptions { Socket = Socket, RequestTimeout = Patience.Limit }).Topic("requests");
+        new Cluster(new ClusterOptions { Socket = Socket, RequestTimeout = Polling.Limit }).Topic("requests");
 
     public void Dispose()
     {
@@ -54,7 +54,7 @@ public sealed class KilledProcessTests : IDisposable
                 if (i == RequestsOfEach - 10) await killed.Task;
             }
         })));
-        await Patience.UntilAsync(() => done.Count > 300, "300 requests are answered");
+        await Polling.UntilAsync(() => done.Count > 300, "300 requests are answered");
         _node?.Kill();
         killed.SetResult();
         await StartAsync();
@@ -86,8 +86,8 @@ public sealed class KilledProcessTests : IDisposable
             """);
         using (var program = new OcfProgram(script, new DirectoryInfo(_folder.Path)))
         {
-            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-            await foreach (var happened in Topic.ReadAsync(after: 0, patience.Token))
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+            await foreach (var happened in Topic.ReadAsync(after: 0, timeout.Token))
                 if (happened.Number == 300)
                     break;
             program.Kill();

@@ -94,7 +94,7 @@ public sealed class LeaseTests : IDisposable
         {
             var before = _timers;
             Advance(span);
-            return Patience.UntilAsync(() => _timers > before, "the client waits again");
+            return Polling.UntilAsync(() => _timers > before, "the client waits again");
         }
     }
 }

@@ -107,7 +107,7 @@ internal sealed class LocalNode : IDisposable
 /// <summary>A program that says whatever the test wants.</summary>
 internal sealed class RawClient(NetworkStream stream) : IAskingClient
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     public bool IsReadable => stream.Socket.Poll(0, SelectMode.SelectRead);
 
@@ -119,13 +119,13 @@ internal sealed class RawClient(NetworkStream stream) : IAskingClient
     /// <summary>The next frame; null at the end of the connection.</summary>
     public async Task<ClientTold?> HearAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(Timeout);
         try
         {
             var header = new byte[ClientFrames.HeaderLength];
-            await stream.ReadExactlyAsync(header, patience.Token);
+            await stream.ReadExactlyAsync(header, timeout.Token);
             var frame = new byte[ClientFrames.LengthOf(header, ClientFrames.MaxTold) ?? 0];
-            await stream.ReadExactlyAsync(frame, patience.Token);
+            await stream.ReadExactlyAsync(frame, timeout.Token);
             Assert.True(ClientFrames.TryDecode<ClientTold>(frame, Ocf.Plugins.Composition.Codec, out var told));
             return told;
         }

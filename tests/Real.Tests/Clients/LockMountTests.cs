@@ -122,9 +122,9 @@ public sealed class LockMountTests : IDisposable
             {
                 WorkingDirectory = _folder.Path, RedirectStandardOutput = true, RedirectStandardError = true,
             })!;
-            using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-            if (await python.StandardOutput.ReadLineAsync(patience.Token) is not null) _local.Crash();
-            await python.WaitForExitAsync(patience.Token);
+            using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+            if (await python.StandardOutput.ReadLineAsync(timeout.Token) is not null) _local.Crash();
+            await python.WaitForExitAsync(timeout.Token);
             Assert.True(python.ExitCode == 0, $"{await python.StandardError.ReadToEndAsync()}\n{a}\n{b}");
         }
         finally

@@ -20,7 +20,7 @@ public sealed class LockTests : IDisposable
     {
         var first = await Locks.AcquireAsync("orders/17");
         var second = Locks.AcquireAsync("orders/17");
-        await Patience.UntilAsync(() => first.Wanted.IsCancellationRequested, "the holder is told of the waiter");
+        await Polling.UntilAsync(() => first.Wanted.IsCancellationRequested, "the holder is told of the waiter");
         Assert.Null(await Locks.TryAcquireAsync("orders/17"));
         Assert.False(second.IsCompleted);
         Assert.True(await first.ConvertAsync(LockMode.Exclusive, "shipped"));
@@ -189,7 +189,7 @@ public sealed class LockTests : IDisposable
     }
 
     private Task UntilListedAsync(Func<LockEntry, bool> isMeant, string what) =>
-        Patience.UntilAsync(async () => (await Locks.ListAsync()).Entries.Any(isMeant), what, seconds: 60);
+        Polling.UntilAsync(async () => (await Locks.ListAsync()).Entries.Any(isMeant), what, seconds: 60);
 
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)
     {

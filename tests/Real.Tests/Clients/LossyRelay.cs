@@ -30,7 +30,7 @@ internal sealed class LossyRelay : IDisposable
     public bool IsEarlierRelease { get; init; }
 
     public Task UntilLostAsync(int answers) =>
-        Patience.UntilAsync(() => Volatile.Read(ref _lost) == answers, $"{answers} answers are lost", 60);
+        Polling.UntilAsync(() => Volatile.Read(ref _lost) == answers, $"{answers} answers are lost", 60);
 
     public void Release() => _released.TrySetResult();
 

@@ -63,8 +63,8 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
     /// <summary>Until the other node knows so many groups.</summary>
     private async Task UntilAsync(int groups)
     {
-        using var patience = new CancellationTokenSource(Limit);
-        while ((await Other.ListGroupsAsync(patience.Token)).Count != groups) await Task.Delay(200, patience.Token);
+        using var timeout = new CancellationTokenSource(Limit);
+        while ((await Other.ListGroupsAsync(timeout.Token)).Count != groups) await Task.Delay(200, timeout.Token);
     }
 
     private long MemoryOf(string node)

@@ -11,7 +11,7 @@ public sealed class RetryTests : ChangingCluster
         var text = await StartAsync("a b c", network: 237);
         var other = new Cluster(Folder.At("b.sock")).State;
         using var relay = new LossyRelay(Socket);
-        var client = new Cluster(new ClusterOptions { Socket = relay.Path, RequestTimeout = 3 * Patience.Limit });
+        var client = new Cluster(new ClusterOptions { Socket = relay.Path, RequestTimeout = 3 * Polling.Limit });
         var sums = Task.WhenAll(Enumerable.Range(0, 20).Select(_ => client.State.AddAsync("counter")));
         var (set, local) = (client.State.TrySetAsync("claim", "mine", 0), client.State.AddAsync("local/counter"));
         var (published, put) = (client.Topic("t").PublishAsync("once"), client.Queue("q").PutAsync("once"));

@@ -92,9 +92,9 @@ public sealed class SickClientTests : ChangingCluster
 
     private async Task UntilGroupHasAsync(int members)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while ((await new Cluster(Socket).ListGroupsAsync(patience.Token)).GetValueOrDefault("g") != members)
-            await Task.Delay(20, patience.Token);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        while ((await new Cluster(Socket).ListGroupsAsync(timeout.Token)).GetValueOrDefault("g") != members)
+            await Task.Delay(20, timeout.Token);
     }
 
     private void Report([CallerFilePath] string file = "")

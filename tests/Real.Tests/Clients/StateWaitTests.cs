@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 /// <summary>GM9: a new member whose donor of the state lives and never reads.</summary>
 public sealed class StateWaitTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan StateTimeout = TimeSpan.FromSeconds(5);
     private static readonly GroupOptions Keeping = new() { State = () => new byte[] { 7 } };
 
@@ -37,7 +37,7 @@ public sealed class StateWaitTests : IDisposable
         Assert.Equal(RefusalReason.TryAgain, refused.Reason);
         Assert.Contains($"{donor.Own?.Id} on {donor.Own?.Node} has not given the state for", refused.Message);
         var gone = donor.ReadAsync().OfType<GroupMembers>().SelectMany(members => members.Gone);
-        Assert.Equal(joiner.Own, (await gone.FirstAsync().AsTask().WaitAsync(Patience)).Member);
+        Assert.Equal(joiner.Own, (await gone.FirstAsync().AsTask().WaitAsync(WaitTimeout)).Member);
     }
 
     [Fact]
@@ -61,14 +61,14 @@ public sealed class StateWaitTests : IDisposable
         await using var donor = await JoinFirstAsync(Keeping with { Handler = (_, _) => { } });
         await using var joiner = await Cluster.JoinAsync(
             "g", Keeping with { StateTimeout = StateTimeout, Time = _time });
-        await joiner.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Patience);
+        await joiner.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(WaitTimeout);
         await joiner.SendAsync("has the state");
         _time.Advance(StateTimeout * 2);
         await joiner.SendAsync("still a member");
     }
 
     private static Task<RequestRefusedException> RefusalOf(Group group) =>
-        Assert.ThrowsAsync<RequestRefusedException>(() => group.ReadAsync().CountAsync().AsTask().WaitAsync(Patience));
+        Assert.ThrowsAsync<RequestRefusedException>(() => group.ReadAsync().CountAsync().AsTask().WaitAsync(WaitTimeout));
 
     private async Task<Group> JoinFirstAsync(GroupOptions? options = null)
     {

@@ -44,7 +44,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
 
         await Assert.ThrowsAsync<NodeUnavailableException>(async () => await leaving.ReadAsync(stop).LastAsync(stop));
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => entering);
-        await Patience.UntilAsync(() => lead.Lost.IsCancellationRequested, "the lead is lost", 60);
+        await Polling.UntilAsync(() => lead.Lost.IsCancellationRequested, "the lead is lost", 60);
         Assert.False((await news.FirstAsync(stop)).HasQuorum);
         await Assert.ThrowsAsync<RequestRefusedException>(() => staying.SendAsync("alone"));
     }
@@ -63,7 +63,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
             "env", new DirectoryInfo(folder.Path), $"OCF_SOCKET={Folder.At(node)}.sock", "dotnet", "program.dll"));
         try
         {
-            await Patience.UntilAsync(() => isRight(Array.ConvertAll(programs, LinesOf)), $"'{part}' is right", 60);
+            await Polling.UntilAsync(() => isRight(Array.ConvertAll(programs, LinesOf)), $"'{part}' is right", 60);
         }
         finally
         {

@@ -48,9 +48,9 @@ public sealed class DiskProcessTests : IDisposable
             try
             {
                 var write = Task.Run(() => old.Write(block, 0));
-                await Patience.UntilAsync(() => HangsIn(path), "the write hangs");
+                await Polling.UntilAsync(() => HangsIn(path), "the write hangs");
                 first.Dispose();
-                await Assert.ThrowsAsync<IOException>(() => write.WaitAsync(Patience.Limit));
+                await Assert.ThrowsAsync<IOException>(() => write.WaitAsync(Polling.Limit));
                 Assert.Contains("has yet to end a request", Assert.Throws<IOException>(() => next.Open()).Message);
             }
             finally
@@ -58,7 +58,7 @@ public sealed class DiskProcessTests : IDisposable
                 SmallDisk.Run("fsfreeze", "-u", lun);
             }
 
-            await Patience.UntilAsync(() => Xunit.Record.Exception(() => next.Open()) is null, "the disk is free");
+            await Polling.UntilAsync(() => Xunit.Record.Exception(() => next.Open()) is null, "the disk is free");
         }
         finally
         {

@@ -124,7 +124,7 @@ public sealed class DebianFenceAgentTests : IDisposable
 
     private async Task AssertSwitches(FencingDevice device, Func<bool> isOn)
     {
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             async () => (await Ask(device, PowerAction.Check)).Outcome == PowerOutcome.On, "the device has started");
         Assert.Equal(PowerOutcome.Off, (await Ask(device, PowerAction.Off)).Outcome);
         Assert.False(isOn());

@@ -30,7 +30,7 @@ public sealed class FencingTokenTests : IDisposable
     public async Task What_a_node_writes_that_was_frozen_during_the_failover_is_refused()
     {
         await StartAsync();
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () => Accepted().Length > 0
                 && new FileInfo(_folder.At("a.writer")) is { Exists: true, Length: > 0 },
             "the resource writes", 60);
@@ -39,10 +39,10 @@ public sealed class FencingTokenTests : IDisposable
         Signals.Send("STOP", $"-{writer}");
         var frozen = Task.Delay(Freeze, TestContext.Current.CancellationToken);
         Signals.Send("STOP", $"{_nodes[0].Id}");
-        await Patience.UntilAsync(() => Accepted()[^1] > old, "another node writes", 60);
+        await Polling.UntilAsync(() => Accepted()[^1] > old, "another node writes", 60);
         await frozen;
         Signals.Send("CONT", $"-{writer}");
-        await Patience.UntilAsync(() => Lines("refused").Length > 0, "the old writer is refused");
+        await Polling.UntilAsync(() => Lines("refused").Length > 0, "the old writer is refused");
         Signals.Send("CONT", $"{_nodes[0].Id}");
         Assert.All(Lines("refused"), token => Assert.Equal($"{old}", token));
         using var late = await OcfProgram.RunAsync(

@@ -17,9 +17,9 @@ public sealed class WatchdogThreadTests
         Assert.Equal(PowerOutcome.Failed, replies[2]);
         driver.Set();
         var id = 2;
-        await Patience.UntilAsync(() => Feed(++id) && replies[id] == PowerOutcome.On, "the driver has answered");
+        await Polling.UntilAsync(() => Feed(++id) && replies[id] == PowerOutcome.On, "the driver has answered");
         Feed(id + 1);
-        await Patience.UntilAsync(() => replies.ContainsKey(id + 1), "the next feed is answered");
+        await Polling.UntilAsync(() => replies.ContainsKey(id + 1), "the next feed is answered");
         Assert.Equal([1, id + 1], fed);
 
         PowerReply Call(PowerCall call)

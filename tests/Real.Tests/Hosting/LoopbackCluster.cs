@@ -95,7 +95,7 @@ internal sealed class LoopbackCluster : IDisposable
     {
         var wanted = members.Aggregate(NodeSet.Empty, (set, node) => set + new NodeId((byte)node));
         var seen = "";
-        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience.Limit;)
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Polling.Limit;)
         {
             var views = new List<View?>();
             foreach (var node in _nodes)
@@ -113,7 +113,7 @@ internal sealed class LoopbackCluster : IDisposable
     public async Task HearAsync(int node, string stranger)
     {
         var seen = "";
-        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience.Limit;)
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Polling.Limit;)
         {
             var mismatches = (await this[node].ReadStatusAsync()).Details!.Mismatches;
             seen = string.Join('\n', mismatches) + "\n" + Encoding.UTF8.GetString(Log.ToArray());
@@ -130,14 +130,14 @@ internal sealed class LoopbackCluster : IDisposable
         for (; span > TimeSpan.Zero; span -= Step)
         {
             _time.Advance(Step);
-            foreach (var node in _nodes.OfType<RealNode>()) await node.AskAsync(_ => true).WaitAsync(Patience.Limit);
+            foreach (var node in _nodes.OfType<RealNode>()) await node.AskAsync(_ => true).WaitAsync(Polling.Limit);
             await Task.Delay(Step); // Disks and handshakes take real time.
         }
     }
 
     public Task UntilAsync(Func<bool> condition, string what) => UntilAsync(() => Task.FromResult(condition()), what);
 
-    public Task UntilAsync(Func<Task<bool>> condition, string what) => Patience.UntilAsync(
+    public Task UntilAsync(Func<Task<bool>> condition, string what) => Polling.UntilAsync(
         async () =>
         {
             await PassAsync(5 * Step);

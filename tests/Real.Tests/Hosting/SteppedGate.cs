@@ -21,7 +21,7 @@ internal enum GateDefect
 /// </summary>
 internal sealed class SteppedGate(Func<int, int> choose, GateDefect defect = GateDefect.None) : IGate
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
 
     private readonly List<Stepped> _threads = [];
     private readonly SemaphoreSlim _back = new(0);
@@ -49,7 +49,7 @@ internal sealed class SteppedGate(Func<int, int> choose, GateDefect defect = Gat
             if (next.Phase == Phase.WantsGate) _owner = next;
             next.Phase = Phase.Ready;
             next.Turn.Release();
-            Assert.True(_back.Wait(Patience), "a thread that was to take one step did not come back");
+            Assert.True(_back.Wait(WaitTimeout), "a thread that was to take one step did not come back");
         }
 
         return End(true);

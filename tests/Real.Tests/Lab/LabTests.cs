@@ -176,7 +176,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         await NodesRun(run);
         run.Interrupt();
         Assert.Equal(130, await run.EndAsync(90));
-        await Patience.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone");
+        await Polling.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone");
     }
 
     [Fact]
@@ -186,11 +186,11 @@ public sealed partial class LabTests(ITestOutputHelper output)
         await NodesRun(run);
         run.Kill();
         await run.EndAsync(90);
-        await Patience.UntilAsync(() => LeftBy(run).All(left => left.StartsWith('/')), "its processes are gone");
+        await Polling.UntilAsync(() => LeftBy(run).All(left => left.StartsWith('/')), "its processes are gone");
         using var clean = await OcfProgram.RunAsync(90, "real", "clean");
         Assert.Equal(0, await clean.EndAsync(0));
         // The lab of another test may have begun to remove the same folder.
-        await Patience.UntilAsync(() => LeftBy(run).Length == 0, "its files are gone", 5);
+        await Polling.UntilAsync(() => LeftBy(run).Length == 0, "its files are gone", 5);
     }
 
     /// <summary>What a real run knows is there, and nothing that only the simulator knows.</summary>
@@ -212,7 +212,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         // A run that begins during the listing has its processes in it, and not yet its folder.
         bool AllSpeak() => LeftBy(run) is [['/', ..] folder, ..]
             && Directory.GetFiles(folder, "control.sock", SearchOption.AllDirectories).Length == 3;
-        await Patience.UntilAsync(() => run.HasExited || AllSpeak(), "three nodes run");
+        await Polling.UntilAsync(() => run.HasExited || AllSpeak(), "three nodes run");
         Assert.False(run.HasExited, run.ToString());
         Assert.Contains(LeftBy(run), left => left.Contains("node run"));
     }

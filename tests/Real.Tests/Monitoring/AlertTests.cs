@@ -22,9 +22,9 @@ public sealed class AlertTests : ChangingCluster
         Assert.DoesNotContain("no monitor", await RunAsync("status"));
 
         await RunAsync("resource", "disable", "web");
-        await Patience.UntilAsync(() => Sent().Any(line => line.EndsWith(" stop ok")), "the stop is reported");
+        await Polling.UntilAsync(() => Sent().Any(line => line.EndsWith(" stop ok")), "the stop is reported");
         Nodes["a"].Kill();
-        await Patience.UntilAsync(() => Sent()[^1].EndsWith(" unresponsive"), "the death is reported");
+        await Polling.UntilAsync(() => Sent()[^1].EndsWith(" unresponsive"), "the death is reported");
         var numbers = Sent().Select(line => int.Parse(line.Split(' ')[0])).Order().ToList();
         Assert.Equal(Enumerable.Range(0, numbers.Count), numbers);
     }

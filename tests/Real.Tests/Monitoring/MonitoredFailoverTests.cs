@@ -25,8 +25,8 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = "/usr/bin/chromium" });
         var page = await browser.NewPageAsync();
-        await Patience.UntilAsync(() => _nodes.All(node => node.IsListening), "all listen");
-        await page.GotoAsync($"http://{a.Address}/", new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
+        await Polling.UntilAsync(() => _nodes.All(node => node.IsListening), "all listen");
+        await page.GotoAsync($"http://{a.Address}/", new() { Timeout = (float)Polling.Limit.TotalMilliseconds });
         await AgreeAsync($"{Redundant} web@b", a, b, c);
         await AllDeliverAlertsAsync(prometheus);
         await ShowsAsync("preferences", "b=200 c=100", async () =>
@@ -95,7 +95,7 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
     private static async Task UntilAsync(string what, string expected, Func<Task<string>> read)
     {
         for (var waited = Stopwatch.StartNew(); await read() is var seen && seen != expected; await Task.Delay(300))
-            Assert.True(waited.Elapsed < Patience.Limit, $"{what}: expected\n{expected}\nbut saw\n{seen}");
+            Assert.True(waited.Elapsed < Polling.Limit, $"{what}: expected\n{expected}\nbut saw\n{seen}");
     }
 
     /// <summary>Pending counts too, because most rules wait for minutes.</summary>
@@ -141,9 +141,9 @@ public sealed class MonitoredFailoverTests(ITestOutputHelper output) : IAsyncDis
         foreach (var node in nodes)
         {
             var (traps, alerts) = _before[node];
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 () => node.Snmp.Traps.Skip(traps).Any(each => Describe(each) == trap), $"{node.Name} sends {trap}");
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 () => node.Alerts.Skip(alerts).Any(line => Regex.IsMatch(line, alert)), $"{node.Name} sends {alert}");
         }
     }

@@ -107,7 +107,7 @@ public sealed class ObserverTests : IDisposable
         Executable.Write(
             _folder.At("resource.d/test/File"),
             $"#!/bin/sh\ncase $1 in start) touch {file};; stop) rm -f {file};; *) [ -e {file} ] || exit 7;; esac");
-        var (interval, limit) = (TimeSpan.FromMilliseconds(50), Patience.Limit);
+        var (interval, limit) = (TimeSpan.FromMilliseconds(50), Polling.Limit);
         var web = new Resource(0, "web", "ocf:test:File", [], interval, limit, limit, limit, 0, TimeSpan.Zero);
         var cluster = new ClusterConfiguration(
             "c", [new NodeConfiguration("n")], new QuorumOptions(), TimingOptions.Default,
@@ -175,7 +175,7 @@ public sealed class ObserverTests : IDisposable
         await monitor.NextAsync(ChangeKind.QuorumGained);
         await monitor.UntilAsync(now => now is { IsAnswering: true, Status.IsQuorate: true });
         var thaw = new TaskCompletionSource();
-        _local.Node.Pump.PostCall(() => thaw.Task.Wait(Patience.Limit));
+        _local.Node.Pump.PostCall(() => thaw.Task.Wait(Polling.Limit));
         Assert.Equal("only", (await monitor.NextAsync(ChangeKind.NodeUnresponsive, "silent")).Node);
         await monitor.UntilAsync(now => now is { IsAnswering: false, Status.IsQuorate: true, Age.TotalSeconds: > 2 });
         thaw.SetResult();
@@ -197,7 +197,7 @@ public sealed class ObserverTests : IDisposable
         _ = observer.RunAsync(_end.Token);
         Assert.Contains("the socket does not exist", (await observer.GetAsync(default)).Problem);
         var first = observer.FollowAsync(0, _end.Token).FirstAsync().AsTask();
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () =>
             {
                 time.Advance(TimeSpan.FromSeconds(2));
@@ -238,7 +238,7 @@ public sealed class ObserverTests : IDisposable
 
         // A client does not wait for its leave.
         var next = first;
-        await Patience.UntilAsync(async () => (next = await ResumeAsync()).Missed >= 100, "the history has overflowed");
+        await Polling.UntilAsync(async () => (next = await ResumeAsync()).Missed >= 100, "the history has overflowed");
         ClientTold? told;
         do told = await frozen.HearAsync();
         while (told is { Status: ClientStatus.Answered });

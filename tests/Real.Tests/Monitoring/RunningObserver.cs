@@ -7,12 +7,12 @@ namespace Ocf.Tests;
 /// <summary>The observer of a monitor, with one reader of its feed.</summary>
 internal sealed class RunningObserver : IAsyncDisposable
 {
-    private readonly CancellationTokenSource _stop = new(Patience.Limit);
+    private readonly CancellationTokenSource _stop = new(Polling.Limit);
     private readonly Task _running;
 
     public RunningObserver(string socket, string? state = null, TimeSpan? timeout = null)
     {
-        Observer = new ClusterObserver(new Cluster(socket), state, TextWriter.Null, timeout ?? Patience.Limit);
+        Observer = new ClusterObserver(new Cluster(socket), state, TextWriter.Null, timeout ?? Polling.Limit);
         _running = Observer.RunAsync(_stop.Token);
     }
 
@@ -44,7 +44,7 @@ internal sealed class RunningObserver : IAsyncDisposable
     public async Task<Snapshot> UntilAsync(Func<Snapshot, bool> condition)
     {
         var last = Snapshot.None;
-        await Patience.UntilAsync(async () => condition(last = await Observer.GetAsync(default)), "the snapshot");
+        await Polling.UntilAsync(async () => condition(last = await Observer.GetAsync(default)), "the snapshot");
         return last;
     }
 

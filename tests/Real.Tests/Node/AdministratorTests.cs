@@ -132,14 +132,14 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("Started alice (unmanaged)");
         File.Delete(Folder.At("alice/running-web"));
         await RunAsync("resource", "update", "web", "meta", "maintenance=");
-        await Patience.UntilAsync(() => Count("start", "web") >= 2, "web is started again");
+        await Polling.UntilAsync(() => Count("start", "web") >= 2, "web is started again");
     }
 
     [Fact]
     public async Task A_shell_completes_the_names_of_the_cluster()
     {
         await StartAsync("alice");
-        Cli.ClusterNames.Patience = Patience.Limit;
+        Cli.ClusterNames.Timeout = Polling.Limit;
         foreach (var typed in (string[])
             ["resource delete @ web", "resource trace @ web", "constraint add @ order web", "fence @ alice",
                 "node attribute @ --node alice"])

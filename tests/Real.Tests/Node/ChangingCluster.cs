@@ -50,7 +50,7 @@ public abstract class ChangingCluster : IDisposable
         {
             await StartNodeAsync(node, text);
             // Resources prefer the first node. A quorum without that node would start them elsewhere, and move them.
-            await Patience.UntilAsync(() => File.Exists(Socket), "the first node runs", 60);
+            await Polling.UntilAsync(() => File.Exists(Socket), "the first node runs", 60);
         }
 
         await UntilMembersAsync(nodes);
@@ -143,7 +143,7 @@ public abstract class ChangingCluster : IDisposable
     private protected async Task UntilStatusSaysAsync(string text)
     {
         var seen = "";
-        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Patience.Limit;)
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Polling.Limit;)
         {
             using var status = await OcfProgram.RunAsync(90, "status", "--socket", Socket);
             seen = status.ToString();

@@ -57,8 +57,8 @@ public sealed class ClusterStatusTests : ChangingCluster
         await UntilStatusSaysAsync("microseconds to b and back: ");
         Nodes["b"].Dispose();
         Nodes.Remove("b");
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        await new Cluster(Socket).Liveness.WatchAsync(patience.Token)
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        await new Cluster(Socket).Liveness.WatchAsync(timeout.Token)
             .FirstAsync(peer => peer is { Node: "b", Condition: Ocf.Nodes.PeerCondition.Dead });
         Assert.StartsWith("b: dead: no heartbeat within ", await RunAsync("node", "liveness"));
         await UntilStatusSaysAsync("b: dead: no heartbeat within ");

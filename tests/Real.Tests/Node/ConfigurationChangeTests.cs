@@ -27,7 +27,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.Equal(2, Count("start", "db"));
         Assert.Equal(1, Count("stop", "db"));
         foreach (var node in Nodes.Keys)
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 () => File.ReadAllText(Folder.At($"{node}/cluster.yaml")) == next,
                 $"{node} has the new file");
         Assert.Equal("no difference\n", await RunAsync("config", "apply", Folder.At("next")));
@@ -128,7 +128,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await AssertTakenUpAsync(next);
         Assert.False(held.Lost.IsCancellationRequested);
         var rival = a.Locks.AcquireAsync("database", cancellation: stop);
-        await Patience.UntilAsync(() => held.Wanted.IsCancellationRequested, "the lock is wanted");
+        await Polling.UntilAsync(() => held.Wanted.IsCancellationRequested, "the lock is wanted");
         Assert.False(rival.IsCompleted);
         await held.ReleaseAsync();
         await (await rival).DisposeAsync();
@@ -149,7 +149,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), Text("a b c", "web db cache"));
         await StartNodeAsync("c", Text("a b c", "web db cache"));
         Assert.EndsWith("change 3 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () => File.Exists(Folder.At("c/data/agreed-configuration")) || Nodes["c"].HasExited,
             "c has followed a change");
         await UntilMembersAsync("a b c");
@@ -193,7 +193,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
 
         // A node that was away hears of both changes at once.
         await StartNodeAsync("c", first);
-        await Patience.UntilAsync(() => File.ReadAllText(Folder.At("c/cluster.yaml")) == text, "c runs change 3");
+        await Polling.UntilAsync(() => File.ReadAllText(Folder.At("c/cluster.yaml")) == text, "c runs change 3");
         await UntilMembersAsync("a b c");
 
         // Other nodes might run that change, and a file that is made from this node's would undo it.

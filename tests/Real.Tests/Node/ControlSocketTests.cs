@@ -28,7 +28,7 @@ public sealed class ControlSocketTests : IDisposable
     public async Task It_returns_when_it_is_removed()
     {
         File.Delete(Path);
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             async () =>
             {
                 using var client = await ControlClient.ConnectAsync(Path, CancellationToken.None);
@@ -93,10 +93,10 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task A_watcher_hears_of_the_view()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var client = await ControlClient.ConnectAsync(Path, CancellationToken.None);
         Assert.NotNull(client);
-        await foreach (var status in client.WatchAsync(patience.Token))
+        await foreach (var status in client.WatchAsync(timeout.Token))
             if (status is { Quorate: true, View.Members.Count: 1 })
                 return;
     }
@@ -134,16 +134,16 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task A_client_waits_while_the_node_has_not_let_in_those_before()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var busy = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         busy.Bind(new UnixDomainSocketEndPoint(Path + ".busy"));
         busy.Listen(1);
         var clients = Enumerable.Range(0, 5)
-            .Select(_ => ControlClient.ConnectAsync(Path + ".busy", patience.Token)).ToList();
+            .Select(_ => ControlClient.ConnectAsync(Path + ".busy", timeout.Token)).ToList();
         Assert.Contains(clients, client => !client.IsCompleted);
         foreach (var client in clients)
         {
-            using var accepted = await busy.AcceptAsync(patience.Token);
+            using var accepted = await busy.AcceptAsync(timeout.Token);
             accepted.Dispose();
         }
 

@@ -27,7 +27,7 @@ public sealed class DevClusterTests : IDisposable
         var port = FreePort.Take();
         while (FreePort.Take() is var next && next != port + 1) port = next;
         using var dev = Start($"cluster dev --nodes 2 --token 8 --port {port}");
-        await Patience.UntilAsync(() => dev.Output.Contains("Ctrl-C") || dev.HasExited, "it is ready", 300);
+        await Polling.UntilAsync(() => dev.Output.Contains("Ctrl-C") || dev.HasExited, "it is ready", 300);
         Assert.False(dev.HasExited, $"{dev}");
         using var second = Start($"cluster dev --port {port}");
         Assert.Equal(108, await second.EndAsync(120));
@@ -42,9 +42,9 @@ public sealed class DevClusterTests : IDisposable
         await ExpectAsync(0, "done", "resource update site meta resource-stickiness=10");
         await ExpectAsync(0, "done", "constraint location site prefers n2=5");
         await ExpectAsync(0, "n1: off", "fence n1");
-        Assert.True(Patience.IsGone(daemon));
+        Assert.True(Polling.IsGone(daemon));
         await ExpectAsync(0, "true", "wait owner(web)==n2 --timeout 300");
-        await Patience.UntilAsync(() => watch.Output.Contains("Started n2") || watch.HasExited, "the watch shows it");
+        await Polling.UntilAsync(() => watch.Output.Contains("Started n2") || watch.HasExited, "the watch shows it");
         Assert.False(watch.HasExited, $"{watch}");
         await ExpectAsync(0, "true", "wait member(n1) --timeout 300");
         await UntilServedAsync(dev, "n1", "health", "n1 has quorum");
@@ -54,7 +54,7 @@ public sealed class DevClusterTests : IDisposable
         daemon = DaemonOn("n2");
         dev.Interrupt();
         Assert.Equal(0, await dev.EndAsync(120));
-        Assert.True(Patience.IsGone(daemon));
+        Assert.True(Polling.IsGone(daemon));
     }
 
     private string Socket => _folder.At("ocf/dev/node.sock");
@@ -88,7 +88,7 @@ public sealed class DevClusterTests : IDisposable
     {
         var page = Regex.Match(dev.Output, $"Live page of {node}: (.*)").Groups[1].Value;
         using var client = new HttpClient { BaseAddress = new Uri(page) };
-        await Patience.UntilAsync(async () =>
+        await Polling.UntilAsync(async () =>
         {
             var answer = await Task.WhenAny(client.GetStringAsync(route));
             return answer.IsCompletedSuccessfully && (await answer).Contains(text);

@@ -64,7 +64,7 @@ public sealed class DowngradeTests : IDisposable
 
     private static async Task SaysAsync(OcfProgram node, string words)
     {
-        await Patience.UntilAsync(() => node.Error.Contains(words) || node.HasExited, words);
+        await Polling.UntilAsync(() => node.Error.Contains(words) || node.HasExited, words);
         Assert.False(node.HasExited, node.ToString());
     }
 

@@ -61,7 +61,7 @@ public sealed class EvidenceTests : ChangingCluster
             "a", Text("a", "web", Network).Replace("fence_test", $"fence_test, params: {{password@file: {secret}}}"));
         await UntilStatusSaysAsync($"is world-readable and has the 'password' of pdu: chmod o-r {secret}");
         File.SetUnixFileMode(secret, UnixFileMode.UserRead);
-        await Patience.UntilAsync(async () => !(await RunAsync("status")).Contains("chmod"), "the warning ends");
+        await Polling.UntilAsync(async () => !(await RunAsync("status")).Contains("chmod"), "the warning ends");
     }
 
     [Theory]
@@ -89,12 +89,12 @@ public sealed class EvidenceTests : ChangingCluster
     {
         const string masked = "(a secret) (a secret) $url";
         using var monitor = new OcfProgram("monitor", "--socket", Socket, "--listen", "127.0.0.1:0");
-        await Patience.UntilAsync(() => monitor.Output != "" || monitor.HasExited, "the monitor listens");
+        await Polling.UntilAsync(() => monitor.Output != "" || monitor.HasExited, "the monitor listens");
         using var client = new HttpClient { BaseAddress = new Uri(monitor.Output.Split(' ')[^1]) };
-        await Patience.UntilAsync(async () => (await GetAsync("status")).Contains(masked), "the failure is served");
+        await Polling.UntilAsync(async () => (await GetAsync("status")).Contains(masked), "the failure is served");
         foreach (var route in new[] { "status", "metrics", "?open=web", "running/web" })
             Assert.DoesNotMatch("sesame|db://|no such route", await GetAsync(route));
-        using var limit = new CancellationTokenSource(Patience.Limit);
+        using var limit = new CancellationTokenSource(Polling.Limit);
         using var events = new StreamReader(await client.GetStreamAsync("events?after=0"));
         for (var line = ""; !line.Contains(masked); Assert.DoesNotContain("sesame", line))
             line = Assert.IsType<string>(await events.ReadLineAsync(limit.Token));

@@ -43,7 +43,7 @@ public sealed class FirstProcessTests : IDisposable
             $"unshare --pid --fork --kill-child --mount-proc {program} node run --config cluster.yaml --node only "
             + "--data data --socket control.sock --agents ocf",
             "/dev/null");
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () => node.HasExited || states.All(File.Exists), "each resource is found stopped, and is started");
         Assert.False(node.HasExited, node.ToString());
     }

@@ -11,17 +11,17 @@ public sealed class FullDiskTests
         using var cluster = new ReleaseCluster("a", "b");
         using var disk = new SmallDisk(cluster.At("a/data"));
         await cluster.StartAsync("a", "b");
-        await Patience.UntilAsync(() => cluster.Runs("httpd", "a") || cluster.Runs("batch", "a"), "a runs one", 60);
+        await Polling.UntilAsync(() => cluster.Runs("httpd", "a") || cluster.Runs("batch", "a"), "a runs one", 60);
 
         disk.FillBlocks(left: 500_000);
         await UntilStatusAsync(cluster, "b", "knows that a is short of space");
         disk.FillBlocks();
-        await Patience.UntilAsync(() => cluster.Runs("httpd", "b") && cluster.Runs("batch", "b"), "b runs all", 60);
+        await Polling.UntilAsync(() => cluster.Runs("httpd", "b") && cluster.Runs("batch", "b"), "b runs all", 60);
         await UntilStatusAsync(cluster, "a", "a has no space for its data directory");
 
         disk.Free();
         await cluster.UntilLoggedAsync("a", "has space again");
-        await Patience.UntilAsync(async () => !(await cluster.RunAsync("b", "status")).Contains("space"), "no warning");
+        await Polling.UntilAsync(async () => !(await cluster.RunAsync("b", "status")).Contains("space"), "no warning");
         Assert.False(cluster.HasFenced);
     }
 
@@ -35,5 +35,5 @@ public sealed class FullDiskTests
     }
 
     private static Task UntilStatusAsync(ReleaseCluster cluster, string node, string text) =>
-        Patience.UntilAsync(async () => (await cluster.RunAsync(node, "status")).Contains(text), text, 60);
+        Polling.UntilAsync(async () => (await cluster.RunAsync(node, "status")).Contains(text), text, 60);
 }

@@ -129,7 +129,7 @@ public sealed class HostTroubleTests : IDisposable
 
     private async Task UntilServesAsync(OcfProgram node)
     {
-        await Patience.UntilAsync(() => File.Exists(Running) || node.HasExited, "the resource is started");
+        await Polling.UntilAsync(() => File.Exists(Running) || node.HasExited, "the resource is started");
         Assert.False(node.HasExited, node.ToString());
     }
 

@@ -64,7 +64,7 @@ public sealed class JoinTests : IDisposable
     private static async Task<string> JoinLineAsync(OcfProgram inviter, string node)
     {
         var line = new Regex($"on {node}:\n  ocf (.*)\n");
-        await Patience.UntilAsync(() => line.IsMatch(inviter.Output) || inviter.HasExited, "the invitation");
+        await Polling.UntilAsync(() => line.IsMatch(inviter.Output) || inviter.HasExited, "the invitation");
         Assert.False(inviter.HasExited, $"{inviter}");
         return line.Match(inviter.Output).Groups[1].Value;
     }

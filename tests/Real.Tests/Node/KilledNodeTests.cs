@@ -43,18 +43,18 @@ public sealed class KilledNodeTests : IDisposable
 
         using (var first = Start())
         {
-            await Patience.UntilAsync(() => Begun().Length == 1 || first.HasExited, "the resource is started");
+            await Polling.UntilAsync(() => Begun().Length == 1 || first.HasExited, "the resource is started");
             Assert.False(first.HasExited, first.ToString());
             first.Kill();
             await first.EndAsync(5);
         }
 
         using var second = Start();
-        await Patience.UntilAsync(() => Begun().Length == 2 || second.HasExited, "it is started again");
+        await Polling.UntilAsync(() => Begun().Length == 2 || second.HasExited, "it is started again");
         Assert.False(second.HasExited, second.ToString());
         var ends = Begun()[1].Replace("begins", "ends");
-        await Patience.UntilAsync(() => File.ReadAllLines(log).Contains(ends), "it runs");
-        Assert.True(Patience.IsGone(Begun()[0].Split(' ')[1]), "the agent of the first life still runs");
+        await Polling.UntilAsync(() => File.ReadAllLines(log).Contains(ends), "it runs");
+        Assert.True(Polling.IsGone(Begun()[0].Split(' ')[1]), "the agent of the first life still runs");
         await second.UntilLoggedAsync("killed 1 agents");
     }
 

@@ -17,13 +17,13 @@ public sealed class LeavingNodeTests : ChangingCluster
         var backup = folder.At("backup.running");
         await File.WriteAllTextAsync(backup, "");
         using OcfProgram onA = Run("a"), onB = Run("b");
-        await Patience.UntilAsync(() => onA.Output != "" && onB.Output != "", "the programs watch", 60);
+        await Polling.UntilAsync(() => onA.Output != "" && onB.Output != "", "the programs watch", 60);
 
         using var refused = await OcfProgram.RunAsync(60, "node", "leave", "b", "--socket", Socket);
         Assert.Contains("nothing was changed: the client 'backup' objects: a backup is running", refused.Error);
 
         using var forced = new OcfProgram("node", "leave", "b", "--force", "--socket", Folder.At("b.sock"));
-        await Patience.UntilAsync(() => onB.Output.EndsWith("Start\n"), "b is to leave", 60);
+        await Polling.UntilAsync(() => onB.Output.EndsWith("Start\n"), "b is to leave", 60);
         Nodes["a"].Interrupt();
         await UntilStatusSaysAsync("waits for the client 'backup' before it leaves");
         Assert.Equal(0, Count("stop", "web"));
@@ -75,7 +75,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         await StartAsync("a b c", text);
         var (cluster, steps) = (new Cluster(Socket), new ConcurrentQueue<string>());
         var watching = WatchAsync();
-        await Patience.UntilAsync(() => !steps.IsEmpty, "the program watches", 60);
+        await Polling.UntilAsync(() => !steps.IsEmpty, "the program watches", 60);
         using var refused = await OcfProgram.RunAsync(60, "node", "leave", "c", "--socket", Socket);
         Assert.Contains("the client 'replica' on a objects: it lags", refused.Error);
 
@@ -115,7 +115,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         await using var hanging = new Cluster(Socket).WatchLeaveAsync("backup").GetAsyncEnumerator();
         await hanging.MoveNextAsync();
         using var first = new OcfProgram("node", "leave", "--force", "--timeout", "240", "--socket", Socket);
-        await Patience.UntilAsync(() => Nodes["a"].Error.Contains("waits for the client 'backup'"), "a waits", 60);
+        await Polling.UntilAsync(() => Nodes["a"].Error.Contains("waits for the client 'backup'"), "a waits", 60);
 
         using var second = await OcfProgram.RunAsync(
             60, "node", "leave", "--force", "--timeout", "1", "--socket", Socket);

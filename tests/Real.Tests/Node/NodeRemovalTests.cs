@@ -29,7 +29,7 @@ public sealed class NodeRemovalTests : ChangingCluster
             .Replace("freeze", "freeze, dc-deadtime: 1s");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
-        await Patience.UntilAsync(
+        await Polling.UntilAsync(
             () => File.ReadAllText(Folder.At("asked")).Contains("=d\n"), "d is to be fenced");
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
     }
@@ -69,7 +69,7 @@ public sealed class NodeRemovalTests : ChangingCluster
         var next = Text("a b", "web", Network) + "components: {liveness: adaptive}\n";
         var change = new ConfigurationChange(DateTimeOffset.UtcNow, "test", Encoding.UTF8.GetBytes(next));
         await new Cluster(Socket).State.SetAsync(ConfigurationChanges.KeyOf(1), change.ToString());
-        await Patience.UntilAsync(() => Nodes["a"].ToString().Contains("waits until these nodes"), "a waits", 60);
+        await Polling.UntilAsync(() => Nodes["a"].ToString().Contains("waits until these nodes"), "a waits", 60);
         Assert.Contains("starts again with it", Nodes["a"].ToString());
         await File.WriteAllTextAsync(
             Folder.At("next"), Text("a b c", "web", Network).Replace("  c: {", "  c: {votes: 3, "));
@@ -78,6 +78,6 @@ public sealed class NodeRemovalTests : ChangingCluster
         await Task.Delay(TimingOptions.Default.Token * 2);
         Assert.NotEqual(next, await File.ReadAllTextAsync(Folder.At("a/cluster.yaml")));
         await LeaveAsync("c");
-        await Patience.UntilAsync(() => File.ReadAllText(Folder.At("a/cluster.yaml")) == next, "a follows", 60);
+        await Polling.UntilAsync(() => File.ReadAllText(Folder.At("a/cluster.yaml")) == next, "a follows", 60);
     }
 }

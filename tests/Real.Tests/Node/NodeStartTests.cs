@@ -39,7 +39,7 @@ public sealed class NodeStartTests : IDisposable
     public async Task Relative_paths_mean_what_they_mean_to_the_caller()
     {
         using var node = Start("data", "control.sock", "ocf");
-        await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the resource is started");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the resource is started");
         Assert.False(node.HasExited, node.ToString());
         Assert.True(File.Exists(_folder.At("data/journal")));
         using var status = await OcfProgram.RunAsync(90, "status", "--socket", _folder.At("control.sock"));
@@ -50,7 +50,7 @@ public sealed class NodeStartTests : IDisposable
     public async Task A_missing_agent_is_told_at_the_start_and_in_the_status()
     {
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
-        await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
         var path = _folder.At("ocf/resource.d/test/absent");
         var sentence = $"resource agent ocf:test:absent, of gone: {path} is not installed";
         await node.UntilLoggedAsync(sentence);
@@ -71,7 +71,7 @@ public sealed class NodeStartTests : IDisposable
         await File.WriteAllTextAsync(file, text.Replace("test:absent\"}", "test:absent\", params: {fil: x}}"));
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
         const string sentence = "resource agent ocf:test:absent, of gone: there is no parameter 'fil'";
-        await Patience.UntilAsync(() => node.Error.Contains(sentence) || node.HasExited, "it is told");
+        await Polling.UntilAsync(() => node.Error.Contains(sentence) || node.HasExited, "it is told");
         using var status = await OcfProgram.RunAsync(90, "status", "--socket", _folder.At("control.sock"));
         Assert.Contains(sentence, status.Output);
         using var line = await OcfProgram.RunAsync(
@@ -83,7 +83,7 @@ public sealed class NodeStartTests : IDisposable
     public async Task A_command_that_is_done_in_vain_says_why()
     {
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
-        await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
         using var enabled = await OcfProgram.RunAsync(
             60, "resource", "enable", "gone", "--socket", _folder.At("control.sock"));
         Assert.StartsWith(
@@ -98,7 +98,7 @@ public sealed class NodeStartTests : IDisposable
     public async Task A_command_that_finds_nothing_to_change_says_so_and_succeeds()
     {
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
-        await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
         using var needless = new OcfProgram("node", "unstandby", "--socket", _folder.At("control.sock"));
         Assert.Equal((0, "unstandby: nothing to change\n"), (await needless.EndAsync(60), needless.Output));
     }
@@ -141,7 +141,7 @@ public sealed class NodeStartTests : IDisposable
         File.WriteAllText(file, text);
         var journal = _folder.At("data/journal");
         using (var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf")))
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 () => node.HasExited || (File.Exists(journal) && new FileInfo(journal).Length > 40), "the first start");
         File.WriteAllText(file, text.Replace("former", "newcomer"));
         using var again = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));

@@ -80,8 +80,8 @@ public sealed class RecoveryTests : ChangingCluster
     private async Task AssertTokensGrowAsync()
     {
         var (cluster, before) = (new Cluster(Socket), _tokens);
-        await using var held = await cluster.Locks.AcquireAsync("lock").WaitAsync(Patience.Limit);
-        await using var lead = await cluster.LeadAsync("lead").WaitAsync(Patience.Limit);
+        await using var held = await cluster.Locks.AcquireAsync("lock").WaitAsync(Polling.Limit);
+        await using var lead = await cluster.LeadAsync("lead").WaitAsync(Polling.Limit);
         _tokens = ((await cluster.GetMembershipAsync()).View, held.Token, lead.Token);
         Assert.True(
             _tokens.View > before.View && _tokens.Lock > before.Lock && _tokens.Lead > before.Lead,

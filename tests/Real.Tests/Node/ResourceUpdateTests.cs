@@ -18,12 +18,12 @@ public sealed class ResourceUpdateTests : ChangingCluster
         File.WriteAllText(Folder.At("hold"), "");
         using (var update = new OcfProgram("resource", "update", "web", "state=new", "--socket", Socket))
         {
-            await Patience.UntilAsync(() => Count("stopping", "web") == 1, "the stop has begun");
+            await Polling.UntilAsync(() => Count("stopping", "web") == 1, "the stop has begun");
             update.Kill();
         }
 
         File.Delete(Folder.At("hold"));
-        await Patience.UntilAsync(() => Running() is ["new"], "only the new instance runs");
+        await Polling.UntilAsync(() => Running() is ["new"], "only the new instance runs");
         Assert.Equal("no difference\ndone\n", await RunAsync("resource", "update", "web", "state=new"));
     }
 
@@ -32,11 +32,11 @@ public sealed class ResourceUpdateTests : ChangingCluster
     {
         string[] ids = [.. Enumerable.Range(1, 8).Select(i => $"vm{i}")];
         var text = await StartGatedAsync("a", string.Join(' ', ids));
-        await Patience.UntilAsync(() => Running().Length == 8, "all run");
+        await Polling.UntilAsync(() => Running().Length == 8, "all run");
         File.WriteAllText(Folder.At("hold"), "");
         File.WriteAllText(Folder.At("next"), text.Replace("state: vm", "state: new-vm"));
         var applied = RunAsync("config", "apply", Folder.At("next"));
-        await Patience.UntilAsync(() => ids.All(id => Count("stopping", id) == 1), "all stops have begun");
+        await Polling.UntilAsync(() => ids.All(id => Count("stopping", id) == 1), "all stops have begun");
         File.Delete(Folder.At("hold"));
         await applied;
         Assert.Equal(ids.Select(id => $"new-{id}"), Running());

@@ -21,8 +21,8 @@ public sealed class SwitchPortTests : ChangingCluster
     public async Task The_sequence_of_memberships_goes_on_over_a_loss_of_quorum()
     {
         var lab = await StartAsync(token: "2s");
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(90));
-        await using var told = new Cluster(Socket).WatchNumberedMembershipAsync(patience.Token).GetAsyncEnumerator();
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(90));
+        await using var told = new Cluster(Socket).WatchNumberedMembershipAsync(timeout.Token).GetAsyncEnumerator();
         await ExpectAsync("1 NewMembership abc");
         await LeaveAsync("c");
         await ExpectAsync("2 NewMembership ab");

@@ -30,7 +30,7 @@ public sealed class LeaseClockTests
     {
         using var lease = new CancellationTokenSource(TimeSpan.FromHours(1), _time);
         _clocks[7] += 3600 * Second;
-        await Patience.UntilAsync(() => lease.IsCancellationRequested, "the lease ends");
+        await Polling.UntilAsync(() => lease.IsCancellationRequested, "the lease ends");
     }
 
     [Fact]

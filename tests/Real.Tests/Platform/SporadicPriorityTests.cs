@@ -35,7 +35,7 @@ public sealed class SporadicPriorityTests
                 Assert.False(HasRealtimePolicy());
 
                 // No turn ends, as when the thread finds no processor.
-                Assert.True(SpinWait.SpinUntil(IsRealtimeNow, Patience.Limit));
+                Assert.True(SpinWait.SpinUntil(IsRealtimeNow, Polling.Limit));
             }
 
             Work(priority, share: 0);

@@ -20,7 +20,7 @@ public sealed class SystemGateTests
         });
         gate.Enter();
         node.Start();
-        var isRaised = SpinWait.SpinUntil(() => IsRealtimeNow() || !Volatile.Read(ref isRealtime), Patience.Limit);
+        var isRaised = SpinWait.SpinUntil(() => IsRealtimeNow() || !Volatile.Read(ref isRealtime), Polling.Limit);
         gate.Exit();
         node.Join();
         Assert.True(isRealtime);

@@ -30,7 +30,7 @@ public sealed class UnixListenerTests : IDisposable
         await UntilWarnedAsync("is made again");
         using var client = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await client.ConnectAsync(new UnixDomainSocketEndPoint(Socket));
-        using var accepted = await accepting.WaitAsync(Patience.Limit);
+        using var accepted = await accepting.WaitAsync(Polling.Limit);
         Assert.Equal(Mode, File.GetUnixFileMode(Socket));
     }
 
@@ -50,5 +50,5 @@ public sealed class UnixListenerTests : IDisposable
     private UnixListener Listen() => new(Socket, Mode, makesFolder: true) { Warn = _warnings.Enqueue };
 
     private Task UntilWarnedAsync(string words) =>
-        Patience.UntilAsync(() => _warnings.Any(each => each.Contains(words)), words);
+        Polling.UntilAsync(() => _warnings.Any(each => each.Contains(words)), words);
 }

@@ -60,10 +60,10 @@ public sealed class ChildNotesTests : IDisposable
 
         // A program like timeout(1) puts its child into a process group of its own, in the same session.
         var process = await LeaveAsync($"timeout 600 sh -c 'echo $$ >> {pids}; sleep 600' & echo $! >> {pids}; wait");
-        await Patience.UntilAsync(() => File.Exists(pids) && File.ReadAllLines(pids).Length == 2, "both run");
+        await Polling.UntilAsync(() => File.Exists(pids) && File.ReadAllLines(pids).Length == 2, "both run");
         Assert.Equal(1, new ChildNotes(_folder.Path).EndLeft());
-        Assert.True(process.WaitForExit(0) || Patience.IsGone($"{process.Id}"));
-        Assert.All(File.ReadAllLines(pids), pid => Assert.True(Patience.IsGone(pid), $"{pid} is still there"));
+        Assert.True(process.WaitForExit(0) || Polling.IsGone($"{process.Id}"));
+        Assert.All(File.ReadAllLines(pids), pid => Assert.True(Polling.IsGone(pid), $"{pid} is still there"));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class ChildNotesTests : IDisposable
         await File.WriteAllTextAsync($"{folder}/{boot}.1", string.Join(' ', fields));
         await File.WriteAllTextAsync($"{folder}/{boot}.2", "1 (cut short) S 1");
         Assert.Equal(ended, new ChildNotes(_folder.At("old")).EndLeft());
-        Assert.Equal(ended == 1, Patience.IsGone($"{process.Id}"));
+        Assert.Equal(ended == 1, Polling.IsGone($"{process.Id}"));
     }
 
     private static TimeSpan Limit => TimeSpan.FromMinutes(2);
@@ -114,7 +114,7 @@ public sealed class ChildNotesTests : IDisposable
         var spec = new ChildNotes(_folder.Path).Noting(new ChildSpec(script, [], [], "", Limit, false));
         var process = Process.Start("/usr/bin/env", [.. spec.Environment, "setsid", spec.Path, .. spec.Arguments]);
         _left.Add(process);
-        await Patience.UntilAsync(() => File.Exists(_folder.At("begun")), "it has noted itself");
+        await Polling.UntilAsync(() => File.Exists(_folder.At("begun")), "it has noted itself");
         return process;
     }
 }

@@ -100,7 +100,7 @@ public sealed class ChildRunnerTests : IDisposable
         var result = await Run($"while [ -e {_folder.Path} ]; do sleep 1; done & echo $!");
         Assert.Equal(ChildEnd.Exited, result.End);
         Assert.Matches(@"^\d+\n$", result.Output);
-        Assert.False(Patience.IsGone(result.Output.Trim()));
+        Assert.False(Polling.IsGone(result.Output.Trim()));
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class ChildRunnerTests : IDisposable
         var script = $"trap '' TERM; (trap '' TERM; sleep 600) & echo $! >> {pids}; echo $$ >> {pids}";
         var result = await TimeOutAfter(script, graces: 1);
         Assert.Equal(ChildEnd.TimedOut, result.End);
-        foreach (var pid in await File.ReadAllLinesAsync(pids)) await Patience.UntilGoneAsync(pid);
+        foreach (var pid in await File.ReadAllLinesAsync(pids)) await Polling.UntilGoneAsync(pid);
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class ChildRunnerTests : IDisposable
         var (begun, end) = (Directory.CreateDirectory(_folder.At("begun")), _folder.At("end"));
         var script = _folder.Script("slow", $": > {begun.FullName}/$$; until [ -e {end} ]; do sleep 0.5; done");
         var slow = Enumerable.Range(0, many).Select(_ => _runner.RunAsync(Spec(script, 30_000))).ToList();
-        await Patience.UntilAsync(() => begun.GetFiles().Length == many, "all run at once");
+        await Polling.UntilAsync(() => begun.GetFiles().Length == many, "all run at once");
         Assert.Equal((ChildEnd.Exited, 0), await EndOf($": > {end}"));
         Assert.All(await Task.WhenAll(slow), result => Assert.Equal((ChildEnd.Exited, 0), (result.End, result.Code)));
     }
@@ -159,7 +159,7 @@ public sealed class ChildRunnerTests : IDisposable
             while (!File.Exists(pid)) await Task.Delay(10);
         }
 
-        Assert.True(Patience.IsGone((await File.ReadAllTextAsync(pid)).Trim()));
+        Assert.True(Polling.IsGone((await File.ReadAllTextAsync(pid)).Trim()));
     }
 
     /// <summary>
@@ -174,7 +174,7 @@ public sealed class ChildRunnerTests : IDisposable
         var result = await TimeOutAsync(runner, spec, pid, graces: 2);
         Assert.Equal((ChildEnd.TimedOut, "asleep\n"), (result.End, result.Output));
         var process = (await File.ReadAllTextAsync(pid)).Trim();
-        Assert.False(Patience.IsGone(process));
+        Assert.False(Polling.IsGone(process));
         await File.WriteAllTextAsync(end, "");
         while (Directory.Exists($"/proc/{process}")) await Task.Delay(10);
     }
@@ -191,7 +191,7 @@ public sealed class ChildRunnerTests : IDisposable
         }
 
         Assert.Equal([ChildEnd.TimedOut], ends);
-        Assert.False(Patience.IsGone((await File.ReadAllTextAsync(pid)).Trim()));
+        Assert.False(Polling.IsGone((await File.ReadAllTextAsync(pid)).Trim()));
         await File.WriteAllTextAsync(end, "");
     }
 
@@ -207,7 +207,7 @@ public sealed class ChildRunnerTests : IDisposable
         new(path, [argument], ["PATH=/usr/bin:/bin", "NAME=value"], input, TimeSpan.FromMilliseconds(timeout), false);
 
     private Task<ChildResult> Run(string body, int timeout = 20_000, string input = "", string argument = "") =>
-        _runner.RunAsync(Spec(_folder.Script("script", body), timeout, input, argument)).WaitAsync(Patience.Limit);
+        _runner.RunAsync(Spec(_folder.Script("script", body), timeout, input, argument)).WaitAsync(Polling.Limit);
 
     private Task<ChildResult> TimeOutAfter(string preparation, int graces)
     {
@@ -220,7 +220,7 @@ public sealed class ChildRunnerTests : IDisposable
     private async Task<ChildResult> TimeOutAsync(ChildRunner runner, ChildSpec spec, string file, int graces)
     {
         var running = runner.RunAsync(spec);
-        await Patience.UntilAsync(() => File.Exists(file), "the child is prepared");
+        await Polling.UntilAsync(() => File.Exists(file), "the child is prepared");
         foreach (var span in Enumerable.Repeat(RunningChild.Grace, graces).Prepend(spec.Timeout))
         {
             // The runner has one thread, so it has looked at the clock when another child has come and gone.
@@ -229,7 +229,7 @@ public sealed class ChildRunnerTests : IDisposable
             await runner.RunAsync(Spec("/bin/true", 1));
         }
 
-        return await running.WaitAsync(Patience.Limit);
+        return await running.WaitAsync(Polling.Limit);
     }
 
     private async Task<(ChildEnd End, int Code)> EndOf(string body)

@@ -55,9 +55,9 @@ public sealed class PresenceWatchTests
     {
         var ended = false;
         using var begun = watch.Begin(() => Volatile.Write(ref ended, true));
-        await Patience.UntilAsync(() => watch.WasThere, "it is seen", 60);
+        await Polling.UntilAsync(() => watch.WasThere, "it is seen", 60);
         Assert.False(watch.IsOver);
         end();
-        await Patience.UntilAsync(() => Volatile.Read(ref ended), "its end is noticed", 60);
+        await Polling.UntilAsync(() => Volatile.Read(ref ended), "its end is noticed", 60);
     }
 }

@@ -14,7 +14,7 @@ public sealed class ProcessWatchTests
         using var folder = new TemporaryFolder();
         File.CreateSymbolicLink(folder.At("link"), folder.At("pipe"));
         using var writer = Process.Start("sh", ["-c", "mkfifo \"$0\"; : > \"$0\"", folder.At("pipe")]);
-        await Patience.UntilAsync(() => File.Exists(folder.At("pipe")), "the pipe is there");
+        await Polling.UntilAsync(() => File.Exists(folder.At("pipe")), "the pipe is there");
         using var watch = new ProcessWatch(folder.At(file)).Begin(() => { });
         var hasEnded = writer.WaitForExit(TimeSpan.FromSeconds(isOpened ? 60 : 1));
         writer.Kill();

@@ -159,11 +159,11 @@ internal sealed class ReleaseCluster : IDisposable
         status => status["view"]?["members"]?.AsArray().Count == members && (bool)status["quorate"]!);
 
     public Task UntilAsync(string node, string what, Func<JsonNode, bool> holds) =>
-        Patience.UntilAsync(async () => holds(await StatusAsync(node)), what, 60);
+        Polling.UntilAsync(async () => holds(await StatusAsync(node)), what, 60);
 
     public async Task UntilLoggedAsync(string node, string text)
     {
-        await Patience.UntilAsync(() => this[node].Error.Contains(text) || this[node].HasExited, text, 60);
+        await Polling.UntilAsync(() => this[node].Error.Contains(text) || this[node].HasExited, text, 60);
         Assert.False(this[node].HasExited, this[node].ToString());
     }
 
@@ -175,14 +175,14 @@ internal sealed class ReleaseCluster : IDisposable
         await RunAsync("a", "resource disable batch");
         await RunAsync("a", "resource enable spare");
         await AskAsync("a", """{"do":"move","resource":"web","node":"b"}""");
-        await Patience.UntilAsync(() => Runs("httpd", "b") && !Runs("batch", "a") && !Runs("batch", "b"), "done", 60);
+        await Polling.UntilAsync(() => Runs("httpd", "b") && !Runs("batch", "a") && !Runs("batch", "b"), "done", 60);
         File.Delete(At("batch.was-started"));
     }
 
     /// <summary>Asserts that the decisions of <see cref="DecideAsync"/> are in force.</summary>
     public async Task AssertDecisionsAsync(string node)
     {
-        await Patience.UntilAsync(() => Runs("httpd", "b") && (Runs("spare", "a") || Runs("spare", "b")), "runs", 60);
+        await Polling.UntilAsync(() => Runs("httpd", "b") && (Runs("spare", "a") || Runs("spare", "b")), "runs", 60);
         var status = await StatusAsync(node);
         Assert.Equal(["c"], status["standby"]!.AsArray().GetValues<string>());
         Assert.Equal(["web b"], status["moves"]!.AsArray().Select(move => $"{move!["resource"]} {move["node"]}"));

@@ -73,7 +73,7 @@ public sealed class ReleaseRecorder
         string[] files = ["key", "a/cluster.yaml", "a/data", "b/cluster.yaml", "b/data", witness];
         if (hasArbiter)
         {
-            await Patience.UntilAsync(() => pair.AlertsDelivered > 0, "an alert is delivered");
+            await Polling.UntilAsync(() => pair.AlertsDelivered > 0, "an alert is delivered");
             File.WriteAllLines(cluster.At("events.json"), await pair.EventsAsync());
             File.WriteAllLines(Releases.Recording(release, "witness-json-keys.txt"), await pair.JsonKeysAsync());
             files = [.. files, "monitor", "events.json"];

@@ -80,7 +80,7 @@ internal sealed class WitnessedPair : IDisposable
     /// <summary>The events that the monitor has kept, as JSON, up to the first loss of b.</summary>
     public async Task<List<string>> EventsAsync()
     {
-        using var limit = new CancellationTokenSource(Patience.Limit);
+        using var limit = new CancellationTokenSource(Polling.Limit);
         using var client = new HttpClient();
         using var stream = new StreamReader(await client.GetStreamAsync($"http://{MonitorAddress}/events?after=0"));
         var events = new List<string>();
@@ -103,7 +103,7 @@ internal sealed class WitnessedPair : IDisposable
     private async Task UntilEnrolledAsync()
     {
         foreach (var node in (string[])["a", "b"])
-            await Patience.UntilAsync(
+            await Polling.UntilAsync(
                 async () => (await Cluster.RunAsync(node, "quorum")).Contains(": enrolled"), $"{node} has the witness");
     }
 }

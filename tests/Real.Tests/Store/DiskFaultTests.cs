@@ -99,7 +99,7 @@ public sealed class DiskFaultTests : IDisposable
     {
         var file = _cluster.At("storage");
         var server = _cluster.Start("storage", [OcfProgram.Tested, "fence", "storage", "serve", file]);
-        await Patience.UntilAsync(() => File.Exists($"{file}.sock"), "the storage listens");
+        await Polling.UntilAsync(() => File.Exists($"{file}.sock"), "the storage listens");
         using var strace = await Fault("storage", "fsync", "EIO").StrikeAsync(server);
         Assert.Null(await ReferenceStorage.AskAsync(file, "set-group db 5", default));
         Assert.StartsWith("refused", await ReferenceStorage.AskAsync(file, "query", default));

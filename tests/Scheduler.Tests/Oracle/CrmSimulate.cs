@@ -41,17 +41,17 @@ internal static class CrmSimulate
     }
 
     /// <summary>How long the program takes to read a cluster and to plan; it is ended after the given time.</summary>
-    public static (TimeSpan Time, bool HasEnded) TimeToPlan(string cluster, TimeSpan patience)
+    public static (TimeSpan Time, bool HasEnded) TimeToPlan(string cluster, TimeSpan timeout)
     {
-        var (answer, time) = Run(cluster, ["--run"], patience);
-        return answer is null && time < 0.9 * patience
+        var (answer, time) = Run(cluster, ["--run"], timeout);
+        return answer is null && time < 0.9 * timeout
             ? throw new InvalidOperationException("crm_simulate refuses the cluster")
             : (time, answer is not null);
     }
 
     private static string? Run(string cluster) => Run(cluster, ["--simulate"], Timeout.InfiniteTimeSpan).Answer;
 
-    private static (string? Answer, TimeSpan Time) Run(string cluster, string[] mode, TimeSpan patience)
+    private static (string? Answer, TimeSpan Time) Run(string cluster, string[] mode, TimeSpan timeout)
     {
         var path = Path.GetTempFileName();
         try
@@ -65,7 +65,7 @@ internal static class CrmSimulate
             };
             var clock = Stopwatch.StartNew();
             using var process = Process.Start(start) ?? throw new InvalidOperationException("crm_simulate");
-            using var limit = new CancellationTokenSource(patience);
+            using var limit = new CancellationTokenSource(timeout);
             using var ending = limit.Token.Register(process.Kill);
             process.ErrorDataReceived += (_, _) => { };
             process.BeginErrorReadLine();

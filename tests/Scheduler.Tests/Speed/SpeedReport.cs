@@ -5,10 +5,10 @@ namespace Ocf.Tests;
 /// <summary>The measured times for readers, beside those of <c>crm_simulate</c>.</summary>
 internal static class SpeedReport
 {
-    public static string Of(IEnumerable<SpeedRow> rows, TimeSpan patience) => $"""
+    public static string Of(IEnumerable<SpeedRow> rows, TimeSpan timeout) => $"""
         # How long a plan takes
 
-        Written by `Ocf.Scheduler.Tests speed {patience.TotalSeconds:0}`, all figures in one sitting and in seconds.
+        Written by `Ocf.Scheduler.Tests speed {timeout.TotalSeconds:0}`, all figures in one sitting and in seconds.
 
         In a *cold* cluster nothing runs, and no node has looked for any resource. In a *steady* one everything runs
         where it belongs, and *lost* is the same without one node. A running cluster of Ocf only plans. `ocf simulate`

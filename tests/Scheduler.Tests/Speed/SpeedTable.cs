@@ -11,9 +11,9 @@ internal static class SpeedTable
     private static readonly (int Nodes, int Resources)[] Sizes =
         [(5, 6), (3, 100), (8, 100), (16, 500), (32, 1000), (32, 2000), (64, 2500), (64, 5000)];
 
-    /// <param name="patience">After this time <c>crm_simulate</c> is ended; zero if it is not to be asked.</param>
+    /// <param name="timeout">After this time <c>crm_simulate</c> is ended; zero if it is not to be asked.</param>
     /// <param name="largest">Clusters with more resources are left out.</param>
-    public static int Write(string folder, TimeSpan patience, int largest)
+    public static int Write(string folder, TimeSpan timeout, int largest)
     {
         var rows = new List<SpeedRow>();
         Console.WriteLine(SpeedRow.Head);
@@ -21,29 +21,29 @@ internal static class SpeedTable
         foreach (var hasConstraints in (bool[])[false, true])
         foreach (var situation in LargeCluster.Situations)
         {
-            rows.Add(Measure(new SpeedRow(nodes, resources, hasConstraints, situation), patience));
+            rows.Add(Measure(new SpeedRow(nodes, resources, hasConstraints, situation), timeout));
             Console.WriteLine(rows[^1].Line);
         }
 
         var path = Path.Combine(folder, "scheduler-speed");
         File.WriteAllLines(path + ".csv", [SpeedRow.Head, .. rows.Select(row => row.Line)]);
-        File.WriteAllText(path + ".md", SpeedReport.Of(rows, patience));
+        File.WriteAllText(path + ".md", SpeedReport.Of(rows, timeout));
         SpeedPlot.Save(rows, path + ".png");
         return 0;
     }
 
-    private static SpeedRow Measure(SpeedRow row, TimeSpan patience)
+    private static SpeedRow Measure(SpeedRow row, TimeSpan timeout)
     {
         var cluster = LargeCluster.Write(row.Nodes, row.Resources, row.Situation, row.HasConstraints);
         var input = CibReader.Read(cluster, 1_000_000).Input;
         var (plan, bytes) = Fastest(() => Scheduler.Plan(input));
-        var isCompared = patience > TimeSpan.Zero && CrmSimulate.IsInstalled && row.IsCompared;
+        var isCompared = timeout > TimeSpan.Zero && CrmSimulate.IsInstalled && row.IsCompared;
         return row with
         {
             Read = Fastest(() => CibReader.Read(cluster, 1_000_000)).Time,
             Plan = plan,
             Bytes = bytes,
-            Pacemaker = isCompared ? CrmSimulate.TimeToPlan(cluster, patience) : null,
+            Pacemaker = isCompared ? CrmSimulate.TimeToPlan(cluster, timeout) : null,
         };
     }
 

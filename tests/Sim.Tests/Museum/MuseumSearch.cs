@@ -11,7 +11,7 @@ public sealed class MuseumSearch
     private const int Most = 5_000;
     private const int MostTries = 8;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(55);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(55);
 
     /// <summary>1 for all, which writes the report, or ids with commas between them, whose rows are shown.</summary>
     private static readonly string? Asked = Environment.GetEnvironmentVariable("OCF_FIGURES");
@@ -54,7 +54,7 @@ public sealed class MuseumSearch
             if (Failure.FirstOf(ScenarioRunner.Run(swarm, seed)) is not null) continue;
             tries++;
             var clock = Stopwatch.StartNew();
-            var budget = new ShrinkBudget { IsTimeUp = () => Asked is not null && clock.Elapsed > Patience };
+            var budget = new ShrinkBudget { IsTimeUp = () => Asked is not null && clock.Elapsed > Timeout };
             if (Shrinker.Shrink(swarm, seed, bug.Options, budget) is not { } shrunk) continue;
             var row = new MuseumFigures(
                 bug.Id, bug.Part, swarm.Cluster.Nodes.Count, failure.Id, seed, shrunk.Before.Faults,

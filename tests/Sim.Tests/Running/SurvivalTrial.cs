@@ -11,7 +11,7 @@ namespace Ocf.Sim.Tests;
 /// </summary>
 internal sealed class SurvivalTrial
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private SimNode[] _keptOff = [];
 
@@ -35,13 +35,13 @@ internal sealed class SurvivalTrial
         answer.Outages.SelectMany(each => each.Down.Concat(each.WithoutPrimary.Select(id => $"primary of {id}"))));
 
     public NodeSurvival[] Ask(SimNode node, TimeSpan? timeout = null) =>
-        [.. Call(node, new GetSurvival(timeout ?? Patience)).Cast<SurvivalTold>().Select(each => each.Survival)];
+        [.. Call(node, new GetSurvival(timeout ?? Timeout)).Cast<SurvivalTold>().Select(each => each.Survival)];
 
     public List<Message?> Call(SimNode node, ClientRequest request)
     {
         var (connection, answers) = (node.Clients.Open(World, node, ClientAccess.Administer), new List<Message?>());
         connection.Ask(1, request);
-        for (var end = World.Simulation.Now + 2 * Patience.Ticks; !connection.HasEnded && Step(end);)
+        for (var end = World.Simulation.Now + 2 * Timeout.Ticks; !connection.HasEnded && Step(end);)
             while (connection.Read() is { } told)
             {
                 answers.Add(told.Answer);
@@ -70,7 +70,7 @@ internal sealed class SurvivalTrial
         var primaries = cluster.Groups.Where(IsPromoted).ToList();
         node.PowerOff("fails for ever");
         KeepAbsentNodesOff();
-        Run(cluster.LevelsOf(node.Id).Aggregate(2 * Patience, (sum, level) => sum + 2 * level.Timeout));
+        Run(cluster.LevelsOf(node.Id).Aggregate(2 * Timeout, (sum, level) => sum + 2 * level.Timeout));
         if (Losses() != expected) Run(TimeSpan.FromMinutes(5));
         return Losses();
 

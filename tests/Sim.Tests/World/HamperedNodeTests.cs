@@ -127,7 +127,7 @@ public sealed class HamperedNodeTests
     }
 
     [Fact]
-    public void A_clock_that_stands_still_rings_no_alarm_and_the_daemon_still_hears()
+    public void A_clock_that_stands_still_fires_no_timer_and_the_daemon_still_hears()
     {
         var toys = Begin();
         toys.Poke(0, new Do(effects => effects.After(TimeSpan.FromSeconds(1), new Tick(1))));

@@ -5,7 +5,7 @@ namespace Ocf.Sim.Tests;
 public sealed class SimNodeTests
 {
     [Fact]
-    public void An_alarm_rings_on_the_nodes_own_clock()
+    public void A_timer_fires_on_the_nodes_own_clock()
     {
         Scenarios.ClockModel[] clocks = [new(TimeSpan.FromHours(1), 1000), new(TimeSpan.Zero, -1000)];
         var options = ToyWorld.Instant() with { Clocks = clocks };
@@ -17,7 +17,7 @@ public sealed class SimNodeTests
     }
 
     [Fact]
-    public void A_clock_that_begins_to_race_brings_its_alarms_forward()
+    public void A_clock_that_begins_to_race_brings_its_timers_forward()
     {
         var toys = new ToyWorld(1, RingEverySecond).Begin();
         toys.Run(TimeSpan.FromSeconds(0.5));

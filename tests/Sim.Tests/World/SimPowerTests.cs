@@ -6,7 +6,7 @@ namespace Ocf.Sim.Tests;
 
 public sealed class SimPowerTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     [Fact]
     public void The_power_goes_when_the_action_completes_and_then_the_answer_comes()
@@ -193,7 +193,7 @@ public sealed class SimPowerTests
 
     private static void Shoot(ToyWorld toys, int by, int target, PowerAction action = PowerAction.Off)
     {
-        var call = new PowerCall(1, toys.World.Configuration.Fencing[0], new NodeId((byte)target), action, Patience);
+        var call = new PowerCall(1, toys.World.Configuration.Fencing[0], new NodeId((byte)target), action, Timeout);
         toys.Poke(by, new Do(effects => effects.Ask(call)));
     }
 

@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems own, QuorumRules quorum)
 {
     /// <summary>A program is taken to hang if it has all its answers and is silent for so long.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     public void Say(SayInGroup say, Speech speech, Effects effects)
     {
@@ -43,7 +43,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         Invariant.That(say.IsPart == seat is { IsWithinMessage: true });
         if (seat is not { IsWithinMessage: true, IsWatched: false }) return;
         seat.IsWatched = true;
-        effects.After(Patience, new RestDue(seat.Group, seat.Id, null));
+        effects.After(Timeout, new RestDue(seat.Group, seat.Id, null));
     }
 
     /// <summary>A member does something else than speak.</summary>
@@ -98,7 +98,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         ClientCall? answered = seat.Unfinished?.Last is { Outcome: not null } last ? last.Call : null;
         if (answered is not null && answered == due.Answered) Abandon(seat, GroupOutcome.TimedOut);
         seat.IsWatched = seat.IsWithinMessage;
-        if (seat.IsWatched) effects.After(Patience, due with { Answered = answered });
+        if (seat.IsWatched) effects.After(Timeout, due with { Answered = answered });
     }
 
     /// <summary>Ends the long message of a program, if there is one, so that no program hears it.</summary>

@@ -272,7 +272,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _requests.Read(read, effects);
                 break;
             case PatienceOver over:
-                _requests.OnPatienceOver(over.Number, effects);
+                _requests.OnTimeout(over.Number, effects);
                 break;
             case CallEnded ended:
                 _requests.End(ended.Call);

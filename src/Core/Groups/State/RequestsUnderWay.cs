@@ -49,7 +49,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <param name="maxSessions">Zero while the protocol level has no client sessions.</param>
     public void Change(ProgramCommand asked, int maxSessions, Effects effects)
     {
-        var (command, call, patience) = asked;
+        var (command, call, timeout) = asked;
         var outcome = Objection(command);
         if (command.Session is not null)
         {
@@ -57,7 +57,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
             command = command with { MaxSessions = maxSessions };
         }
 
-        if (patience < TimeSpan.Zero || patience > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
+        if (timeout < TimeSpan.Zero || timeout > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
         if (call is not null && ClusterEntry.IsMeant(command.Once)) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
         {
@@ -66,8 +66,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         }
 
         var number = Give(command, call, effects);
-        Invariant.That(patience >= TimeSpan.Zero && _commands.Count <= MaxCommands, patience, _commands.Count);
-        if (call is not null) effects.After(patience, new PatienceOver(number));
+        Invariant.That(timeout >= TimeSpan.Zero && _commands.Count <= MaxCommands, timeout, _commands.Count);
+        if (call is not null) effects.After(timeout, new PatienceOver(number));
     }
 
     /// <summary>
@@ -115,7 +115,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
                 _reads.Remove(number);
     }
 
-    public void OnPatienceOver(ulong number, Effects effects)
+    public void OnTimeout(ulong number, Effects effects)
     {
         Invariant.That(number <= _last, number, _last);
         if (!_commands.TryGetValue(number, out var command) || command.Call is not { } call) return;

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>What a program wants of a lock, until it is answered.</summary>
-/// <param name="Patience">See <see cref="TakeLock.Patience"/>.</param>
+/// <param name="Timeout">See <see cref="TakeLock.Patience"/>.</param>
 /// <param name="Value">What it leaves to others; null for nothing new.</param>
-internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patience, Payload? Value, Instant Since)
+internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant Since)
 {
     /// <summary>A recovery extends a timeout by so much at most, for a node without quorum has to answer too.</summary>
     private static readonly TimeSpan LongestRecovery = TimeSpan.FromSeconds(30);
@@ -21,7 +21,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patienc
     public required ClientCall? Call { get; set; }
 
     /// <summary>It does not want to wait for others.</summary>
-    public bool IsTry { get; init; } = Patience == TimeSpan.Zero;
+    public bool IsTry { get; init; } = Timeout == TimeSpan.Zero;
 
     /// <summary>The master of this view knows of it.</summary>
     public bool IsGiven => _pausedSince is null;
@@ -42,9 +42,9 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patienc
     /// <summary>When the wait ends, as things stand; null for never.</summary>
     public Instant? Deadline()
     {
-        if (Patience < TimeSpan.Zero || Patience > TakeLock.MaxPatience) return null;
+        if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
         if (IsTry) return Since + TriesFor;
-        return Since + Patience + (IsGiven && _paused < LongestRecovery ? _paused : LongestRecovery);
+        return Since + Timeout + (IsGiven && _paused < LongestRecovery ? _paused : LongestRecovery);
     }
 
     public void Pause(Instant now) => _pausedSince ??= now;

@@ -7,9 +7,9 @@ namespace Ocf.Locks;
 /// Takes what the programs on this node want to the masters, and their decisions to the programs (paper 4.5). A new
 /// master is asked again for what was not answered.
 /// </summary>
-/// <param name="patience">How long a program waits for a master if it does not want to wait for others.</param>
+/// <param name="timeout">How long a program waits for a master if it does not want to wait for others.</param>
 internal sealed class LockWishes(
-    OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, Tenure tenure, TimeSpan patience)
+    OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, Tenure tenure, TimeSpan timeout)
 {
     /// <summary>A transaction that has waited for so long may wait for ever.</summary>
     public static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
@@ -21,12 +21,12 @@ internal sealed class LockWishes(
     /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
     public long Grants { get; private set; }
 
-    public void Take(TimeSpan nextPatience) => patience = nextPatience;
+    public void Take(TimeSpan nextTimeout) => timeout = nextTimeout;
 
     public void Want(OwnLock own, LockWish wish, Effects effects)
     {
         Invariant.That(own is { Wish: null, IsOrphan: false });
-        (own.Wish, wish.Turn, wish.TriesFor) = (wish, ++_turn, patience);
+        (own.Wish, wish.Turn, wish.TriesFor) = (wish, ++_turn, timeout);
         if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
         if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
         Give(own, wish.Since, effects);
@@ -81,7 +81,7 @@ internal sealed class LockWishes(
         if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false }) Drop(parent, false, effects);
     }
 
-    public void OnPatienceOver(LockPatienceOver over, Effects effects)
+    public void OnTimeout(LockPatienceOver over, Effects effects)
     {
         if (Waiting(over.Number, over.Turn) is not { Wish: { } wish } own) return;
         Invariant.That(wish.Deadline() is not null);

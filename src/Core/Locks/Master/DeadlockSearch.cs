@@ -8,7 +8,7 @@ namespace Ocf.Locks;
 /// The coordinator looks for transactions that wait for each other (paper 4.5). It asks all members twice. A circle in
 /// both answers was there at one moment between them, whatever was under way, and a circle does not end by itself.
 /// </summary>
-internal sealed class DeadlockSearch(View view, TimeSpan patience)
+internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 {
     private WaitGraph _graph = new();
     private IReadOnlyList<WaitCircle> _suspected = [];
@@ -20,7 +20,7 @@ internal sealed class DeadlockSearch(View view, TimeSpan patience)
     public void OnSuspected(Instant now, Effects effects)
     {
         // All that wait say so, again and again. An answer that was lost with a contact is not waited for either.
-        if (_round > 0 && now - _since < patience) return;
+        if (_round > 0 && now - _since < timeout) return;
         _suspected = [];
         Ask(now, effects);
     }

@@ -251,7 +251,7 @@ public sealed class HeartbeatLiveness(
         }
 
         var said = _heard[self.Index];
-        _peers.Processor.OnAlarm(late);
+        _peers.Processor.OnTimer(late);
         _peers.JudgeLinks(now);
         _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);

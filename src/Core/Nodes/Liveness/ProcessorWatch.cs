@@ -24,7 +24,7 @@ internal sealed class ProcessorWatch(TimingOptions timing)
     /// <summary>An alarm that is later than this says that the node was not running.</summary>
     public TimeSpan Tolerance => new(Heartbeat.Ticks / 4);
 
-    public void OnAlarm(TimeSpan late)
+    public void OnTimer(TimeSpan late)
     {
         _late = (_late << 1 | (late > Tolerance ? 1u : 0)) & Kept;
         IsSlow = IsSlow ? WasLate : 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;

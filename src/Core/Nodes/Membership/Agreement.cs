@@ -12,7 +12,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     private NodeSet _named;
     private Instant _promisedAt;
     private Instant _viewDueFrom;
-    private TimeSpan _patience;
+    private TimeSpan _timeout;
     private Instant _proposeFrom;
     private int _rejections;
     private ulong _heldEpoch;
@@ -110,9 +110,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
         // The founder gives up earlier, and proposes again: until then it takes part. Its deadline grows when a lost
         // member is back (a-proposer-that-waits-longer-is-not-refused).
-        var patience = state.Deadline(_promised) + state.Timing.Heartbeat;
-        if (patience > _patience) _patience = patience;
-        return now - _promisedAt >= _patience ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
+        var timeout = state.Deadline(_promised) + state.Timing.Heartbeat;
+        if (timeout > _timeout) _timeout = timeout;
+        return now - _promisedAt >= _timeout ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
     }
 
     public void OnPropose(Instant now, NodeId from, Propose propose, Effects effects)
@@ -151,10 +151,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         state.Tell(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
         (_promised, _promisedAt, _viewDueFrom) = (propose.Members, now, now);
-        _patience = state.Deadline(propose.Members) + state.Timing.Heartbeat;
+        _timeout = state.Deadline(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
         effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
-        effects.After(_patience, LookDue.Instance);
+        effects.After(_timeout, LookDue.Instance);
     }
 
     public bool OnAccept(Instant now, NodeId from, Accept accept, Effects effects)

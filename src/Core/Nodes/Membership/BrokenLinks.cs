@@ -89,13 +89,13 @@ internal sealed class BrokenLinks
     /// <summary>What was lost at the same time, but noticed with different heartbeats, is given up together.</summary>
     private NodeSet FindGivenUp(Instant now, TimingOptions timing)
     {
-        var patience = timing.Patience;
+        var timeout = timing.Patience;
         foreach (var broken in _breaks)
             if (now - broken.Since >= timing.Patience)
-                patience = timing.Patience - timing.Heartbeat - timing.Heartbeat;
+                timeout = timing.Patience - timing.Heartbeat - timing.Heartbeat;
         var ends = NodeSet.Empty;
         foreach (var broken in _breaks)
-            if (now - broken.Since >= patience)
+            if (now - broken.Since >= timeout)
                 ends = ends + broken.One + broken.Other;
         Invariant.That(ends.Count != 1, ends);
         return ends;

@@ -96,7 +96,7 @@ internal sealed class Complaints(MembershipState state)
             if (now >= each.ExcludedUntil) each.ExcludedUntil = null;
             var hasRestarted = each.Incarnation != state.IncarnationOf(each.Node);
             if (now >= each.Until || (hasRestarted && !_isRenewalWanted)) _open.RemoveAt(i);
-            else if (now >= each.AlarmAt) Arm(now, each, effects);
+            else if (now >= each.TimerAt) Arm(now, each, effects);
         }
 
         if (_open.Count == 0) _renewals = 0;
@@ -108,13 +108,13 @@ internal sealed class Complaints(MembershipState state)
         var complaint = _open.Find(each => each.Node == node);
         if (complaint is null) _open.Add(complaint = new Complaint(node, state.IncarnationOf(node)));
         complaint.Until = now + Memory;
-        if (now >= complaint.AlarmAt) Arm(now, complaint, effects);
+        if (now >= complaint.TimerAt) Arm(now, complaint, effects);
         return complaint;
     }
 
     private static void Arm(Instant now, Complaint complaint, Effects effects)
     {
-        complaint.AlarmAt = complaint.Until;
+        complaint.TimerAt = complaint.Until;
         effects.After(complaint.Until - now, LookDue.Instance);
     }
 
@@ -144,6 +144,6 @@ internal sealed class Complaints(MembershipState state)
 
         public Instant Until { get; set; }
 
-        public Instant AlarmAt { get; set; }
+        public Instant TimerAt { get; set; }
     }
 }

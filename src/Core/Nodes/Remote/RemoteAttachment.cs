@@ -55,7 +55,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private ViewId Last { get; set; }
 
     /// <summary>The members may need several views, and a vote, after the loss of their coordinator.</summary>
-    private TimeSpan Patience => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
+    private TimeSpan Timeout => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
         + (configuration.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
 
     public void Step(in Input input, Effects effects)
@@ -137,7 +137,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
         if (_isOver || !(_isSpent || hasMovedOn)) return;
         _isOver = true;
-        effects.After(Patience, new DetachedTooLong(view.Id));
+        effects.After(Timeout, new DetachedTooLong(view.Id));
     }
 
     private void Tell(bool isSpent, Effects effects)

@@ -42,7 +42,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
     // The shortest of the open orders; null while no order waits for programs.
-    private TimeSpan? _patience;
+    private TimeSpan? _timeout;
     private bool _lacksQuorum;
 
     /// <summary>How many programs watch.</summary>
@@ -81,7 +81,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             case LeaveProgress progress:
                 Hear(input.From, progress.View, progress, effects);
                 break;
-            case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
+            case LeaveStepOverdue overdue when overdue.Number == _current.Number && _timeout is not null:
                 foreach (var late in _awaited.Take(MaxWarnings))
                     effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
                 _awaited.Clear();
@@ -92,14 +92,14 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
                 // Without quorum a node may be powered off soon, unless it has left by then.
                 _lacksQuorum = decided.IsLost;
-                if (_lacksQuorum && _patience is not null && _current.Step == LeaveStep.Start) Decide("", effects);
+                if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide("", effects);
                 break;
             case Departing:
                 Tell(LeaveStep.Completed, effects);
                 break;
         }
 
-        Invariant.That((_patience is null) == (_awaited.Count == 0));
+        Invariant.That((_timeout is null) == (_awaited.Count == 0));
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);
@@ -107,9 +107,9 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void OnProposed(LeaveProposed proposed, Effects effects)
     {
         Invariant.That(proposed.Patience > TimeSpan.Zero);
-        if (_patience is null && _current.Step != LeaveStep.Staying) return; // The node leaves already.
-        var isShorter = _patience is null || proposed.Patience < _patience;
-        if (isShorter) _patience = proposed.Patience;
+        if (_timeout is null && _current.Step != LeaveStep.Staying) return; // The node leaves already.
+        var isShorter = _timeout is null || proposed.Patience < _timeout;
+        if (isShorter) _timeout = proposed.Patience;
         var step = proposed.MayBeVetoed ? LeaveStep.Validate : LeaveStep.Start;
         if (_current.Step < step) Begin(step, effects);
         else if (isShorter) Supervise(effects);
@@ -158,7 +158,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Invariant.That(!isKnown || watcher.Node != node.Self);
         _watchers[watcher] = client;
         if (isKnown) return;
-        if (_patience is not null) _awaited.Add(watcher);
+        if (_timeout is not null) _awaited.Add(watcher);
         Tell(watcher, effects);
     }
 
@@ -171,7 +171,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void Finish(Watcher watcher, ulong number, string veto, Effects effects)
     {
         if (number != _current.Number || !_awaited.Remove(watcher)) return;
-        Invariant.That(_patience is not null);
+        Invariant.That(_timeout is not null);
         if (veto == "" || _current.Step != LeaveStep.Validate)
         {
             GoOn(effects);
@@ -196,8 +196,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private void Supervise(Effects effects)
     {
-        Invariant.That(_patience is not null);
-        var ticks = _patience.GetValueOrDefault().Ticks / (_current.Step == LeaveStep.Validate ? 10 : 2);
+        Invariant.That(_timeout is not null);
+        var ticks = _timeout.GetValueOrDefault().Ticks / (_current.Step == LeaveStep.Validate ? 10 : 2);
         effects.After(new TimeSpan(Math.Min(ticks, LongestStep.Ticks)), new LeaveStepOverdue(_current.Number));
     }
 
@@ -212,7 +212,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void Decide(string veto, Effects effects)
     {
         Invariant.That((veto == "") == (_current.Step == LeaveStep.Start));
-        _patience = null;
+        _timeout = null;
         _awaited.Clear();
         effects.Raise(new LeaveDecided(veto));
     }

@@ -229,7 +229,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.Restore(started);
         _alone.HasStoodDown = started.HasStoodDown;
         _calls.ProbeUnknown(effects);
-        effects.After(_alone.Patience, new AloneTooLong());
+        effects.After(_alone.Timeout, new AloneTooLong());
     }
 
     private void StoreDefinitions(Effects effects)

@@ -33,8 +33,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     {
         switch (input.Event)
         {
-            case WatchAlarm alarm when resources.Numbered(alarm.Resource) is { IsOrphan: false } resource:
-                OnAlarm(input.Now, resource, alarm, effects);
+            case WatchAlarm timer when resources.Numbered(timer.Resource) is { IsOrphan: false } resource:
+                OnTimer(input.Now, resource, timer, effects);
                 break;
             case ResourceProcessEnded ended when resources.Find(ended.Resource) is { } resource:
                 OnProcessEnded(input.Now, resource, ended, effects);
@@ -110,9 +110,9 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         Invariant.That(resource.CallId >= resource.LastChange);
     }
 
-    private void OnAlarm(Instant now, LocalResource resource, WatchAlarm alarm, Effects effects)
+    private void OnTimer(Instant now, LocalResource resource, WatchAlarm timer, Effects effects)
     {
-        switch (alarm)
+        switch (timer)
         {
             case MonitorDue due:
                 resource.Monitors.Take(due);

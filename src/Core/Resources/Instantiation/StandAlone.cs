@@ -23,7 +23,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool _checksLeftovers;
 
     /// <summary>How long a node may be without the others before it stops its resources for that.</summary>
-    public TimeSpan Patience
+    public TimeSpan Timeout
     {
         get
         {
@@ -79,7 +79,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         if (StopsEverything) return;
         _startsAgain = true;
-        effects.After(Patience, new NotStartedAgain());
+        effects.After(Timeout, new NotStartedAgain());
         Invariant.That(!StopsAlone);
     }
 

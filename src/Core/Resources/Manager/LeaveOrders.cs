@@ -34,9 +34,9 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
 
         if (known is null) _orders.Add(new Order(from, view.Id, request.Id));
         Invariant.That(_orders.Count <= NodeSet.Capacity);
-        var patience = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualPatience;
+        var timeout = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualTimeout;
         _asksClients = true;
-        effects.Raise(new LeaveProposed(request.MayBeVetoed, patience));
+        effects.Raise(new LeaveProposed(request.MayBeVetoed, timeout));
     }
 
     public void OnLockedOut(NodeId from, LockedOut locked, Effects effects)
@@ -71,7 +71,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         if (coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
         _asksClients = true;
-        effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualPatience));
+        effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualTimeout));
     }
 
     /// <summary>A member that may soon be gone does not answer, and is asked again.</summary>

@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 {
     /// <summary>How long a difference may last, in units of <c>join</c>: a message may be lost four times.</summary>
-    private const int Patience = 40;
+    private const int Timeout = 40;
 
     /// <summary>A link that was faulty may sleep twice for its longest pause, which is 32.</summary>
     private const int Recovery = 64;
@@ -106,11 +106,11 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
     private bool IsOverdue(View view, long since)
     {
         var (token, consensus, join) = truth.Cluster.Timing;
-        if (truth.Now - since <= Patience * join.Ticks) return false;
+        if (truth.Now - since <= Timeout * join.Ticks) return false;
         // A fault that is over may also have cost a contact, and then the view ends.
         var recovery = Math.Max(Recovery * join.Ticks, 2 * token.Ticks + consensus.Ticks);
         var faultyAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
-        return truth.Now - faultyAt > recovery + Patience * join.Ticks;
+        return truth.Now - faultyAt > recovery + Timeout * join.Ticks;
     }
 
     private bool IsCalm(View view)

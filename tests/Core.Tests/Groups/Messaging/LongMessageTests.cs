@@ -118,7 +118,7 @@ public sealed class LongMessageTests
 
     /// <summary>A program may use the number of a call again once that call has had its last answer.</summary>
     [Fact]
-    public void The_alarm_of_an_expelled_member_does_not_count_for_its_next_join()
+    public void The_timer_of_an_expelled_member_does_not_count_for_its_next_join()
     {
         var call = Node.Answers.First(each => each is { Answer: GroupChanged } && each.Call != _hearer).Call;
         Expel();

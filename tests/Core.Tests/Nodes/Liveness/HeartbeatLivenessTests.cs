@@ -109,7 +109,7 @@ public sealed class HeartbeatLivenessTests
 
     /// <summary>LV5.</summary>
     [Fact]
-    public void A_node_says_that_its_processor_is_slow_while_many_alarms_are_late()
+    public void A_node_says_that_its_processor_is_slow_while_many_timers_are_late()
     {
         var said = new List<bool>();
         for (var (beat, now) = (0, 0); beat < 26; beat++)

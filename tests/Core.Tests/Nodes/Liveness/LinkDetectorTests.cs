@@ -51,7 +51,7 @@ public sealed class LinkDetectorTests
     [Theory]
     [InlineData(0, false)]
     [InlineData(100, true)]
-    public void A_node_with_a_late_alarm_gives_its_peers_a_token(int late, bool isHeard)
+    public void A_node_with_a_late_timer_gives_its_peers_a_token(int late, bool isHeard)
     {
         var (self, peer) = (new NodeId(0), new NodeId(1));
         var liveness = new HeartbeatLiveness(self, NodeSet.FirstNodes(2), Timing, 0, _ => "", _ => new Steady(300));

@@ -74,7 +74,7 @@ public sealed class LateNewsTests
 
     /// <summary>A member dies. Then the disks of the others become slow, and nothing else happens.</summary>
     [Fact]
-    public void A_deadline_that_has_grown_gets_an_alarm_of_its_own()
+    public void A_deadline_that_has_grown_gets_a_timer_of_its_own()
     {
         var (bench, view) = (Promised(2), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4], Level = 2 });
         var picture = Of(2, "2", "", "0", "").With((said, _) => said with { Beacon = view.Id.Packed });

@@ -8,7 +8,7 @@ namespace Ocf.Tests.Resources;
 /// <summary>FE8, FE12, MB9: what operators ask of fencing, and what all nodes keep of it.</summary>
 public sealed class FenceOrdersTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     [Theory]
     [InlineData(0)] // The coordinator itself.
@@ -122,7 +122,7 @@ public sealed class FenceOrdersTests
     private static void Order(MiniNode node, string target, bool isOff, ulong? incarnation = 1)
     {
         node.Answers.Clear();
-        node.Raise(new FenceNode(target, "jane", isOff, Patience, incarnation) { Call = new ClientCall(1, 1) });
+        node.Raise(new FenceNode(target, "jane", isOff, Timeout, incarnation) { Call = new ClientCall(1, 1) });
     }
 
     private static NodeFenced AnswerOf(MiniNode node) =>

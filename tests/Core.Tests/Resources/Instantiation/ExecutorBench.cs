@@ -48,12 +48,12 @@ internal sealed class ExecutorBench
             bench.Exit(bench.Call(), 0);
         }
 
-        bench.Alarms = bench.Take<MonitorDue>();
+        bench.Timers = bench.Take<MonitorDue>();
         bench.Forget();
         return bench;
     }
 
-    public MonitorDue[] Alarms { get; private set; } = [];
+    public MonitorDue[] Timers { get; private set; } = [];
 
     public void Tell(Event happened) => _bench.Tell(happened);
 

@@ -31,9 +31,9 @@ public sealed class ExecutorChangeTests
         var bench = ExecutorBench.Running(Two);
         Change(bench, Only(1));
         Assert.Equal(AgentAction.Stop, bench.Call().Action); // At this protocol level no coordinator orders it.
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         Assert.Empty(bench.Calls());
-        bench.Tell(bench.Alarms[^1]);
+        bench.Tell(bench.Timers[^1]);
         Assert.Equal("r1", bench.Call().Definition.Id);
     }
 
@@ -83,7 +83,7 @@ public sealed class ExecutorChangeTests
     public void Another_interval_counts_once_the_monitor_under_way_has_ended()
     {
         var bench = ExecutorBench.Running(Only(0));
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         var monitor = bench.Call();
         Change(bench, Only(0, resource => resource with { Monitor = TimeSpan.FromSeconds(1) }));
         bench.Exit(monitor, 0);
@@ -119,7 +119,7 @@ public sealed class ExecutorChangeTests
     public void A_failure_that_was_to_count_for_ever_expires_by_a_new_timeout()
     {
         var bench = ExecutorBench.Running(Only(0));
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         bench.Exit(bench.Call(), 7);
         Assert.Equal(1, bench.Executor.FailCountOf(0));
         Change(bench, Only(0, resource => resource with { FailureTimeout = TimeSpan.FromMinutes(1) }));

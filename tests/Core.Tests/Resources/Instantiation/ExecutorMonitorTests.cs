@@ -16,7 +16,7 @@ public sealed class ExecutorMonitorTests
     public void RI3_A_healthy_resource_is_checked_again_and_again_without_a_word(int code)
     {
         var bench = ExecutorBench.Running(One);
-        var due = Assert.Single(bench.Alarms);
+        var due = Assert.Single(bench.Timers);
         for (var i = 0; i < 3; i++)
         {
             bench.Tell(due);
@@ -33,7 +33,7 @@ public sealed class ExecutorMonitorTests
     public void The_next_check_waits_for_the_last_one_to_end()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         bench.Call();
         Assert.Empty(bench.Take<MonitorDue>());
     }
@@ -47,7 +47,7 @@ public sealed class ExecutorMonitorTests
     public void A_failed_check_is_a_failure_and_never_a_stop(AgentOutcome outcome, int code, ResourceBan ban)
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         bench.Tell(new AgentReply(bench.Call().Id, outcome, code, ""));
         var status = bench.LastReport().Status;
         Assert.Equal((ResourceState.Failed, 1, ban), (status.State, status.FailCount, status.Ban));
@@ -55,16 +55,16 @@ public sealed class ExecutorMonitorTests
     }
 
     [Fact]
-    public void RI3_An_alarm_of_an_earlier_start_is_stale()
+    public void RI3_An_timer_of_an_earlier_start_is_stale()
     {
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         Assert.Empty(bench.Calls());
         bench.Order(0, AgentAction.Start);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         Assert.Empty(bench.Calls());
     }
 
@@ -72,7 +72,7 @@ public sealed class ExecutorMonitorTests
     public void A_stop_waits_for_the_check_under_way_and_not_for_what_it_finds()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         var monitor = bench.Call();
         bench.Order(0, AgentAction.Stop);
         Assert.Empty(bench.Calls());
@@ -87,7 +87,7 @@ public sealed class ExecutorMonitorTests
     {
         var cluster = TestResources.Cluster(
             3, ClusterProperties.Default, resource => resource with { Monitor = TimeSpan.Zero }, group => group, 1);
-        Assert.Empty(ExecutorBench.Running(cluster).Alarms);
+        Assert.Empty(ExecutorBench.Running(cluster).Timers);
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class ExecutorMonitorTests
             group => group,
             1);
         var bench = ExecutorBench.Running(cluster);
-        var first = FailAndRestart(bench, bench.Alarms[0]);
+        var first = FailAndRestart(bench, bench.Timers[0]);
         var second = FailAndRestart(bench, Assert.Single(bench.Take<MonitorDue>()));
         Assert.Equal(2, bench.Executor.FailCountOf(0));
         bench.Tell(first);

@@ -65,7 +65,7 @@ public sealed class ExecutorProbeTests
     public void A_monitor_that_could_not_be_run_is_no_failure_of_the_resource()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
-        bench.Tell(bench.Alarms[0]);
+        bench.Tell(bench.Timers[0]);
         bench.Answer(bench.Call(), AgentOutcome.CouldNotRun);
         Assert.Equal(ResourceState.Started, bench.State());
         Assert.Single(bench.Take<MonitorDue>());

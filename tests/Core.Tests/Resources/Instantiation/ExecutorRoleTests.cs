@@ -72,7 +72,7 @@ public sealed class ExecutorRoleTests
     public void A_monitor_tells_the_role(int code, ResourceState state)
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(Assert.Single(bench.Alarms));
+        bench.Tell(Assert.Single(bench.Timers));
         bench.Exit(bench.Call(), code);
         Assert.Equal(state, bench.State());
     }

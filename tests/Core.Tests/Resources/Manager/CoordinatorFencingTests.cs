@@ -43,8 +43,8 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         var picture = TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1));
         Bench.Tell(new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
         Enter(View(5, 0, 1));
-        var alarm = Assert.Single(Bench.All, effect => effect.Event is ViewLasted { IsPatienceOver: true });
-        Assert.Equal(4 * TimingOptions.Default.Patience, alarm.Delay);
+        var timer = Assert.Single(Bench.All, effect => effect.Event is ViewLasted { IsPatienceOver: true });
+        Assert.Equal(4 * TimingOptions.Default.Patience, timer.Delay);
     }
 
     [Fact]

@@ -30,11 +30,11 @@ public sealed class MonitorTests
             new(Seconds(5), Seconds(5), Role: MonitorRole.Promoted),
         ];
         var bench = ExecutorBench.Running(Configured(new() { Monitors = monitors }, new(3, 1, false, false)));
-        Assert.Equal([0, 1], bench.Alarms.Select(due => due.Monitor));
+        Assert.Equal([0, 1], bench.Timers.Select(due => due.Monitor));
         bench.Order(0, AgentAction.Promote);
         bench.Exit(bench.Call(), 0);
         Assert.Equal([0, 2], bench.Take<MonitorDue>().Select(due => due.Monitor));
-        bench.Tell(bench.Alarms[1]);
+        bench.Tell(bench.Timers[1]);
         Assert.Empty(bench.Calls());
     }
 
@@ -43,7 +43,7 @@ public sealed class MonitorTests
     {
         RecurringMonitor[] monitors = [new(Seconds(1), Seconds(5), 10), new(Seconds(1), Seconds(5), 20)];
         var bench = ExecutorBench.Running(Configured(new() { Monitors = monitors }));
-        foreach (var due in bench.Alarms) bench.Tell(due);
+        foreach (var due in bench.Timers) bench.Tell(due);
         foreach (var depth in (int[])[0, 10, 20, 0, 10, 20])
         {
             var call = bench.Call();
@@ -59,7 +59,7 @@ public sealed class MonitorTests
         var bench = ExecutorBench.Running(Configured(WatchOptions.None));
         foreach (var code in (int[])[190, 190, 0, 0])
         {
-            bench.Tell(bench.Alarms[0]);
+            bench.Tell(bench.Timers[0]);
             bench.Exit(bench.Call(), code);
         }
 

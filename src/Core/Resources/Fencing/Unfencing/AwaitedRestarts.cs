@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class AwaitedRestarts
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private NodeSet _nodes;
 
@@ -21,7 +21,7 @@ internal sealed class AwaitedRestarts
         NodeSet.Of(node).MakeRoomIn(ref _incarnations);
         if (incarnation <= _incarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
         _incarnations[node.Index] = incarnation;
-        effects.After(Patience, new RestartOverdue(node, incarnation));
+        effects.After(Timeout, new RestartOverdue(node, incarnation));
         Tell(_nodes + node, effects);
     }
 

@@ -18,7 +18,7 @@ namespace Ocf.Resources;
 public sealed class Unfencing : IComponent, IDescribed, IReported
 {
     /// <summary>Until the first answer nothing is planned for this node, so it is not waited for long.</summary>
-    private static readonly TimeSpan FirstPatience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
@@ -259,7 +259,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         // Nothing that runs here may write again what other nodes have changed since.
         Invariant.That(action == PowerAction.Check || (_isUnused && gate.Access == StorageAccess.Cut));
         var timeout = gate.Device.Timeout;
-        if (gate.IsAwaited && timeout > FirstPatience) timeout = FirstPatience;
+        if (gate.IsAwaited && timeout > FirstTimeout) timeout = FirstTimeout;
         (gate.Call, gate.Action) = (++_lastCall, action);
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }

@@ -16,7 +16,7 @@ internal sealed class QuorumLoss(ManagerView view)
     private long _loss;
 
     /// <summary>Several views may form in this time, and a change of the configuration may restart all nodes.</summary>
-    private TimeSpan Patience => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
+    private TimeSpan Timeout => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
 
     private bool IsPolicy => view.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
 
@@ -24,7 +24,7 @@ internal sealed class QuorumLoss(ManagerView view)
     {
         Invariant.That(view.Current is not null);
         if (view.Decided is { IsPending: true }) return;
-        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Patience, new SelfFenceDue(++_loss, 0));
+        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Timeout, new SelfFenceDue(++_loss, 0));
         _wasQuorate = view.IsQuorate;
     }
 

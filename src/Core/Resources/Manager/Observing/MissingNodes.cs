@@ -14,7 +14,7 @@ internal sealed class MissingNodes(ManagerView view)
     private NodeSet _restarting;
     private bool _isPeerOff;
     private bool _hasLasted;
-    private bool _isPatienceOver;
+    private bool _hasTimedOut;
     private bool _waitsForBadLinks;
     private Instant _patientUntil;
     private bool _deadtimeRuns;
@@ -58,14 +58,14 @@ internal sealed class MissingNodes(ManagerView view)
         _heard = _contacts?.HeardBy(begun.Nodes) ?? NodeSet.Empty;
         Missed -= begun.Nodes | _heard;
         _hasLasted = false;
-        _isPatienceOver = false;
+        _hasTimedOut = false;
         var timing = view.Configuration.Timing;
         effects.After(timing.Join + timing.Join, new ViewLasted(begun.Id, false));
         // One whose disk is slow is left out at first, and has to write a promise to be back.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
         _waitsForBadLinks = HasMemberWithBadLinks();
-        var patience = (_waitsForBadLinks ? 4 : isSlow ? 2 : 1) * timing.Patience;
-        effects.After(patience, new ViewLasted(begun.Id, true));
+        var timeout = (_waitsForBadLinks ? 4 : isSlow ? 2 : 1) * timing.Patience;
+        effects.After(timeout, new ViewLasted(begun.Id, true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
 
@@ -73,7 +73,7 @@ internal sealed class MissingNodes(ManagerView view)
     public void OnQuorate(Effects effects)
     {
         Invariant.That(view.IsQuorate);
-        IsRegrouping &= !_isPatienceOver;
+        IsRegrouping &= !_hasTimedOut;
         if (_deadtimeRuns) return;
         _deadtimeRuns = true;
         effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver(_additions));
@@ -159,8 +159,8 @@ internal sealed class MissingNodes(ManagerView view)
             return false;
         }
 
-        _isPatienceOver |= lasted.IsPatienceOver && now >= _patientUntil;
-        if (!IsRegrouping || !_isPatienceOver || !view.IsQuorate) return false;
+        _hasTimedOut |= lasted.IsPatienceOver && now >= _patientUntil;
+        if (!IsRegrouping || !_hasTimedOut || !view.IsQuorate) return false;
         IsRegrouping = false;
         return true;
     }
@@ -190,7 +190,7 @@ internal sealed class MissingNodes(ManagerView view)
         var lost = view.Configuration.AllNodes - view.Members - _restarting;
         if (Missed.Contains(lost)) return false;
         var silent = lost - _heard - (_contacts?.Returning ?? NodeSet.Empty);
-        var missed = Missed | (_isPatienceOver && !HasMemberMovedOn() ? lost : silent);
+        var missed = Missed | (_hasTimedOut && !HasMemberMovedOn() ? lost : silent);
         Invariant.That(!missed.Overlaps(view.Members));
         if (missed == Missed) return false;
         Missed = missed;
@@ -217,7 +217,7 @@ internal sealed class MissingNodes(ManagerView view)
         Invariant.That(!back.Overlaps(view.Members));
         Invariant.That(_heard.Contains(back)); // A silent node is not waited for.
         if (back.IsEmpty || view.Current is null) return false;
-        _isPatienceOver = false;
+        _hasTimedOut = false;
         _patientUntil = now + view.Configuration.Timing.Patience;
         effects.After(view.Configuration.Timing.Patience, new ViewLasted(view.Current.Id, true));
         return true;

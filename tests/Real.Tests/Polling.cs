@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Ocf.Tests;
 
 /// <summary>Waits for what another process will do.</summary>
-internal static class Patience
+internal static class Polling
 {
     /// <summary>Ends a test that hangs. It is no measure of speed.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Tests.Nodes;
 
 /// <summary>No member is lost for a beat that one of them missed, or for a newcomer that does not take part.</summary>
-public sealed class PatienceTests
+public sealed class TimeoutTests
 {
     private static readonly TimeSpan JustOverAToken = TimeSpan.FromMilliseconds(1300);
 
@@ -22,7 +22,7 @@ public sealed class PatienceTests
 
     /// <summary>n3 also hears n4, which the members do not hear. They wait for n4, but not until they fence.</summary>
     [Fact]
-    public void A_newcomer_that_hears_a_stranger_joins_before_the_patience_ends()
+    public void A_newcomer_that_hears_a_stranger_joins_before_the_timeout_ends()
     {
         var cluster = new MiniCluster(5) { Cut = (from, to) => (from.Index, to.Index) is (4, < 3) or (< 3, 4) };
         foreach (var node in (int[])[0, 1, 2, 4]) cluster.Nodes[node].Boot();
