@@ -50,7 +50,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void Resume(NodeId node)
     {
         lab[node].Resume();
-        lab.Truth.Well(node);
+        lab.Truth.MarkHealthy(node);
         lab.Tell(node, new DaemonFrozen(false));
     }
 
@@ -101,7 +101,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public int IncarnationOf(NodeId node) => 2 * lab[node].Incarnation + (lab[node].Daemon == 0 ? 1 : 0);
 
-    public bool IsWell(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;
+    public bool IsHealthy(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;
 
     public bool HasBooted(NodeId node) => lab[node].HasPower;
 

@@ -127,7 +127,7 @@ internal sealed class LabCluster : IDisposable
             $"node run --config {FileOf(node)} --node {node.Name} " +
             $"--data {node.Disk} --socket {node.ControlSocket} " +
             $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
-        Truth.Well(node.Id);
+        Truth.MarkHealthy(node.Id);
         Tell(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
         _ = WatchAsync(node, node.Incarnation);
     }
@@ -142,7 +142,7 @@ internal sealed class LabCluster : IDisposable
             var isConnected = true;
             foreach (var other in Cluster.AllNodes) isConnected &= Network.Cables.AreConnected(node.Id, other);
             if (!isConnected) Truth.Trouble(node.Id);
-            else if (node.Daemon != 0 && !node.IsPaused) Truth.Well(node.Id);
+            else if (node.Daemon != 0 && !node.IsPaused) Truth.MarkHealthy(node.Id);
         }
     }
 

@@ -27,10 +27,10 @@ public sealed record LabResult(
         {
             var verdicts = Claims.Where(claim => claim.Claim.Kind != ClaimKind.Sometimes).Select(claim => claim.Verdict)
                 .Concat(Limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict)).ToList();
-            if (Promises.Any(promise => promise.Verdict == Verdict.Failed)) return Verdict.Failed;
+            if (Promises.Any(invariant => invariant.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (verdicts.Contains(Verdict.Failed)) return Verdict.Failed;
             var isOpen = Promises.Any(
-                promise => promise.Pending is not null || (promise.IsUnknown && Named.Contains(promise.Promise)));
+                invariant => invariant.Pending is not null || (invariant.IsUnknown && Named.Contains(invariant.Promise)));
             return isOpen || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;
         }
     }

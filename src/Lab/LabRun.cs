@@ -16,7 +16,7 @@ public sealed class LabRun
     private readonly CommandClients _commands;
     private readonly IClientWorkload[] _clients;
     private readonly ClaimJudge _judge;
-    private readonly PromiseJudge _promises;
+    private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
     private readonly ComponentStory _components;
     private readonly List<KeyEvent> _story = [];
@@ -43,11 +43,11 @@ public sealed class LabRun
         ];
         _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
         _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
-        _promises = new PromiseJudge(
+        _invariants = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
         _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Tell);
-        var stage = new LabStage(_lab, _promises.Excuse, _promises.Fail, () => _isStopped = true);
+        var stage = new LabStage(_lab, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
         steps = _steps = new StepDriver(scenario.Steps, stage, _judge);
         _commands = new CommandClients(stage, scenario.Workloads);
     }
@@ -74,18 +74,18 @@ public sealed class LabRun
         var values = _meters.Finish();
         // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
         if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
-            _promises.NoteUnfinished(step);
+            _invariants.NoteUnfinished(step);
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
         return new LabResult(
             _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, values),
-            _promises.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now);
+            _invariants.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now);
     }
 
     private void Judge()
     {
         var now = _lab.Loop.Now;
         _components.Look();
-        _promises.Look(Aspect.All);
+        _invariants.Look(Aspect.All);
         _judge.Observe(now, _lab.Truth);
         _meters.Look();
         _lab.Truth.Observed();
@@ -99,9 +99,9 @@ public sealed class LabRun
     private bool IsOver()
     {
         var now = _lab.Loop.Now;
-        if (_isStopped || now >= _scenario.Limit || _promises.AnyFailed || _judge.AnyFailed) return true;
+        if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _judge.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
-        if (!_promises.IsComplete(now - _steps.LastDeed))
+        if (!_invariants.IsComplete(now - _steps.LastDeed))
         {
             _wholeSince = null;
             return false;

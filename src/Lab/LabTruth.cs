@@ -207,7 +207,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public void Trouble(NodeId node) => _troubledSince[node.Index] ??= lab.Loop.Now;
 
-    public void Well(NodeId node) => _troubledSince[node.Index] = null;
+    public void MarkHealthy(NodeId node) => _troubledSince[node.Index] = null;
 
     /// <summary>Reads the log and looks at every state file; true if anything is not as it was.</summary>
     public bool Look()

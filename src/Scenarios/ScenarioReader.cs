@@ -22,7 +22,7 @@ public static class ScenarioReader
 
     private static Scenario? ReadFile(YamlNode root, ValueReader values, Testbed? testbed) =>
         root is YamlMapping file && ClusterDraw.Read(values, file.Find("cluster")) is { } draw
-            ? new DrawnScenario(file, draw, values.Source, testbed).Read(values)
+            ? new GeneratedScenario(file, draw, values.Source, testbed).Read(values)
             : ReadPlain(root, values, testbed);
 
     /// <summary>Reads a file that says what the cluster is.</summary>

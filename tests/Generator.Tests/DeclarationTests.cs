@@ -40,7 +40,7 @@ public sealed class DeclarationTests
     [InlineData(
         "[Wire, Retired(4)] public sealed partial record Thing(int Size, int Weight);",
         "Thing has no place for the retired field 4; name each number once, as it was")]
-    public void A_declaration_that_cannot_travel_is_refused_with_its_cure(string source, string error) =>
+    public void A_declaration_that_cannot_travel_is_refused_with_its_remedy(string source, string error) =>
         Assert.Equal([error], ErrorsOf(source));
 
     [Fact]

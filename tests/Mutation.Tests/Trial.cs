@@ -69,6 +69,6 @@ public sealed record Trial(string Said, string Trace)
             limit => limit is { Verdict: Verdict.Failed, Bound.Statistic: Statistic.Max })?.Limit.Metric;
 
     private static IEnumerable<string> Broken(RunResult run) => run.Promises
-        .Where(promise => promise.Violation is { IsBeyondBudget: false }).Select(promise => promise.Promise.Id)
+        .Where(invariant => invariant.Violation is { IsBeyondBudget: false }).Select(invariant => invariant.Promise.Id)
         .Concat(run.Claims.Where(claim => claim.Verdict == Verdict.Failed).Select(claim => claim.Claim.Id));
 }

@@ -10,7 +10,7 @@ public sealed class BadScenariosTests
             StringComparer.Ordinal)];
 
     [Theory, MemberData(nameof(Files))]
-    public async Task Is_refused_with_place_and_cure(string file)
+    public async Task Is_refused_with_place_and_remedy(string file)
     {
         var path = Path.Combine(Folder(), file);
         var result = Repository.Read(path);

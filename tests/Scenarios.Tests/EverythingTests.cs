@@ -10,7 +10,7 @@ public sealed class EverythingTests
     private const int Seeds = 3000;
 
     /// <summary>What is never drawn, by the beginning of its path, and why.</summary>
-    private static readonly Dictionary<string, string> NeverDrawn = new()
+    private static readonly Dictionary<string, string> NeverGenerated = new()
     {
         ["revision"] = "a label",
         ["nodes.count"] = "another spelling",
@@ -41,20 +41,20 @@ public sealed class EverythingTests
     private static readonly Scenario[] Runs = [.. Enumerable.Range(1, Seeds).Select(seed => Swarm.For((ulong)seed))];
 
     [Fact, Slow]
-    public void Every_cluster_option_is_drawn()
+    public void Every_cluster_option_is_generated()
     {
         var source = new SourceText("everything", Text);
         var file = Assert.IsType<YamlMapping>(YamlTree.Read(source, new Diagnostics(source)));
-        var generator = new DrawnScenario(file, Assert.IsType<ClusterDraw>(Swarm.Drawn), source, null);
-        var drawn = Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
-        string[] missing = [.. OptionsOf(Definitions?["cluster"], "", []).Except(drawn).Select(path => path[1..])];
-        AssertNone(missing.Where(path => !NeverDrawn.Keys.Any(path.StartsWith)));
-        AssertNone(NeverDrawn.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));
+        var generator = new GeneratedScenario(file, Assert.IsType<ClusterDraw>(Swarm.Drawn), source, null);
+        var generated = Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
+        string[] missing = [.. OptionsOf(Definitions?["cluster"], "", []).Except(generated).Select(path => path[1..])];
+        AssertNone(missing.Where(path => !NeverGenerated.Keys.Any(path.StartsWith)));
+        AssertNone(NeverGenerated.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));
     }
 
     /// <summary>'wait' and 'stop' do nothing to a cluster, and 'fault-budget' only leads other verbs.</summary>
     [Fact]
-    public void Every_verb_is_drawn() => AssertNone(
+    public void Every_verb_is_generated() => AssertNone(
         Swarm.Testbed.Verbs.Kinds.Select(kind => kind.Name).Except(["wait", "stop", "fault-budget"]).Except(
             from run in Runs
             from step in run.Steps
@@ -62,14 +62,14 @@ public sealed class EverythingTests
             select verb.Kind.Name));
 
     [Fact]
-    public void Every_safe_fault_is_drawn() => AssertNone(
+    public void Every_safe_fault_is_generated() => AssertNone(
         Swarm.Testbed.Verbs.Faults.Where(kind => kind.IsSafe).Select(kind => kind.Name).Except(
             from chaos in Runs.SelectMany(run => run.Steps).Select(step => step.Verb).OfType<Chaos>()
             from share in chaos.Mix
             select share.Kind.Name));
 
     [Fact]
-    public void Every_workload_is_drawn() => AssertNone(
+    public void Every_workload_is_generated() => AssertNone(
         Swarm.Testbed.Workloads.Except(Runs.SelectMany(run => run.Workloads).Select(each => each.Kind))
             .Select(kind => kind.Name));
 

@@ -36,7 +36,7 @@ internal sealed class CibText
         return this;
     }
 
-    /// <summary>A member, and how it is: <see cref="Well"/>, <see cref="Lost"/>, ...</summary>
+    /// <summary>A member, and how it is: <see cref="Healthy"/>, <see cref="Lost"/>, ...</summary>
     public void Node(string name, string state, string permanent = "")
     {
         Nodes.Append(CultureInfo.InvariantCulture, $"<node id=\"{name}\" uname=\"{name}\">{permanent}</node>\n");
@@ -49,7 +49,7 @@ internal sealed class CibText
     public void Attribute(string node, string name, string value) => _attributes[node].Append(
         CultureInfo.InvariantCulture, $"<nvpair id=\"t-{_call++}\" name=\"{name}\" value=\"{value}\"/>");
 
-    public static string Well => """in_ccm="true" crmd="online" join="member" expected="member" """;
+    public static string Healthy => """in_ccm="true" crmd="online" join="member" expected="member" """;
 
     public static string Lost => """in_ccm="false" crmd="offline" join="member" expected="member" """;
 

@@ -4,13 +4,13 @@ namespace Ocf.Tests;
 public sealed class MandatoryColocationTests
 {
     [Fact]
-    public void In_a_circle_nothing_starts_without_what_it_needs() => Assert.Equal(
+    public void In_a_cycle_nothing_starts_without_what_it_needs() => Assert.Equal(
         "",
         new SmallCluster { Nodes = 1 }.Add("A", "target-role=Stopped").Add("B")
             .Together("A", "B", 10).Together("B", "A").Places());
 
     [Fact]
-    public void In_a_circle_nothing_starts_beside_what_it_must_avoid() => Assert.Equal(
+    public void In_a_cycle_nothing_starts_beside_what_it_must_avoid() => Assert.Equal(
         "A@n1",
         new SmallCluster { Nodes = 1 }.Add("A").Add("B")
             .Together("A", "B", 10).Together("B", "A", -1_000_000).Places());

@@ -126,7 +126,7 @@ public sealed class ObservedTests
             .Split(", d")[0]);
 
     [Fact]
-    public void In_a_circle_of_colocations_the_last_one_follows_what_has_its_place() => Assert.Equal(
+    public void In_a_cycle_of_colocations_the_last_one_follows_what_has_its_place() => Assert.Equal(
         "a@n1, b@n1, C@n1",
         new SmallCluster { Nodes = 2 }.Group("G", "a", "b").Add("C").Together("C", "G", 10, attribute: "rack")
             .Together("G", "C").Places());

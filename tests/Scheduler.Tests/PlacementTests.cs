@@ -30,7 +30,7 @@ public sealed class PlacementTests
         "A@n2, B@n1", _cluster.Add("A").Add("B").Prefers("B", "n1", 5).Together("B", "A", -1_000_000).Places());
 
     [Fact]
-    public void A_circle_of_colocations_runs_on_one_node() => Assert.Equal(
+    public void A_cycle_of_colocations_runs_on_one_node() => Assert.Equal(
         "A@n1, B@n1, C@n1",
         _cluster.Add("A").Add("B").Add("C").Together("A", "B").Together("B", "C").Together("C", "A").Places());
 

@@ -22,8 +22,8 @@ public sealed class FolderTests
     [Theory, MemberData(nameof(Projects))]
     public void Folders_use_each_other_in_one_direction(string project)
     {
-        string[] circles = [.. InCircles([.. UsesIn(project)]).Select(use => $"{use.From} -> {use.To}: {use.Example}")];
-        SourceTree.AssertNone(circles, "These folders use each other in a circle; move what closes it:");
+        string[] cycles = [.. InCycles([.. UsesIn(project)]).Select(use => $"{use.From} -> {use.To}: {use.Example}")];
+        SourceTree.AssertNone(cycles, "These folders use each other in a circle; move what closes it:");
     }
 
     /// <summary>One use for each pair of folders.</summary>
@@ -40,10 +40,10 @@ public sealed class FolderTests
          select use).DistinctBy(use => (use.From, use.To));
 
     /// <summary>What stays when folders that nothing else uses, or that use nothing else, are taken away.</summary>
-    private static List<Use> InCircles(List<Use> uses)
+    private static List<Use> InCycles(List<Use> uses)
     {
         var left = uses.FindAll(use => uses.Exists(on => on.From == use.To) && uses.Exists(by => by.To == use.From));
-        return left.Count == uses.Count ? left : InCircles(left);
+        return left.Count == uses.Count ? left : InCycles(left);
     }
 
     private static string FolderOf(SyntaxTree tree) => Path.GetDirectoryName(tree.FilePath) ?? "";

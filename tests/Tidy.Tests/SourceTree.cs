@@ -30,10 +30,10 @@ internal static class SourceTree
     public static string Read(string path) => File.ReadAllText(Path.Combine(Root, path));
 
     /// <summary>Fails with every offender, one a line, and with what to do about them.</summary>
-    public static void AssertNone(IEnumerable<string> offenders, string cure)
+    public static void AssertNone(IEnumerable<string> offenders, string remedy)
     {
         string[] all = [.. offenders];
-        if (all.Length > 0) Assert.Fail($"{cure}\n{string.Join('\n', all)}");
+        if (all.Length > 0) Assert.Fail($"{remedy}\n{string.Join('\n', all)}");
     }
 
     private static SourceFile Parse(string path)

@@ -11,7 +11,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     /// <summary>The agent is installed, and the device answers it.</summary>
     public async Task<bool> ReachAsync(FencingDevice device)
     {
-        if (TellOfMachine(device) is { } isWell) return isWell;
+        if (TellOfMachine(device) is { } isHealthy) return isHealthy;
         var run = await site.Bench.ReachAsync(device);
         var isReached = run.Outcome is PowerOutcome.On or PowerOutcome.Off;
         output.WriteLine($"{device.Id}: {(isReached ? $"answers in {Words.Span(run.Took)}" : run.Reason)}");
@@ -21,9 +21,9 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     /// <summary>Each order that would cut a node off, and the state of the plug that the order names.</summary>
     public async Task<bool> DryAsync(FencingDevice device)
     {
-        if (TellOfMachine(device) is { } isWell) return isWell;
+        if (TellOfMachine(device) is { } isHealthy) return isHealthy;
         var status = await site.StatusAsync();
-        isWell = true;
+        isHealthy = true;
         foreach (var target in device.Targets)
         {
             var name = site.Cluster.NameOf(target);
@@ -45,10 +45,10 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
             };
             var order = FenceBench.OrderFor(agent, step.Action, name);
             output.WriteLine($"{device.Id}: {device.Agent} would get {order}; {finding}");
-            isWell &= isRight;
+            isHealthy &= isRight;
         }
 
-        return isWell;
+        return isHealthy;
     }
 
     /// <summary>Null if the device has an agent that can be run.</summary>

@@ -34,8 +34,8 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     public string? CloneIn(string word) =>
         sets.Resolve(word).FirstOrDefault(id => groups.InstancesOrItself(id).Count() > 1);
 
-    public void Misread(YamlScalar text, string cure) =>
-        values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
+    public void Misread(YamlScalar text, string remedy) =>
+        values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {remedy}");
 
     /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
     private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)

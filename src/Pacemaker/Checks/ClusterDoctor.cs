@@ -17,7 +17,7 @@ public static class ClusterDoctor
         ColocationAgainstOrder.Check,
         LeftoverMove.Check,
         OptInWithoutNode.Check,
-        OrderCircle.Check,
+        OrderCycle.Check,
         RoleWithoutPromotion.Check,
         TogetherAndApart.Check,
         UnknownNode.Check,

@@ -38,8 +38,8 @@ internal sealed class CorosyncFile
 
     public CorosyncSection? Section(string name) => _sections.Find(section => section.Name == name);
 
-    public Finding Warning(int line, string problem, string cure) =>
-        new(Name, line, 1, "", false, problem, cure);
+    public Finding Warning(int line, string problem, string remedy) =>
+        new(Name, line, 1, "", false, problem, remedy);
 }
 
 internal sealed record CorosyncSection(string File, string Name, int Line)

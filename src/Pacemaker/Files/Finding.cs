@@ -10,15 +10,15 @@ namespace Ocf.Pacemaker;
 public sealed record Finding(
     string File, int Line, int Column, string Kind, bool IsError, string Problem, string Cure)
 {
-    internal static Finding Error(XObject place, string problem, string cure) => At(place, true, problem, cure);
+    internal static Finding Error(XObject place, string problem, string remedy) => At(place, true, problem, remedy);
 
-    internal static Finding Warning(XObject place, string problem, string cure) => At(place, false, problem, cure);
+    internal static Finding Warning(XObject place, string problem, string remedy) => At(place, false, problem, remedy);
 
-    private static Finding At(XObject place, bool isError, string problem, string cure)
+    private static Finding At(XObject place, bool isError, string problem, string remedy)
     {
         IXmlLineInfo line = place;
         // The place of an element is that of its name, behind the bracket.
         var column = line.LinePosition - (place is XElement ? 1 : 0);
-        return new Finding("", line.LineNumber, column, "", isError, problem, cure);
+        return new Finding("", line.LineNumber, column, "", isError, problem, remedy);
     }
 }

@@ -7,12 +7,12 @@ namespace Ocf.Real;
 /// Asks a disk that the nodes share. A disk may be silent for ever, so nobody waits for it longer than the call allows.
 /// </summary>
 /// <param name="open">Each request that is under way has an opening of the disk to itself.</param>
-internal sealed class PoisonPill(Func<SentenceFile> open)
+internal sealed class PoisonPill(Func<PoisonPillFile> open)
 {
     /// <summary>Requests that the disk has yet to end; while there are more, none is made.</summary>
     private const int MaxUnderWay = 8;
 
-    private readonly ConcurrentStack<SentenceFile> _idle = [];
+    private readonly ConcurrentStack<PoisonPillFile> _idle = [];
     private int _underWay;
 
     public async Task<PowerReply> AskAsync(PowerCall call)
@@ -43,8 +43,8 @@ internal sealed class PoisonPill(Func<SentenceFile> open)
         {
             if (call.Action == PowerAction.Condemn)
                 return new PowerReply(call.Id, PowerOutcome.Off, "") { Reader = disk.Condemn(call.Target, call.Life) };
-            var (reader, sentence) = disk.ReadSentence(call.Target, call.Life);
-            return new PowerReply(call.Id, PowerOutcome.On, "") { Life = sentence, Reader = reader };
+            var (reader, pill) = disk.ReadPill(call.Target, call.Life);
+            return new PowerReply(call.Id, PowerOutcome.On, "") { Life = pill, Reader = reader };
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

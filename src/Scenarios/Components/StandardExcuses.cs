@@ -40,11 +40,11 @@ internal static class StandardExcuses
         new(
             LyingDevice,
             IsLyingDevice,
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
-                || promise == ServicesTestbed.NoLostWrite || promise == ServicesTestbed.NoForbiddenStart
-                || promise == ServicesTestbed.NoNeedlessDemotion || promise == TicketsTestbed.OneSite
-                || promise == LocksTestbed.Exclusion)
+            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst
+                || invariant == QuorumTestbed.OnePrimary || invariant == FencingTestbed.Thrifty
+                || invariant == ServicesTestbed.NoLostWrite || invariant == ServicesTestbed.NoForbiddenStart
+                || invariant == ServicesTestbed.NoNeedlessDemotion || invariant == TicketsTestbed.OneSite
+                || invariant == LocksTestbed.Exclusion)
         {
             Name = "lying-fence-device",
             When = truth => !truth.Nodes.Those(node => truth.FenceAttempts(node) > 0).IsEmpty,
@@ -70,8 +70,8 @@ internal static class StandardExcuses
                 Action: AgentAction.Monitor,
                 ExitCode: NotRunning,
             },
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == ServicesTestbed.NoLostWrite || promise == TicketsTestbed.OneSite)
+            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst
+                || invariant == ServicesTestbed.NoLostWrite || invariant == TicketsTestbed.OneSite)
         {
             Name = "lying-agent",
             IsRepaired = truth => !MayHideInstance(truth),
@@ -84,8 +84,8 @@ internal static class StandardExcuses
         new(
             SharedExemptions.FoundedAnew.Reason,
             verb => verb is DiskFault { ChangesDisk: true },
-            promise => RestsOnState(promise) || promise == ResourcesTestbed.Converges
-                || promise == FencingTestbed.Thrifty)
+            invariant => RestsOnState(invariant) || invariant == ResourcesTestbed.Converges
+                || invariant == FencingTestbed.Thrifty)
         {
             Name = SharedExemptions.FoundedAnew.Name,
             When = truth => truth.Exemptions.Quorums.IsFoundedAnew,
@@ -103,9 +103,9 @@ internal static class StandardExcuses
             "With `startup-fencing: false`, a node runs that no member of a quorum has seen since its own boot, or had "
             + "lost before. It counts as off. This ends when all nodes have been at rest.",
             _ => true,
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == ServicesTestbed.NoLostWrite || promise == TicketsTestbed.OneSite
-                || promise == FencingTestbed.Thrifty || promise == ServicesTestbed.NoNeedlessDemotion)
+            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst
+                || invariant == ServicesTestbed.NoLostWrite || invariant == TicketsTestbed.OneSite
+                || invariant == FencingTestbed.Thrifty || invariant == ServicesTestbed.NoNeedlessDemotion)
         {
             Name = "unseen-node",
             When = truth => truth.Exemptions.Settling.WholeHorizon <= truth.Exemptions.Unseen.OverlookedAt,
@@ -113,8 +113,8 @@ internal static class StandardExcuses
         new(
             DefinitionLost,
             verb => verb is DiskFault { ChangesDisk: true },
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
-                || promise == ResourcesTestbed.Converges || promise == TicketsTestbed.OneSite)
+            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst
+                || invariant == ResourcesTestbed.Converges || invariant == TicketsTestbed.OneSite)
         {
             Name = "definition-lost",
             When = truth => truth.Exemptions.Quorums.HasLostDefinition,
@@ -122,14 +122,14 @@ internal static class StandardExcuses
         new(
             DefinitionLost,
             verb => verb is MaintenanceMode or Unmanage,
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst)
+            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst)
         {
             Name = "definition-lost",
             When = truth => truth.Exemptions.Quorums.HasLeftWithDeleted,
         },
     ];
 
-    private static bool IsNotL1(Promise promise) => promise != ResourcesTestbed.Converges;
+    private static bool IsNotL1(Promise invariant) => invariant != ResourcesTestbed.Converges;
 
     private static bool IsLyingDevice(Verb verb) =>
         verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet };
@@ -139,9 +139,9 @@ internal static class StandardExcuses
         .Select(truth.Resource).Any(resource => resource.IsDisturbed && resource.Intervals.Any(
             each => each.Until < 0 && each.From <= truth.Exemptions.Settling.AgentBrokenAt));
 
-    private static bool RestsOnState(Promise promise) =>
-        promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion
-        || promise == TransactionsTestbed.Atomic || promise == EventsTestbed.Order
-        || promise == VotingTestbed.Agreement || promise == BarriersTestbed.Agreement
-        || promise == QueuesTestbed.Delivery || promise == RetriesTestbed.AtMostOnce;
+    private static bool RestsOnState(Promise invariant) =>
+        invariant == StateTestbed.StateAgreement || invariant == LocksTestbed.Exclusion
+        || invariant == TransactionsTestbed.Atomic || invariant == EventsTestbed.Order
+        || invariant == VotingTestbed.Agreement || invariant == BarriersTestbed.Agreement
+        || invariant == QueuesTestbed.Delivery || invariant == RetriesTestbed.AtMostOnce;
 }

@@ -45,17 +45,17 @@ public sealed record ClusterDraw(
     {
         if (cluster is not YamlMapping mapping || mapping.Find(Key) is null) return null;
         var reader = new MappingReader(mapping, "a drawn 'cluster'", values.Diagnostics);
-        var drawn = values.Mapping(reader.Take(Key), $"'{Key}'");
+        var generated = values.Mapping(reader.Take(Key), $"'{Key}'");
         reader.Finish();
-        if (drawn is null) return Usual;
-        var nodes = values.Scalar(drawn.Take("nodes"), "'nodes'");
+        if (generated is null) return Usual;
+        var nodes = values.Scalar(generated.Take("nodes"), "'nodes'");
         var draw = Usual with
         {
-            HasDependencies = values.Flag(drawn.Take("dependencies"), "'dependencies'", false),
-            HasAllObjects = values.Flag(drawn.Take("all-objects"), "'all-objects'", false),
-            HasEverything = values.Flag(drawn.Take("everything"), "'everything'", false),
+            HasDependencies = values.Flag(generated.Take("dependencies"), "'dependencies'", false),
+            HasAllObjects = values.Flag(generated.Take("all-objects"), "'all-objects'", false),
+            HasEverything = values.Flag(generated.Take("everything"), "'everything'", false),
         };
-        drawn.Finish();
+        generated.Finish();
         if (nodes is null) return draw;
         var ends = nodes.Value.Split("..");
         if (ends.Length <= 2 && int.TryParse(ends[0], out var least) && int.TryParse(ends[^1], out var most)

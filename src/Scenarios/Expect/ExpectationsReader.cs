@@ -13,7 +13,7 @@ internal sealed class ExpectationsReader(
         if (context.Values.Mapping(node, "'expect'") is not { } expect)
             return new Expectations(testbed.Promises, [], []);
         var invariantsNode = expect.Take("invariants");
-        var promises = ReadPromises(invariantsNode);
+        var invariants = ReadInvariants(invariantsNode);
         ReadClaims(expect.Take("always"), "always", ClaimKind.Always);
         ReadClaims(expect.Take("never"), "never", ClaimKind.Never);
         ReadClaims(expect.Take("eventually"), "eventually", ClaimKind.Eventually);
@@ -24,13 +24,13 @@ internal sealed class ExpectationsReader(
         if (expect.Mapping.Entries.Count == 0)
             context.Error(
                 expect.Mapping.Place, Codes.MissingKey, "'expect' claims nothing; give it always, never or eventually");
-        return new Expectations(promises, [.. _claims.OrderBy(claim => claim.Line)], limits)
+        return new Expectations(invariants, [.. _claims.OrderBy(claim => claim.Line)], limits)
         {
-            Named = invariantsNode is null ? [] : promises,
+            Named = invariantsNode is null ? [] : invariants,
         };
     }
 
-    private IReadOnlyList<Promise> ReadPromises(YamlNode? node)
+    private IReadOnlyList<Promise> ReadInvariants(YamlNode? node)
     {
         if (node is null) return testbed.Promises;
         (string, Promise?)[] known = [.. testbed.Promises.Select(each => (each.Word, each)), ("none", null)];
@@ -39,7 +39,7 @@ internal sealed class ExpectationsReader(
         {
             if (context.Values.IsLater(item, "an invariant", Later))
                 continue;
-            if (context.Values.Word(item, "'invariants'", null, known) is { } promise) named.Add(promise);
+            if (context.Values.Word(item, "'invariants'", null, known) is { } invariant) named.Add(invariant);
         }
 
         return [.. testbed.Promises.Where(named.Contains)];

@@ -104,7 +104,7 @@ internal interface IActs
     int IncarnationOf(NodeId node);
 
     /// <summary>Its cluster process lives, and nothing hampers it.</summary>
-    bool IsWell(NodeId node);
+    bool IsHealthy(NodeId node);
 
     /// <summary>It has power and its boot is over, whatever became of the cluster process.</summary>
     bool HasBooted(NodeId node);

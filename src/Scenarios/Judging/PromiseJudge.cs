@@ -15,7 +15,7 @@ public sealed class PromiseJudge
     private readonly Testbed _testbed;
     private readonly Expectations _expect;
     private readonly Action<string> _tell;
-    private readonly List<(Promise Promise, IChecker Checker, bool IsOn)> _checkers = [];
+    private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
     private readonly List<(Excuse Excuse, long Since)> _excuses = [];
     private readonly Dictionary<string, string> _excusedBy = [];
@@ -39,9 +39,9 @@ public sealed class PromiseJudge
         _expect = expect;
         _tell = tell;
         _exemptions = truth.Exemptions;
-        foreach (var promise in testbed.Promises)
-            if (promise.Begin(truth) is { } checker)
-                _checkers.Add((promise, checker, expect.Promises.Contains(promise)));
+        foreach (var invariant in testbed.Promises)
+            if (invariant.Begin(truth) is { } checker)
+                _checkers.Add((invariant, checker, expect.Promises.Contains(invariant)));
     }
 
     public bool AnyFailed { get; private set; }
@@ -71,11 +71,11 @@ public sealed class PromiseJudge
             if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
                 && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
                 _excuses.RemoveAt(i);
-        foreach (var (promise, checker, isOn) in _checkers)
+        foreach (var (invariant, checker, isOn) in _checkers)
         {
             if (!isOn || (checker.Judges & changed) == 0) continue;
-            _exemptions.Judging = promise.Id;
-            if (checker.Look() is { } offence) Record(promise, offence);
+            _exemptions.Judging = invariant.Id;
+            if (checker.Look() is { } offence) Record(invariant, offence);
         }
 
         _exemptions.Judging = null;
@@ -94,7 +94,7 @@ public sealed class PromiseJudge
 
         var isComplete = true;
         _exemptions.IsProvisional = true;
-        foreach (var (promise, checker, isOn) in _checkers)
+        foreach (var (invariant, checker, isOn) in _checkers)
         {
             if (checker.Missing() is null)
             {
@@ -105,7 +105,7 @@ public sealed class PromiseJudge
             isComplete = false;
             var from = _completeAt.TryGetValue(checker, out var at) && at > _bootTook ? at : _bootTook;
             var waited = sinceLastFault - from - _truth.Cluster.Properties.FencingTimeout;
-            if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(promise, missing);
+            if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(invariant, missing);
         }
 
         _exemptions.IsProvisional = false;
@@ -126,7 +126,7 @@ public sealed class PromiseJudge
     /// <param name="isCutShort">The run has reached its limit after the last fault.</param>
     public IReadOnlyList<PromiseResult> Results(bool isCutShort)
     {
-        var results = _expect.Promises.Select(promise => ResultOf(promise, isCutShort)).ToList();
+        var results = _expect.Promises.Select(invariant => ResultOf(invariant, isCutShort)).ToList();
         if (_violations.TryGetValue(StepsTestbed.Wait.Id, out var vain))
             results.Add(new PromiseResult(StepsTestbed.Wait, vain));
         else if (_unfinished is not null)
@@ -146,17 +146,17 @@ public sealed class PromiseJudge
         return !_booting.IsEmpty;
     }
 
-    private PromiseResult ResultOf(Promise promise, bool isCutShort)
+    private PromiseResult ResultOf(Promise invariant, bool isCutShort)
     {
-        var violation = _violations.GetValueOrDefault(promise.Id);
-        if (_checkers.Find(each => each.Promise == promise).Checker is not { } checker)
-            return new PromiseResult(promise, violation, IsUnknown: true);
-        var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(promise, checker) : null;
+        var violation = _violations.GetValueOrDefault(invariant.Id);
+        if (_checkers.Find(each => each.Invariant == invariant).Checker is not { } checker)
+            return new PromiseResult(invariant, violation, IsUnknown: true);
+        var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(invariant, checker) : null;
         var isPending = isCutShort && missing is not null;
-        var exemptions = _exemptions.GrantedTo(promise.Id, promise.Exemptions);
-        if ((isPending ? ExcuseOf(promise) : _excusedBy.GetValueOrDefault(promise.Id)) is { } excuse)
+        var exemptions = _exemptions.GrantedTo(invariant.Id, invariant.Exemptions);
+        if ((isPending ? ExcuseOf(invariant) : _excusedBy.GetValueOrDefault(invariant.Id)) is { } excuse)
             (exemptions, isPending) = (exemptions.Append(excuse), false);
-        return new PromiseResult(promise, violation)
+        return new PromiseResult(invariant, violation)
         {
             Pending = isPending ? $"the run reached its 'limit' too early for a verdict: {missing}" : null,
             IsExercised = checker.IsExercised,
@@ -164,32 +164,32 @@ public sealed class PromiseJudge
         };
     }
 
-    private string? MissingAtEnd(Promise promise, IChecker checker)
+    private string? MissingAtEnd(Promise invariant, IChecker checker)
     {
-        if (promise == ResourcesTestbed.Converges && AwaitsBoot())
+        if (invariant == ResourcesTestbed.Converges && AwaitsBoot())
             return $"{_truth.Cluster.NameOf(_booting.Lowest)} is still booting";
-        _exemptions.Judging = promise.Id;
+        _exemptions.Judging = invariant.Id;
         var missing = checker.Missing();
         _exemptions.Judging = null;
         return missing;
     }
 
-    private string? ExcuseOf(Promise promise) => _expect.Named.Contains(promise)
+    private string? ExcuseOf(Promise invariant) => _expect.Named.Contains(invariant)
         ? null
-        : _excuses.Where(each => each.Excuse.Excuses(promise))
+        : _excuses.Where(each => each.Excuse.Excuses(invariant))
             .Where(each => each.Excuse.When?.Invoke(_truth) != false)
             .Select(each => each.Excuse.Name).FirstOrDefault();
 
-    private void Record(Promise promise, string offence)
+    private void Record(Promise invariant, string offence)
     {
-        if (_violations.ContainsKey(promise.Id)) return;
-        if (ExcuseOf(promise) is { } excuse) _excusedBy.Add(promise.Id, excuse);
-        var isBeyond = _excusedBy.ContainsKey(promise.Id);
+        if (_violations.ContainsKey(invariant.Id)) return;
+        if (ExcuseOf(invariant) is { } excuse) _excusedBy.Add(invariant.Id, excuse);
+        var isBeyond = _excusedBy.ContainsKey(invariant.Id);
         _exemptions.Copies.IsDamaged |= isBeyond;
         AnyFailed |= !isBeyond;
-        if (!isBeyond && promise.Kind == FailureKind.Liveness) LivenessFailures++;
-        _violations.Add(promise.Id, new Violation(promise.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
+        if (!isBeyond && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
+        _violations.Add(invariant.Id, new Violation(invariant.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
         var budget = isBeyond ? ", which no cluster could keep under these faults" : "";
-        _tell($"{promise.Id} is broken{budget}: {offence}");
+        _tell($"{invariant.Id} is broken{budget}: {offence}");
     }
 }

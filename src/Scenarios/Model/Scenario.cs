@@ -56,13 +56,13 @@ public sealed record Scenario(
     /// <summary>Of a run whose cluster was drawn: the file that its seed generated.</summary>
     internal YamlMapping? Generated { get; init; }
 
-    internal Func<ulong, Scenario>? DrawnBy { get; init; }
+    internal Func<ulong, Scenario>? GeneratedBy { get; init; }
 
     /// <summary>
     /// What a run with this seed is a run of: where the cluster is drawn, each seed has its own, and where it is not,
     /// all have this one.
     /// </summary>
-    public Scenario For(ulong seed) => DrawnBy is null ? this : DrawnBy(seed);
+    public Scenario For(ulong seed) => GeneratedBy is null ? this : GeneratedBy(seed);
 }
 
 /// <summary>What a run of the scenario is meant to end with.</summary>

@@ -25,9 +25,9 @@ public sealed class Testbed
         Components = [.. slices.Select(slice => slice.Component).OfType<ComponentKind>()];
         Facts = [.. slices.SelectMany(slice => slice.Facts)];
         Metrics = [.. slices.SelectMany(slice => slice.Metrics)];
-        Promises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(promise => promise.Kind)
-            .ThenBy(promise => promise.Id.Count(char.IsAsciiDigit) > 1)
-            .ThenBy(promise => promise.Id, StringComparer.Ordinal)];
+        Promises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(invariant => invariant.Kind)
+            .ThenBy(invariant => invariant.Id.Count(char.IsAsciiDigit) > 1)
+            .ThenBy(invariant => invariant.Id, StringComparer.Ordinal)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
         Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
@@ -45,7 +45,7 @@ public sealed class Testbed
         Names.FindTwice("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
         Names.FindTwice("workload", Workloads.Select(workload => workload.Name));
         Names.FindTwice("metric", Metrics.Select(metric => metric.Name));
-        Names.FindTwice("promise", Promises.SelectMany(promise => new[] { promise.Id, promise.Word }));
+        Names.FindTwice("promise", Promises.SelectMany(invariant => new[] { invariant.Id, invariant.Word }));
         Verbs = new VerbList([.. verbs.Kinds, .. slices.SelectMany(slice => slice.Verbs)]);
     }
 
@@ -101,9 +101,9 @@ public sealed class Testbed
             if (!Excuses[i].Fault(fault)) continue;
             if (Excuses[i] is { Where: null, When: not null, IsRepaired: null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
-            foreach (var promise in Promises)
-                if (Excuses[i].Excuses(promise) && excused?.Contains(promise) != true)
-                    (excused ??= []).Add(promise);
+            foreach (var invariant in Promises)
+                if (Excuses[i].Excuses(invariant) && excused?.Contains(invariant) != true)
+                    (excused ??= []).Add(invariant);
         }
 
         return excused ?? (IReadOnlyList<Promise>)[];

@@ -53,7 +53,7 @@ internal sealed record BudgetMove(
             stage => Subsets(Members(stage, stage.Facts.IsUp)),
             (_, nodes) => new Kill(NodeSelector.Of(nodes), Briefly, KilledProcess.Daemon)),
         new("pause", "A cluster process gets no packet and no timer for twice the calm time.",
-            stage => Each(Members(stage, stage.Acts.IsWell)),
+            stage => Each(Members(stage, stage.Acts.IsHealthy)),
             (_, nodes) => new Pause(NodeSelector.Of(nodes))) { EndsByItself = true },
         Split,
         new("clock-jump", "The wall clock of a node is set back by two hours.",

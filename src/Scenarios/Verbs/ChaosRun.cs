@@ -121,13 +121,13 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
             var core = chaos.Then == ChaosEnd.HealCore && _openRestarts == 0 ? DrawCore() : _all;
             Abandon(core, _all - core);
             Recover(core);
-            if (chaos.Then == ChaosEnd.SickNode) Sicken();
+            if (chaos.Then == ChaosEnd.SickNode) Degrade();
         }
 
         done();
     }
 
-    private void Sicken()
+    private void Degrade()
     {
         var spare = Find(node => IsEnough(_all - node - _spoilt));
         if (spare.IsEmpty) return;

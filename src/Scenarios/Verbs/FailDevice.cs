@@ -109,7 +109,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     internal override Action Do(IStage stage)
     {
         var name = $"the power switch {stage.Cluster.Fencing[Device].Id}";
-        var mend = stage.Acts.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
+        var fix = stage.Acts.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
         {
             From = From == NodeSelector.All ? null : From.Named,
         });
@@ -131,7 +131,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         stage.Tell("device", null, $"{name} begins to {how}");
         return () =>
         {
-            mend();
+            fix();
             stage.Tell("device", null, $"{name} works again");
         };
     }

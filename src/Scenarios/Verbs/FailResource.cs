@@ -145,7 +145,7 @@ public sealed record FailResource(
             return Nothing;
         }
 
-        var mend = stage.Acts.BreakAgent(
+        var fix = stage.Acts.BreakAgent(
             nodes, new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Takes = Takes });
         var subject = $"{Words.Of(Actions, Action)} of {stage.Cluster.Resources[Resource].Id}";
         var how = How switch
@@ -159,7 +159,7 @@ public sealed record FailResource(
         stage.Tell("agent", null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
         return () =>
         {
-            mend();
+            fix();
             stage.Tell("agent", null, $"{subject} works again");
         };
     }

@@ -52,14 +52,14 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
-            Drawn("witness-down", "The arbiter or a quorum disk is down.", 3, WitnessFaultKind.Down),
-            Drawn("witness-hang", "The arbiter or a quorum disk hangs.", 2, WitnessFaultKind.Hang),
-            Drawn("witness-cut", "Nodes do not reach the arbiter or a quorum disk.", 4, WitnessFaultKind.Cut),
-            Drawn("witness-slow", "The arbiter or a quorum disk is slow.", 3, WitnessFaultKind.Slow),
-            Drawn("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", 2,
+            Generated("witness-down", "The arbiter or a quorum disk is down.", 3, WitnessFaultKind.Down),
+            Generated("witness-hang", "The arbiter or a quorum disk hangs.", 2, WitnessFaultKind.Hang),
+            Generated("witness-cut", "Nodes do not reach the arbiter or a quorum disk.", 4, WitnessFaultKind.Cut),
+            Generated("witness-slow", "The arbiter or a quorum disk is slow.", 3, WitnessFaultKind.Slow),
+            Generated("witness-crash-on-write", "The arbiter or a quorum disk writes, and fails to answer.", 2,
                 WitnessFaultKind.CrashOnWrite),
-            Drawn("witness-wipe", "The arbiter or a quorum disk loses its votes.", 1, WitnessFaultKind.Wipe),
-            Drawn("heuristics-fail", "The heuristics of some nodes fail.", 2, WitnessFaultKind.Heuristics),
+            Generated("witness-wipe", "The arbiter or a quorum disk loses its votes.", 1, WitnessFaultKind.Wipe),
+            Generated("heuristics-fail", "The heuristics of some nodes fail.", 2, WitnessFaultKind.Heuristics),
         ],
     };
 
@@ -134,7 +134,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         return new FailWitness(read) { From = from ?? NodeSelector.All };
     }
 
-    private static ChaosKind Drawn(string name, string meaning, int weight, WitnessFaultKind how) => new(
+    private static ChaosKind Generated(string name, string meaning, int weight, WitnessFaultKind how) => new(
         name, meaning, weight, ChaosNeeds.Witness, true, verb => verb is FailWitness each && each.Fault.How == how,
         draw =>
         {

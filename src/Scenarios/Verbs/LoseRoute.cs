@@ -28,11 +28,11 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        var (mend, names) = (stage.Acts.Cables.CutRoutes(Nodes.Named), stage.Cluster.NamesOf(Nodes.Named));
+        var (fix, names) = (stage.Acts.Cables.CutRoutes(Nodes.Named), stage.Cluster.NamesOf(Nodes.Named));
         stage.Tell(Kind.Name, null, $"no router answers {names}");
         return () =>
         {
-            mend();
+            fix();
             stage.Tell(null, new Healed($"the routers answer {names} again"));
         };
     }

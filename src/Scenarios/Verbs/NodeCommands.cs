@@ -43,7 +43,7 @@ internal static class NodeCommands
     public static NodeId? FindQuorate(this IStage stage, Predicate<NodeId> fits)
     {
         foreach (var node in stage.Cluster.MemberNodes)
-            if (stage.Acts.IsWell(node) && stage.Facts.Quorate(node) && fits(node))
+            if (stage.Acts.IsHealthy(node) && stage.Facts.Quorate(node) && fits(node))
                 return node;
         return null;
     }

@@ -139,7 +139,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);
         if (stage.Facts.ViewOf(node) is not { } view) return false;
         foreach (var other in stage.Cluster.MemberNodes)
-            if (stage.Acts.IsWell(other) && stage.Acts.Cables.AreConnected(node, other) && !view.Contains(other))
+            if (stage.Acts.IsHealthy(other) && stage.Acts.Cables.AreConnected(node, other) && !view.Contains(other))
                 return false;
         return true;
     }

@@ -9,7 +9,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         var isEmpty = expect is { Claims.Count: 0, Limits.Count: 0 };
         if (isEmpty || expect.Named.Count > 0 || expect.Promises.Count < scenario.Testbed.Promises.Count)
             text.Add("invariants", MappingBuilder.Words(
-                expect.Promises.Select(promise => promise.Word).DefaultIfEmpty("none")));
+                expect.Promises.Select(invariant => invariant.Word).DefaultIfEmpty("none")));
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);

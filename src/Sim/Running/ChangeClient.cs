@@ -68,7 +68,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     /// <summary>What an operator reads in the status of a node.</summary>
     private bool IsReady(SimNode node, NodeSet removed) =>
-        node is { IsWell: true, Stack: { Context.IsRemote: false } stack } && world.Truth.Beliefs.IsQuorate(node.Id)
+        node is { IsHealthy: true, Stack: { Context.IsRemote: false } stack } && world.Truth.Beliefs.IsQuorate(node.Id)
         && stack.Context.Configuration.Agreed.Text == world.Files[^1].Agreed.Text
         && stack.Of<IFencing>().KnownOff.Contains(removed);
 
@@ -132,7 +132,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         foreach (var id in nodes)
         {
             var node = world.Nodes[id.Index];
-            if (!node.IsWell || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.IncarnationCount) continue;
+            if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.IncarnationCount) continue;
             _toldToLeave[id.Index] = node.IncarnationCount;
             world.Operators.Give(node, OperatorAction.Leave, id, 0);
         }

@@ -54,7 +54,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
             matter.Open.Add(given);
             overtaken.RemoveAll(each => each.Command == given.Command);
             foreach (var each in overtaken) each.IsAwaited = given.IsAwaited = true;
-            script.When(() => !order.IsWanted || given.IsOver || !listener.IsWell, () =>
+            script.When(() => !order.IsWanted || given.IsOver || !listener.IsHealthy, () =>
             {
                 if (!order.IsWanted || !ReferenceEquals(order.Last, given)) return;
                 if (given.Outcome != OperatorOutcome.Done) script.After(Pause, () => Repeat(order));
@@ -80,10 +80,10 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
     private SimNode? FindListener(Order order)
     {
         var isAboutNode = OperatorActionKind.Of(order.Command.Action).Subject == OperatorSubject.Node;
-        var own = isAboutNode && world.Nodes[order.Command.Node.Index] is { IsWell: true } node ? node : null;
+        var own = isAboutNode && world.Nodes[order.Command.Node.Index] is { IsHealthy: true } node ? node : null;
         if (own is not null && (order.Last is null || facts.Quorate(own.Id))) return own;
         foreach (var other in world.Nodes)
-            if (other.IsWell && facts.Quorate(other.Id))
+            if (other.IsHealthy && facts.Quorate(other.Id))
                 return other;
         return own;
     }

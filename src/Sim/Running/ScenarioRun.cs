@@ -23,7 +23,7 @@ internal sealed class ScenarioRun
     private readonly ClaimJudge _judge;
     private readonly Script _script;
     private readonly StepDriver _steps;
-    private readonly PromiseJudge _promises;
+    private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
     private readonly ComponentStory _story;
     private readonly WorkloadPanel _workloads;
@@ -33,7 +33,7 @@ internal sealed class ScenarioRun
     private readonly List<Standstill> _standstills = [];
 
     // The failures of liveness that have a standstill.
-    private (int Claims, int Promises) _stalled;
+    private (int Claims, int Invariants) _stalled;
     private long _lastChange;
     private long _calmSince;
     private long _nextGlance;
@@ -59,12 +59,12 @@ internal sealed class ScenarioRun
             Clients = _workloads.Seen,
             HasWorkloads = scenario.Workloads.Count > 0,
         };
-        _promises = new PromiseJudge(
+        _invariants = new PromiseJudge(
             _facts, scenario.Testbed, scenario.Expect, offence => _world.Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Tell);
         var stage = new SimStage(
-            _world, _facts, _script, _deeds, _promises.Excuse, _promises.Fail, () => _isStopped = true);
+            _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, _judge);
         _commands = new CommandClients(stage, scenario.Workloads);
         if (options.Record) _world.Simulation.Recorder = _recorder = new Recorder(_world);
@@ -93,11 +93,11 @@ internal sealed class ScenarioRun
         }
 
         var now = new TimeSpan(_world.Simulation.Now);
-        if (now >= _scenario.Limit && _steps.Blocked is { } step) _promises.NoteUnfinished(step);
+        if (now >= _scenario.Limit && _steps.Blocked is { } step) _invariants.NoteUnfinished(step);
         var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
-        var promises = _promises.Results(isCutShort);
+        var invariants = _invariants.Results(isCutShort);
         var result = new RunResult(
-            seed, [.. _judge.Finish(now).Where(each => Applies(each, promises))], promises, now,
+            seed, [.. _judge.Finish(now).Where(each => Applies(each, invariants))], invariants, now,
             _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
             [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
             Recording)
@@ -122,11 +122,11 @@ internal sealed class ScenarioRun
     /// A generated cluster may rightly never serve its clients, who then have no history to judge. And a history of the
     /// replicated state shares the exemption under which that state was lost.
     /// </summary>
-    private bool Applies(ClaimResult result, IReadOnlyList<PromiseResult> promises)
+    private bool Applies(ClaimResult result, IReadOnlyList<PromiseResult> invariants)
     {
         if (_scenario.Features.Count == 0 || result.Claim.Kind != ClaimKind.History) return true;
         var workload = _scenario.Workloads[result.Claim.Workload];
-        var loss = promises.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
+        var loss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
         if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
             return false;
         return _workloads.Histories.Any(
@@ -170,7 +170,7 @@ internal sealed class ScenarioRun
             _calmSince = _lastChange;
         var now = new TimeSpan(_lastChange);
         _story.Look();
-        _promises.Look(changed);
+        _invariants.Look(changed);
         _workloads.Look(changed);
         if (HasBegun()) _judge.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
@@ -202,7 +202,7 @@ internal sealed class ScenarioRun
         NoteStandstill(now == _lastChange ? _judge.LivenessFailures : _stalled.Claims);
         if (_isStopped || now >= _scenario.Limit.Ticks) return true;
         if (_end < 0 && _options.StopAtFailure
-            && (_promises.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
+            && (_invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _judge.AnyFailed)))
             _end = now + _options.Aftermath.Ticks;
         if (_end >= 0 && now >= _end) return true;
         if (now < _nextGlance) return false;
@@ -214,13 +214,13 @@ internal sealed class ScenarioRun
 
     private void NoteStandstill(int claims)
     {
-        if (_stalled == (claims, _promises.LivenessFailures)) return;
-        _stalled = (claims, _promises.LivenessFailures);
+        if (_stalled == (claims, _invariants.LivenessFailures)) return;
+        _stalled = (claims, _invariants.LivenessFailures);
         _standstills.Add(Standstill.Of(_world));
     }
 
     private bool IsSettled(long now) =>
-        _promises.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided;
+        _invariants.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _calmSince >= Calm && _judge.AllDecided;
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 

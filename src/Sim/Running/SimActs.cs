@@ -153,7 +153,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public int IncarnationOf(NodeId node) => Machine(node).IncarnationCount;
 
-    public bool IsWell(NodeId node) => Machine(node).IsWell;
+    public bool IsHealthy(NodeId node) => Machine(node).IsHealthy;
 
     public bool HasBooted(NodeId node) => Machine(node).HasBooted;
 

@@ -31,8 +31,8 @@ internal static class Harm
         var count = 0;
         for (var i = 0; i < steps.Count; i++)
             foreach (var verb in verbs.Kinds)
-                if (verb.Cures is { } cures && Lasts(steps[i], verb.Name)
-                    && !steps.Skip(i + 1).Any(later => HasOne(later, cures)))
+                if (verb.Cures is { } remedies && Lasts(steps[i], verb.Name)
+                    && !steps.Skip(i + 1).Any(later => HasOne(later, remedies)))
                     count++;
         return count;
     }

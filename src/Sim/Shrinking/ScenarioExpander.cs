@@ -29,7 +29,7 @@ internal static class ScenarioExpander
             Outcome = Outcome.Pass,
             Seeds = new SeedSet([new SeedRange(seed, 1)]),
             Expect = new Expectations(
-                [.. scenario.Testbed.Promises.Where(promise => promise == failure.Promise)],
+                [.. scenario.Testbed.Promises.Where(invariant => invariant == failure.Promise)],
                 failure.Claim is { } claim ? [claim] : [],
                 []),
         };

@@ -56,7 +56,7 @@ internal sealed class MachineTruth
     public void RefreshTroubles(World world, NodeId node)
     {
         var now = world.Simulation.Now;
-        if (IsSound != world.Nodes[node.Index].IsWell)
+        if (IsSound != world.Nodes[node.Index].IsHealthy)
         {
             IsSound = !IsSound;
             SoundChangedAt = now;

@@ -78,7 +78,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         {
             ExpectHearing(given);
         }
-        else if (!listener.IsWell || listener.Now.Ticks < due)
+        else if (!listener.IsHealthy || listener.Now.Ticks < due)
         {
             given.WasHampered = true;
             Watch(given, Grace);
@@ -129,7 +129,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The time for an answer begins when the node can hear the command, which a frozen node cannot.</summary>
     private void ExpectHearing(GivenCommand given)
     {
-        if (given.Listener.IsWell) given.Due = given.Listener.Now.Ticks + Timeout.Ticks + Grace;
+        if (given.Listener.IsHealthy) given.Due = given.Listener.Now.Ticks + Timeout.Ticks + Grace;
         Watch(given, given.Due is null ? Grace : Timeout.Ticks + Grace);
     }
 

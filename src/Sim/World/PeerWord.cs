@@ -81,8 +81,8 @@ internal sealed class PeerWord(World world, int resource)
         foreach (var peer in truth.ActiveOn - node)
         {
             var incarnation = world.Nodes[peer.Index].IncarnationCount;
-            var isWell = _instances[peer.Index] is { ChangesIn: null } known && known.Incarnation == incarnation;
-            if (isWell && ViewOf(peer) == ViewOf(node) && !truth.HasFailedIn(peer, incarnation)) peers += peer;
+            var isHealthy = _instances[peer.Index] is { ChangesIn: null } known && known.Incarnation == incarnation;
+            if (isHealthy && ViewOf(peer) == ViewOf(node) && !truth.HasFailedIn(peer, incarnation)) peers += peer;
         }
 
         return peers;

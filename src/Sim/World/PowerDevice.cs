@@ -23,7 +23,7 @@ internal sealed class PowerDevice : IWorldPart
     private readonly Dice _dice;
     private readonly List<PowerSession> _queue = [];
     private readonly List<DeviceFault> _faults = [];
-    private readonly SentenceDisk _sentences;
+    private readonly PoisonPillDisk _pills;
     private NodeSet _cutByIt;
     private NodeSet _saidToBeCut;
 
@@ -35,7 +35,7 @@ internal sealed class PowerDevice : IWorldPart
         _world = world;
         _index = index;
         _dice = new Dice(world.Choices, "power", world.Configuration.Fencing[index].Id);
-        _sentences = new SentenceDisk(world, index, _dice);
+        _pills = new PoisonPillDisk(world, index, _dice);
         if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
             _cutByIt = _unreserved = device.Targets;
     }
@@ -49,9 +49,9 @@ internal sealed class PowerDevice : IWorldPart
 
     public bool IsHealthy => _faults.Count == 0;
 
-    public NodeSet Unregistered => _sentences.Unregistered;
+    public NodeSet Unregistered => _pills.Unregistered;
 
-    public NodeSet Readers => _sentences.Readers;
+    public NodeSet Readers => _pills.Readers;
 
     public bool IsBusy => _queue.Count > 0;
 
@@ -86,7 +86,7 @@ internal sealed class PowerDevice : IWorldPart
 
         if (call.Action is PowerAction.Condemn or PowerAction.ReadSentence)
         {
-            _sentences.Ask(session, FaultFor(session.Requester.Id));
+            _pills.Ask(session, FaultFor(session.Requester.Id));
             return;
         }
 
@@ -160,7 +160,7 @@ internal sealed class PowerDevice : IWorldPart
             : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
-        if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _sentences.ReaderFor(session, fault) };
+        if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _pills.ReaderFor(session, fault) };
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckTakes).Ticks, answer);

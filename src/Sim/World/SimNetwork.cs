@@ -109,7 +109,7 @@ internal sealed class SimNetwork
         var bad = BadLinks(node);
         var running = NodeSet.Of(node);
         foreach (var other in _world.Configuration.AllNodes)
-            if (_world.Nodes[other.Index].IsWell)
+            if (_world.Nodes[other.Index].IsHealthy)
                 running += other;
         if (!MostVotes.Have(running - bad, _world.Configuration)) return false;
         foreach (var other in bad)
@@ -141,7 +141,7 @@ internal sealed class SimNetwork
     {
         var bad = NodeSet.Empty;
         foreach (var other in _world.Configuration.AllNodes)
-            if (other != node && _world.Nodes[other.Index].IsWell && !IsHealthy(node, other))
+            if (other != node && _world.Nodes[other.Index].IsHealthy && !IsHealthy(node, other))
                 bad += other;
         return bad;
     }

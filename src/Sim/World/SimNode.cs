@@ -104,7 +104,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public long Steps { get; private set; }
 
     /// <summary>It has power, and its daemon lives, is as quick as it should be and has a clock that goes.</summary>
-    public bool IsWell => IsRunning && !IsHampered;
+    public bool IsHealthy => IsRunning && !IsHampered;
 
     public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
 

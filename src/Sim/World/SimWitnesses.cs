@@ -122,7 +122,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 
     /// <summary>The node claims no vote for itself alone, and has polled all the time that its clone has run.</summary>
     private bool HoldsItsPlace(NodeId node, long clonedAt) => world.Truth.LastFaultAt <= clonedAt && Serves(node)
-        && world.Nodes[node.Index].IsWell && world.Truth.Beliefs.IsQuorate(node)
+        && world.Nodes[node.Index].IsHealthy && world.Truth.Beliefs.IsQuorate(node)
         && world.Truth.Beliefs.ViewOf(node) is { Members.Count: > 1 };
 
     private void OnFaultChanged()

@@ -159,9 +159,9 @@ internal sealed class World : IHostObserver
     /// </summary>
     public bool IsUntroubled(NodeId node)
     {
-        if (!Nodes[node.Index].IsWell) return false;
+        if (!Nodes[node.Index].IsHealthy) return false;
         foreach (var other in Configuration.AllNodes)
-            if (other != node && Nodes[other.Index].IsWell && !Network.AreConnected(node, other))
+            if (other != node && Nodes[other.Index].IsHealthy && !Network.AreConnected(node, other))
                 return false;
         return true;
     }

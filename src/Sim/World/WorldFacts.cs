@@ -130,7 +130,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public TimeSpan? TroubledSince(NodeId node) => world.Truth.TroubledSince(node);
 
-    public bool IsWell(NodeId node) => world.Nodes[node.Index] is { IsWell: true, Disk.IsLate: false };
+    public bool IsWell(NodeId node) => world.Nodes[node.Index] is { IsHealthy: true, Disk.IsLate: false };
 
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.NumberIn(incarnation);
 

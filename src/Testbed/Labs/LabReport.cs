@@ -22,7 +22,7 @@ internal static class LabReport
             result.Took,
             0,
             "",
-            [.. result.Promises.Select(promise => Promise(promise, result, repeat)),
+            [.. result.Promises.Select(invariant => Invariant(invariant, result, repeat)),
                 .. result.Claims.Select(claim => Claim(claim, result, repeat))],
             result.Limits,
             [.. result.Story.Select(told => StoryLine.Of(told, scenario.Cluster))],
@@ -43,15 +43,15 @@ internal static class LabReport
         _ => RunVerdict.Undecided,
     };
 
-    private static ClaimReport Promise(PromiseResult result, LabResult run, string repeat)
+    private static ClaimReport Invariant(PromiseResult result, LabResult run, string repeat)
     {
-        var (promise, violation, _) = result;
+        var (invariant, violation, _) = result;
         var failures = new List<FailedRun>();
         if (violation is not null)
             failures.Add(new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, repeat));
         if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, null, pending, repeat));
         var report = new ClaimReport(
-            promise.Id, "invariant", promise.Sentence, 0, result.Verdict, failures.Count, failures);
+            invariant.Id, "invariant", invariant.Sentence, 0, result.Verdict, failures.Count, failures);
         report.Judgements.Add(run.Seed, result);
         return report;
     }
@@ -78,9 +78,9 @@ internal static class LabReport
         if (result.Replaced.Count > 0)
             note += $"\nin place of {string.Join(", ", result.Replaced)} ran Dummy or Stateful of resource-agents, " +
                 "unmodified";
-        foreach (var (promise, _, isUnknown) in result.Promises)
+        foreach (var (invariant, _, isUnknown) in result.Promises)
             if (isUnknown)
-                note += $"\n{promise.Id} is open: {promise.WhyUnknown}";
+                note += $"\n{invariant.Id} is open: {invariant.WhyUnknown}";
         return note + "\njudged by the agents' state files and by a witness log to which all nodes append";
     }
 }

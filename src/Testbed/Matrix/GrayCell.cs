@@ -36,26 +36,26 @@ internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
     public string Name => $"{Way.Name}-{Role}-{Nodes}";
 
     /// <summary>The first node coordinates the first view.</summary>
-    private int Sick => IsCoordinator ? 1 : Nodes / 2 + 1;
+    private int Degraded => IsCoordinator ? 1 : Nodes / 2 + 1;
 
-    public int MaxViews => HasWellMajority ? UsualViews : ViewsWithoutMajority;
+    public int MaxViews => HasHealthyMajority ? UsualViews : ViewsWithoutMajority;
 
-    private bool HasWellMajority => 2 * (Nodes - 2) > Nodes;
+    private bool HasHealthyMajority => 2 * (Nodes - 2) > Nodes;
 
     /// <param name="quiet">The p99 of the failover in a quiet cluster of that size.</param>
-    public TimeSpan BoundFor(TimeSpan quiet) => HasWellMajority ? quiet + Allowance : WithoutMajority;
+    public TimeSpan BoundFor(TimeSpan quiet) => HasHealthyMajority ? quiet + Allowance : WithoutMajority;
 
     /// <summary>The scenario of this cell as a plain file.</summary>
     /// <param name="within">The time that the failover may take.</param>
     public string Write(SeedSet seeds, TimeSpan within)
     {
-        var well = Enumerable.Range(1, Nodes - 1).Where(node => node != Sick).Select(node => $"fenced(n{node})");
+        var healthy = Enumerable.Range(1, Nodes - 1).Where(node => node != Degraded).Select(node => $"fenced(n{node})");
         return EmbeddedScenario.Text("Matrix.gray.yaml")
             .Replace("FAULT", Way.Fault)
             .Replace("NAME", Name)
             .Replace("WAY", Way.Name)
-            .Replace("WELL", string.Join(" or ", well))
-            .Replace("SICK", $"n{Sick}")
+            .Replace("WELL", string.Join(" or ", healthy))
+            .Replace("SICK", $"n{Degraded}")
             .Replace("LOST", $"n{Nodes}")
             .Replace("BOARDS", string.Join(", ", Enumerable.Range(1, Nodes).Select(Board)))
             .Replace("COUNT", Nodes.ToString(CultureInfo.InvariantCulture))

@@ -43,7 +43,7 @@ internal static class GrayPage
             page.WriteLine(
                 $"| {row.Cell.Name} | {row.WorstSeed} | {Seconds(row.Failover(50))} | {Seconds(row.Failover(99))} " +
                 $"| {Seconds(row.Failover(100))} | {Seconds(row.Failover(99) - row.Quiet)} | {row.MostViews} " +
-                $"| {Words.Count(row.WellFenced, "run")} | {row.WhyNot} |");
+                $"| {Words.Count(row.HealthyFenced, "run")} | {row.WhyNot} |");
     }
 
     /// <summary>A line for each way of being sick, a column for each size and role.</summary>

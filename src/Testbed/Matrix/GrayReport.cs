@@ -42,7 +42,7 @@ internal static class GrayReport
                 Seconds(row.Quiet),
                 Seconds(row.Bound),
                 Text(row.MostViews),
-                Text(row.WellFenced),
+                Text(row.HealthyFenced),
                 row.Broken,
                 row.Holds ? "yes" : "no",
                 Text(row.WorstSeed),

@@ -13,7 +13,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
     public long MostViews => Runs.Max(run => run.Views);
 
     /// <summary>Runs in which a well node was fenced.</summary>
-    public int WellFenced => Runs.Count(run => run.IsWellNodeFenced);
+    public int HealthyFenced => Runs.Count(run => run.IsHealthyNodeFenced);
 
     /// <summary>The standing promises that were broken.</summary>
     public string Broken => string.Join(' ', Runs.Select(run => run.Broken).Where(id => id != "").Distinct().Order());
@@ -25,7 +25,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
 
     /// <summary>The run that shows best what was missed.</summary>
     public ulong WorstSeed => Runs
-        .OrderByDescending(run => run.IsWellNodeFenced)
+        .OrderByDescending(run => run.IsHealthyNodeFenced)
         .ThenByDescending(run => run.Broken != "")
         .ThenByDescending(run => Failover(99) > Bound ? run.Failover.Ticks : run.Views)
         .First().Seed;
@@ -34,7 +34,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
 
     private IEnumerable<string> Misses()
     {
-        if (WellFenced > 0) yield return $"a healthy node fenced in {Words.Count(WellFenced, "run")}";
+        if (HealthyFenced > 0) yield return $"a healthy node fenced in {Words.Count(HealthyFenced, "run")}";
         if (Broken != "") yield return $"broken: {Broken}";
         if (Failover(99) > Bound) yield return $"failover {Words.Exact(Rounded(Failover(99) - Bound))} too long";
         if (MostViews > Cell.MaxViews) yield return Words.Count(MostViews, "view");

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// </param>
 /// <param name="Views">Views of two or more members that were installed in the whole run.</param>
 /// <param name="Broken">The first standing promise that was broken or left open, or empty.</param>
-internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsWellNodeFenced, string Broken)
+internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsHealthyNodeFenced, string Broken)
 {
     public static GrayRun Of(RunResult run) => new(
         run.Seed,

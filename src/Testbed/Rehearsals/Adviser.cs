@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <param name="Rejected">The changes that were tried in vain.</param>
 internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? Change, IReadOnlyList<string> Rejected)
 {
-    public string Cure => Describe(Change, Rejected);
+    public string Remedy => Describe(Change, Rejected);
 
     public static string Describe(string? change, IReadOnlyList<string> rejected) =>
         change is not null ? $"{char.ToUpperInvariant(change[0])}{change[1..]}."
@@ -45,12 +45,12 @@ internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalR
             if (again.Failures.TrueForAll(each => each.Name != failure.Name) && IsHarmless(remedy, changed))
                 return failure with
                 {
-                    Cure = $"{Advice.Describe(remedy.Text, [])} With that it happens in 0 of {again.Runs} runs.",
+                    Remedy = $"{Advice.Describe(remedy.Text, [])} With that it happens in 0 of {again.Runs} runs.",
                 };
             rejected.Add(remedy.Text);
         }
 
-        return failure with { Cure = Advice.Describe(null, rejected) };
+        return failure with { Remedy = Advice.Describe(null, rejected) };
     }
 
     private IEnumerable<Advice> Advise(List<RehearsalRow> open)

@@ -50,7 +50,7 @@ internal sealed class DowntimeMeter
         StopAtFailure = false,
         Observer = Observe,
         IsGivenUp = () => World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity) is var quiet
-            && quiet >= hold.Ticks && !World.Nodes.Any(node => node.IsBooting || (node.IsWell && node.Agents.IsMoving))
+            && quiet >= hold.Ticks && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
             && (quiet >= timeout.Ticks || _services.All(service => !_history[service][^1].Nodes.IsEmpty)),
     };
 
@@ -119,7 +119,7 @@ internal sealed class DowntimeMeter
     private bool GrantsLocks(NodeId node)
     {
         var lost = World.Configuration.MemberNodes.Those(other =>
-            !World.Nodes[other.Index].IsWell || (other != node && !World.Network.AreConnected(node, other)));
+            !World.Nodes[other.Index].IsHealthy || (other != node && !World.Network.AreConnected(node, other)));
         var fenced = (_fenced[node.Index] | World.Truth.Beliefs.KnownOffOn(node)) & lost;
         _fenced[node.Index] = fenced;
         return fenced == lost;

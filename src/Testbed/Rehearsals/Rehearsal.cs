@@ -110,10 +110,10 @@ internal sealed record Rehearsal(
         .. from advice in Advice
            where advice.Before.IsGood == areGood
            orderby advice.Before.Service.Index
-           group advice by (advice.Before.Why, advice.Cure) into same
+           group advice by (advice.Before.Why, advice.Remedy) into same
            select (string[])
            [
-               $"{List(same.Select(each => each.Before.Service.Id))}: {same.Key.Why}", same.Key.Cure,
+               $"{List(same.Select(each => each.Before.Service.Id))}: {same.Key.Why}", same.Key.Remedy,
                .. same.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title).Select(Effect),
            ],
     ]);

@@ -37,7 +37,7 @@ internal static class RehearsalJson
             json.WriteString("what", failure.What);
             json.WriteNumber("runs", failure.Seeds.Count);
             json.WriteNumber("firstSeed", failure.Seeds[0]);
-            json.WriteString("cure", failure.Cure);
+            json.WriteString("cure", failure.Remedy);
         });
         Objects(json, "times", rehearsal.Times, source =>
         {
@@ -51,7 +51,7 @@ internal static class RehearsalJson
 
     private static void Write(Utf8JsonWriter json, Advice advice)
     {
-        json.WriteString(advice.Before.IsGood ? "faster" : "cure", advice.Cure);
+        json.WriteString(advice.Before.IsGood ? "faster" : "cure", advice.Remedy);
         json.WriteString("why", advice.Before.Why);
         Strings(json, "rejected", advice.Rejected);
         if (advice.After is not { } after) return;

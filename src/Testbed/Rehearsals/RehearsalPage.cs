@@ -53,7 +53,7 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
         foreach (var failure in rehearsal.Swarm.Failures)
             page.WriteLine($"""
                 <li><span class="bad">{Text(failure.What)}</span> ({failure.Share}).
-                {Text(failure.Cure)} {Links(failure.Name)}</li>
+                {Text(failure.Remedy)} {Links(failure.Name)}</li>
                 """);
         page.WriteLine("</ul>");
         foreach (var section in rehearsal.Notes) Write(section);

@@ -10,7 +10,7 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
 {
     public List<ulong> Seeds { get; } = [];
 
-    public string Cure { get; init; } = "";
+    public string Remedy { get; init; } = "";
 
     public string Share => $"{Words.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
 }

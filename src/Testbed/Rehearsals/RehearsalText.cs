@@ -21,7 +21,7 @@ internal sealed class RehearsalText(Rehearsal rehearsal, Terminal terminal)
 
         output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
         foreach (var failure in rehearsal.Swarm.Failures)
-            output.WriteLine($"- {terminal.Bad(failure.What)} ({failure.Share})\n  {failure.Cure}");
+            output.WriteLine($"- {terminal.Bad(failure.What)} ({failure.Share})\n  {failure.Remedy}");
         foreach (var section in rehearsal.Findings.Concat(rehearsal.Notes)) Write(section);
         if (folder is not null)
             output.WriteLine($"\nEach fault with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");

@@ -92,7 +92,7 @@ internal sealed class RehearsedCluster
             ExitCode.Usage,
             $"{read.FirstError}. For a cluster of Pacemaker, "
             + "'ocf import' writes a file and shows the place; fix that file, and rehearse it");
-        var safety = scenario.Expect.Promises.Where(promise => promise.Kind == FailureKind.Safety);
+        var safety = scenario.Expect.Promises.Where(invariant => invariant.Kind == FailureKind.Safety);
         return scenario with { Expect = scenario.Expect with { Promises = [.. safety] } };
     }
 

@@ -57,8 +57,8 @@ internal static class ReplayCommand
             return (recorded.For(trace.Seed), new TimeMachine(recorded, trace.Seed, trace.Options));
         }
 
-        var drawn = TraceFiles.SeedOf(path, seed);
-        var scenario = ScenarioFiles.Load([path], terminal)[0].For(drawn);
-        return (scenario, new TimeMachine(scenario, drawn));
+        var generated = TraceFiles.SeedOf(path, seed);
+        var scenario = ScenarioFiles.Load([path], terminal)[0].For(generated);
+        return (scenario, new TimeMachine(scenario, generated));
     }
 }

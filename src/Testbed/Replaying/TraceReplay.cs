@@ -41,10 +41,10 @@ internal sealed class TraceReplay(string path, RunTrace trace, Terminal terminal
         }
         catch (DivergedException diverged)
         {
-            var cure = trace.Program == ProgramText.Identity
+            var remedy = trace.Program == ProgramText.Identity
                 ? "the same program made it, so this is a bug of ours"
                 : $"take the program that made it, {trace.Program}, or record the run again";
-            throw new CommandFailure(ExitCode.Nondeterministic, $"{path}: {diverged.Message}; {cure}");
+            throw new CommandFailure(ExitCode.Nondeterministic, $"{path}: {diverged.Message}; {remedy}");
         }
     }
 

@@ -11,7 +11,7 @@ internal static class ClaimHelp
         "never" => "What the claim says must hold after no event of any run.",
         "eventually" => "The claim must come true in time in every run.",
         "sometimes" => "The claim must come true in one run at least: else the scenario tests less than it says.",
-        _ => testbed.Promises.FirstOrDefault(promise => promise.Id == claim.Id)?.Help
+        _ => testbed.Promises.FirstOrDefault(invariant => invariant.Id == claim.Id)?.Help
             ?? "A promise that holds in every run of every scenario.",
     };
 }

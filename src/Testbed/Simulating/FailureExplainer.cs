@@ -13,11 +13,11 @@ internal static class FailureExplainer
         var claims = report.Claims.ToArray();
         foreach (var seed in claims.Where(IsFailure).Select(claim => claim.Failures[0].Seed).Distinct().ToArray())
         {
-            var drawn = scenario.For(seed);
-            var run = ScenarioRunner.Run(drawn, seed, report.Options with { Record = true });
+            var generated = scenario.For(seed);
+            var run = ScenarioRunner.Run(generated, seed, report.Options with { Record = true });
             for (var i = 0; i < claims.Length; i++)
                 if (IsFailure(claims[i]) && claims[i].Failures[0].Seed == seed)
-                    claims[i] = Explain(drawn, run, claims[i]);
+                    claims[i] = Explain(generated, run, claims[i]);
         }
 
         return report with { Claims = claims };

@@ -22,7 +22,7 @@ internal static class ValidateCommand
         $"{Nodes(scenario)}, {Words.Count(scenario.Steps.Count, "step")}, " +
         $"{Words.Count(scenario.Expect.Claims.Count, "claim")}, {Words.Count((long)scenario.Seeds.Count, "seed")}";
 
-    private static string Nodes(Scenario scenario) => scenario.Drawn is { } drawn
-        ? $"{drawn.LeastNodes} to {drawn.MostNodes} nodes"
+    private static string Nodes(Scenario scenario) => scenario.Drawn is { } generated
+        ? $"{generated.LeastNodes} to {generated.MostNodes} nodes"
         : Words.Count(scenario.Cluster.Nodes.Count, "node");
 }

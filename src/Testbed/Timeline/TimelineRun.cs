@@ -38,9 +38,9 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
         foreach (var claim in run.Claims)
             if (claim.Verdict == Verdict.Failed)
                 broken.Add(new BrokenClaim(claim.Claim.Id, claim.Kind, claim.At, claim.Explanation));
-        foreach (var promise in run.Promises)
-            if (promise.Violation is { } violation)
-                broken.Add(new BrokenClaim(promise.Promise.Id, violation.Kind, violation.At, violation.Explanation));
+        foreach (var invariant in run.Promises)
+            if (invariant.Violation is { } violation)
+                broken.Add(new BrokenClaim(invariant.Promise.Id, violation.Kind, violation.At, violation.Explanation));
         if (run.Bug != "")
             broken.Add(new BrokenClaim("a bug of Ocf itself", null, run.VirtualTime, run.Bug.Split('\n')[0]));
         // The scenario's own words come before the standard promise that was broken in the same moment.

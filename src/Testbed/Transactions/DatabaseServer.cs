@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, SqlShell shell) : IDisposable
 {
     private const string PostgreSqlHome = "/usr/lib/postgresql";
-    private const string Cure = "the test needs Debian's packages postgresql and mariadb-server";
+    private const string Remedy = "the test needs Debian's packages postgresql and mariadb-server";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -22,7 +22,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     public static DatabaseServer PostgreSql(string folder, params string[] launcher)
     {
         if (!Directory.Exists(PostgreSqlHome))
-            throw new CommandFailure(ExitCode.Unavailable, $"there is no {PostgreSqlHome}; {Cure}");
+            throw new CommandFailure(ExitCode.Unavailable, $"there is no {PostgreSqlHome}; {Remedy}");
         var programs = Directory.GetDirectories(PostgreSqlHome).Order().Last() + "/bin";
         var isRoot = Environment.IsPrivilegedProcess;
         string[] user = isRoot ? ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"] : [];
@@ -65,7 +65,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             using var process = new ServerProcess($"{folder}.log", step);
             if (await process.RunAsync(stop) != 0)
                 throw new CommandFailure(
-                    ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LastWords}; {Cure}");
+                    ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LastWords}; {Remedy}");
         }
 
         await StartAsync(stop);

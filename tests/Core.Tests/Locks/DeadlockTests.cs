@@ -16,7 +16,7 @@ public sealed class DeadlockTests
     [InlineData("a1>a2", "a1")]
     [InlineData("-1>b1 b2>-2", "")]
     [InlineData("-1>b1 b2>-1", "-1 b2")]
-    public void A_circle_is_found_with_the_transactions_in_it(string waits, string circles)
+    public void A_cycle_is_found_with_the_transactions_in_it(string waits, string cycles)
     {
         var graph = new WaitGraph();
         foreach (var wait in waits.Split(' '))
@@ -26,20 +26,20 @@ public sealed class DeadlockTests
             graph.Add(new LockWait(IdOf(ends[0]), IdOf(ends[1])));
         }
 
-        var found = graph.FindCircles();
-        Assert.Equal(circles, string.Join(", ", found.Select(circle => string.Join(' ', circle.Locks.Select(Name)))));
-        Assert.All(found, circle => Assert.NotEqual((byte)0, circle.Victim.Node.Index));
+        var found = graph.FindCycles();
+        Assert.Equal(cycles, string.Join(", ", found.Select(cycle => string.Join(' ', cycle.Locks.Select(Name)))));
+        Assert.All(found, cycle => Assert.NotEqual((byte)0, cycle.Victim.Node.Index));
     }
 
     [Fact]
-    public void A_circle_whose_victim_has_given_up_needs_no_second_one()
+    public void A_cycle_whose_victim_has_given_up_needs_no_second_one()
     {
         var graph = new WaitGraph();
         foreach (var name in new[] { "a1", "a2", "b1", "b2" })
             graph.Add(IdOf(name), new OwnedLock(0, name == "a1" ? 1UL : 0, name[..1]));
         graph.Add(new LockWait(IdOf("a1"), IdOf("b1")));
         graph.Add(new LockWait(IdOf("b2"), IdOf("a2")));
-        Assert.Empty(graph.FindCircles());
+        Assert.Empty(graph.FindCycles());
     }
 
     /// <summary>One of them is told so, and no other. The others go on once it has released what it has.</summary>

@@ -24,7 +24,7 @@ public sealed class HostileClientTests : IDisposable
         var told = await client.HearAsync();
         Assert.Equal(ClientStatus.Invalid, told?.Status);
         Assert.Contains("no request that this release knows", told?.Why);
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class HostileClientTests : IDisposable
         using var client = await _local.ConnectAsync();
         await client.AskAsync(1, new Goodbye(1));
         Assert.Equal((ClientStatus.Invalid, "that is no request of a client"), await OutcomeAsync(client));
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class HostileClientTests : IDisposable
         await client.SayAsync([0, 255, 255, 255]);
         Assert.Equal(ClientStatus.Invalid, (await client.HearAsync())?.Status);
         Assert.Null(await client.HearAsync());
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
     }
 
     /// <summary>X10.</summary>
@@ -60,7 +60,7 @@ public sealed class HostileClientTests : IDisposable
                 break;
             }
 
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
     }
 
     /// <summary>X10: nothing grows, and the program learns that it has to ask again.</summary>
@@ -76,7 +76,7 @@ public sealed class HostileClientTests : IDisposable
         }
 
         await client.AskAsync(last, new WatchMembership());
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
         for (ClientTold? told = null; told is not { Call: last }; told = await client.HearAsync())
             Assert.True(told?.Status is null or ClientStatus.Answered or ClientStatus.Lost);
     }
@@ -135,7 +135,7 @@ public sealed class HostileClientTests : IDisposable
             }
         }
 
-        await AssertIsWellAsync();
+        await AssertIsHealthyAsync();
         foreach (var client in clients) client.Dispose();
     }
 
@@ -183,7 +183,7 @@ public sealed class HostileClientTests : IDisposable
                 // The node has ended the connection, after a frame that was too long.
             }
 
-            await AssertIsWellAsync();
+            await AssertIsHealthyAsync();
         }
     }
 
@@ -194,7 +194,7 @@ public sealed class HostileClientTests : IDisposable
         return (told.Status, told.Why);
     }
 
-    private async Task AssertIsWellAsync()
+    private async Task AssertIsHealthyAsync()
     {
         using var administrator = await ControlClient.ConnectAsync(_local.Socket, CancellationToken.None);
         Assert.NotNull(administrator);

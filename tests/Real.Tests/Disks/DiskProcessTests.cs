@@ -72,7 +72,7 @@ public sealed class DiskProcessTests : IDisposable
     {
         using var cached = new SmallDisk(_folder.At("cached"), "ramfs", "mode=700");
         File.WriteAllBytes(_folder.At("cached/pill"), []);
-        var pill = new SentenceFile(_folder.At("cached/pill"), "demo", default);
+        var pill = new PoisonPillFile(_folder.At("cached/pill"), "demo", default);
         Assert.Contains("no direct I/O", Assert.Throws<IOException>(() => pill.Condemn(default, 1)).Message);
     }
 

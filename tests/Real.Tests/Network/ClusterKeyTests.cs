@@ -19,7 +19,7 @@ public sealed class ClusterKeyTests : IDisposable
     }
 
     [Fact]
-    public void A_key_that_others_can_read_is_refused_with_the_cure()
+    public void A_key_that_others_can_read_is_refused_with_the_remedy()
     {
         var path = _folder.At("key");
         ClusterKey.Create(path);

@@ -125,7 +125,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await CountAsync(said, heard, applied, stop);
         Assert.DoesNotContain("start again", await applied);
         await UntilStartedAsync("web", "db");
-        await AssertTakenUpAsync(next);
+        await AssertAppliedAsync(next);
         Assert.False(held.Lost.IsCancellationRequested);
         var rival = a.Locks.AcquireAsync("database", cancellation: stop);
         await Polling.UntilAsync(() => held.Wanted.IsCancellationRequested, "the lock is wanted");
@@ -262,7 +262,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     }
 
     /// <summary>What a machine takes up beside its components: addresses, fence devices and access.</summary>
-    private async Task AssertTakenUpAsync(string text)
+    private async Task AssertAppliedAsync(string text)
     {
         var listeners = IPGlobalProperties.GetIPGlobalProperties().GetActiveUdpListeners();
         Assert.Equal(3, listeners.Count(each => text.Contains($"address: {each.Address}}}")));

@@ -13,7 +13,7 @@ public sealed class PluginRecordTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Without_its_plugin_a_record_is_refused_with_the_cure()
+    public void Without_its_plugin_a_record_is_refused_with_the_remedy()
     {
         using (var disk = Open()) disk.Write(1, new Foreign());
         Assert.EndsWith(

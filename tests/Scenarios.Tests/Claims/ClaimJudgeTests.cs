@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 public sealed class ClaimJudgeTests
 {
     private const int Cut = 0;
-    private const int Mend = 1;
+    private const int Fix = 1;
 
     private readonly FakeFacts _facts = new(3);
 
@@ -52,7 +52,7 @@ public sealed class ClaimJudgeTests
         _facts.Stable = true;
         Observe(judge, 3);
         Observe(judge, 5);
-        judge.StepRan(Mend, At(6));
+        judge.StepRan(Fix, At(6));
         _facts.Stable = false;
         Observe(judge, 7);
         var result = judge.Finish(At(9))[0];

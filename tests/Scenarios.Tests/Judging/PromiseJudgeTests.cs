@@ -27,12 +27,12 @@ public sealed class PromiseJudgeTests
         var unknown = results.Where(result => result.IsUnknown).Select(result => result.Promise).ToArray();
         Assert.Equal(
             ["S3b", "S5", "S6", "S7", "S8", "S9", "S10", "S11", "S12", "S13", "S14", "S15", "L2", "L4", "L5", "L6"],
-            unknown.Select(promise => promise.Id));
-        Assert.All(unknown, promise => Assert.NotEmpty(promise.WhyUnknown));
+            unknown.Select(invariant => invariant.Id));
+        Assert.All(unknown, invariant => Assert.NotEmpty(invariant.WhyUnknown));
     }
 
     [Fact]
-    public void The_first_offence_against_a_promise_is_kept()
+    public void The_first_offence_against_an_invariant_is_kept()
     {
         _truth.Resource(0).Started(Node(0), 1);
         _truth.Resource(0).Started(Node(1), 2);

@@ -41,7 +41,7 @@ internal sealed class RandomCib
     {
         var states = new (int Weight, string State)[]
         {
-            (80, CibText.Well),
+            (80, CibText.Healthy),
             (8, CibText.Lost),
             (4, """in_ccm="false" crmd="offline" join="down" expected="down" """),
             (3, """in_ccm="true" crmd="offline" join="member" expected="member" """),
@@ -52,7 +52,7 @@ internal sealed class RandomCib
         var state = states.First(each => (draw -= each.Weight) <= 0).State;
         var permanent = _dice.Block("instance_attributes", name, "standby=on:6", "maintenance=true:3", "rack=a|b:40")
             + _dice.Block("utilization", name + "-u", "cpu=2|4|8:30");
-        _text.Node(name, _nodes.Count == 0 ? CibText.Well : state, permanent);
+        _text.Node(name, _nodes.Count == 0 ? CibText.Healthy : state, permanent);
         if (_dice.Chance(3)) _text.Attribute(name, "shutdown", "1000");
         if (_dice.Chance(5)) _text.Attribute(name, "#health-disk", _dice.Word("red yellow green"));
         _nodes.Add(name);

@@ -39,7 +39,7 @@ internal static class LargeCluster
         for (var number = 1; number <= nodes; number++)
         {
             var name = "n" + Text(number);
-            text.Node(name, situation == "lost" && number == 2 ? CibText.Lost : CibText.Well);
+            text.Node(name, situation == "lost" && number == 2 ? CibText.Lost : CibText.Healthy);
         }
 
         text.Resources.Append("<primitive id=\"fence\" class=\"stonith\" type=\"fence_dummy\"/>");

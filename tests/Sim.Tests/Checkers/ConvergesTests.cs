@@ -27,7 +27,7 @@ public sealed class ConvergesTests
     [InlineData("slow: {node: n1, takes: 5ms..30ms}")]
     [InlineData("link: {from: n1, both-ways: true, loss: 30%}")]
     [InlineData("disk: {node: n1, how: slow, takes: 100ms}")]
-    public void One_sick_node_excuses_no_other(string verb)
+    public void One_degraded_node_excuses_no_other(string verb)
     {
         var bug = Planting.Hears<QuorumDecided>("manager", _ => null);
         var result = ScenarioRunner.Run(ScenarioTexts.Read(Text(verb, 3)), 1, bug);

@@ -17,9 +17,9 @@ public sealed class ExemptionTests
     public static TheoryData<string> Names => [.. ExemptionRuns.All.Keys];
 
     private static IEnumerable<IGrouping<Exemption, string>> Declared => Testbed.Excuses
-        .SelectMany(excuse => Testbed.Promises.Where(promise => excuse.Excuses(promise))
-            .Select(promise => (new Exemption(excuse.Name, excuse.Lie), promise.Id)))
-        .Concat(Testbed.Promises.SelectMany(promise => promise.Exemptions, (promise, each) => (each, promise.Id)))
+        .SelectMany(excuse => Testbed.Promises.Where(invariant => excuse.Excuses(invariant))
+            .Select(invariant => (new Exemption(excuse.Name, excuse.Lie), invariant.Id)))
+        .Concat(Testbed.Promises.SelectMany(invariant => invariant.Exemptions, (invariant, each) => (each, invariant.Id)))
         .GroupBy(each => each.Item1, each => each.Id);
 
     [Theory]

@@ -11,7 +11,7 @@ public sealed class RemoteNodeBugTests
     private static readonly NodeSet Edge = NodeSet.Of(new NodeId(3));
 
     [Fact]
-    public void A_lost_remote_node_that_counts_as_off_breaks_the_promise_of_one_copy() => Assert.Contains(
+    public void A_lost_remote_node_that_counts_as_off_breaks_the_invariant_of_one_copy() => Assert.Contains(
         Failed(
             "a-lost-remote-node-is-fenced-before-its-resources-move",
             Planting.In("manager", site => Edge.Contains(site.Self) ? site.Sound : Planting.Deaf<FencingChanged>(

@@ -80,7 +80,7 @@ public sealed class FaultSpanTests
     }
 
     [Fact]
-    public void A_cure_is_not_a_fault() => Assert.Equal(
+    public void A_remedy_is_not_a_fault() => Assert.Equal(
         [typeof(Unstandby), typeof(Heal), typeof(Stop)],
         Run.Recording!.Deeds.Where(deed => !FaultSpan.IsFault(deed.Verb)).Select(deed => deed.Verb.GetType()));
 

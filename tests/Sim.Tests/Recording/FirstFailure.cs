@@ -8,10 +8,10 @@ internal static class FirstFailure
     /// <summary>Explains it; null if nothing failed.</summary>
     public static Explanation? Explain(Scenario scenario, RunResult run)
     {
-        var promise = run.Promises.Where(each => each.Violation is not null).MinBy(each => each.Violation?.At);
+        var invariant = run.Promises.Where(each => each.Violation is not null).MinBy(each => each.Violation?.At);
         var claim = run.Claims.Where(each => each.Verdict == Verdict.Failed).MinBy(each => each.At);
-        if (promise?.Violation is { } broken && (claim is null || broken.At <= claim.At))
-            return Explanation.Of(scenario, run, promise.Promise.Id, broken.Kind, broken.At, broken.Explanation);
+        if (invariant?.Violation is { } broken && (claim is null || broken.At <= claim.At))
+            return Explanation.Of(scenario, run, invariant.Promise.Id, broken.Kind, broken.At, broken.Explanation);
         if (claim is null) return null;
         return Explanation.Of(scenario, run, claim.Claim.Id, claim.Kind, claim.At, claim.Explanation);
     }

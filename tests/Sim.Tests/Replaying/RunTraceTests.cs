@@ -64,7 +64,7 @@ public sealed class RunTraceTests
     }
 
     [Fact]
-    public void Each_fault_has_its_place_and_its_cure()
+    public void Each_fault_has_its_place_and_its_remedy()
     {
         var other = Encoding.ASCII.GetBytes("ocf-trace 2\nprogram ocf 9.0, build 7\nsomething new\n");
         Assert.Equal(

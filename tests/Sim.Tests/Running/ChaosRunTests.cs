@@ -79,7 +79,7 @@ public sealed class ChaosRunTests
     }
 
     [Fact]
-    public void A_lying_switch_is_beyond_the_budget_unless_the_scenario_names_the_promise()
+    public void A_lying_switch_is_beyond_the_budget_unless_the_scenario_names_the_invariant()
     {
         const string Lie = """
             ocf: 1

@@ -55,7 +55,7 @@ public sealed partial class OpenFailureTests
 
     private static Promise InvariantOf(Scenario scenario)
     {
-        var tagged = scenario.Expect.Promises.Where(promise => scenario.Tags.Contains(promise.Word)).ToList();
+        var tagged = scenario.Expect.Promises.Where(invariant => scenario.Tags.Contains(invariant.Word)).ToList();
         Assert.True(tagged.Count == 1, $"{scenario.Name} needs one tag that names an invariant, such as 'converges'.");
         return tagged[0];
     }

@@ -62,7 +62,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         if (CoordinatorOf(trial) is not { } coordinator) return "unknown: no quorum";
         if (coordinator.Program.Level < FeatureLevel.Survival) return "unknown: earlier protocol level";
         var answers = trial.Ask(coordinator);
-        foreach (var member in answers.Select(each => trial[each.Node]).Where(each => each.IsWell))
+        foreach (var member in answers.Select(each => trial[each.Node]).Where(each => each.IsHealthy))
         {
             var (own, again) = (trial.Ask(member), trial.Ask(coordinator));
             if (again.SequenceEqual(answers) && !own.SequenceEqual(answers))
@@ -82,7 +82,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
     }
 
     private static SimNode? CoordinatorOf(SurvivalTrial trial) =>
-        trial.World.Nodes.FirstOrDefault(node => node.IsWell && node.Stack?.Of<IManager>().IsCoordinator == true);
+        trial.World.Nodes.FirstOrDefault(node => node.IsHealthy && node.Stack?.Of<IManager>().IsCoordinator == true);
 
     /// <summary>The swarm heals most of its faults, so most trials get one that lasts.</summary>
     private static void Weaken(SurvivalTrial trial, SimNode asked, int kind, Random random)
@@ -101,7 +101,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
                 world.Witnesses.Break(new WitnessFault(WitnessFaultKind.Down));
                 trial.Run(TimeSpan.FromMinutes(2));
                 break;
-            case 3 when cluster.MemberNodes.Count > 2 && world.Nodes.All(each => each.IsWell):
+            case 3 when cluster.MemberNodes.Count > 2 && world.Nodes.All(each => each.IsHealthy):
                 trial[node].PowerOff("is switched off");
                 trial.KeepAbsentNodesOff();
                 trial.Run(TimeSpan.FromMinutes(1));

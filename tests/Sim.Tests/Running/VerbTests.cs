@@ -37,7 +37,7 @@ public sealed class VerbTests
         foreach (var node in run.World.Nodes)
         {
             Assert.True(node.HasPower || run.World.Truth.Fencing.IsConfirmed(node.Id), node.Id.ToString());
-            Assert.True(node.IsWell || !node.IsRunning, node.Id.ToString());
+            Assert.True(node.IsHealthy || !node.IsRunning, node.Id.ToString());
             Assert.All(run.World.Nodes, other => Assert.True(run.World.Network.IsHealthy(node.Id, other.Id)));
             Assert.True(run.World.Truth.Machines[node.Id.Index].IsDiskHealthy && node.Clock.DriftPpm == 0);
             Assert.False(node.Agents.Faults.IsBroken(0));

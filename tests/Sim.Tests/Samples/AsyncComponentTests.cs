@@ -39,7 +39,7 @@ public sealed class AsyncComponentTests
     }
 
     [Fact]
-    public void A_foreign_task_is_reported_with_its_cure() =>
+    public void A_foreign_task_is_reported_with_its_remedy() =>
         Assert.Contains("await only ReceiveAsync", Run(() => new Awaits(() => Task.Delay(Timeout.Infinite)), 1).Bug);
 
     [Fact]

@@ -9,11 +9,11 @@ public sealed class HarmTests
     [InlineData("jam: n1", "unjam: n1", true)]
     [InlineData("jam: {node: n1, for: 5s}", "unjam: n1", false)]
     [InlineData("jam: n1", "power-on: n1", false)]
-    public void A_fault_whose_cure_is_taken_away_is_a_new_harm(string fault, string cure, bool isNew)
+    public void A_fault_whose_remedy_is_taken_away_is_a_new_harm(string fault, string remedy, bool isNew)
     {
         // As a plug-in brings it.
         var jam = new VerbKind("jam", VerbFamily.Network, "", (_, _) => null) { Cures = ["unjam"] };
-        var whole = File($"steps: [{{{fault}}}, {{{cure}}}]");
+        var whole = File($"steps: [{{{fault}}}, {{{remedy}}}]");
         Assert.Equal(isNew, Harm.IsNewIn(File($"steps: [{{{fault}}}]"), whole, new VerbList(jam)));
     }
 

@@ -65,7 +65,7 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
-    public void A_broken_liveness_promise_keeps_what_undoes_the_faults()
+    public void A_broken_liveness_invariant_keeps_what_undoes_the_faults()
     {
         var scenario = ScenarioTexts.Read(ScenarioTexts.Busy.Replace(
             "invariants: [no-split-brain, fence-before-takeover, single-dc, view-agreement]",

@@ -39,7 +39,7 @@ public sealed class FencingTruthTableTests
         if (fault != "") faults += $"- {{at: 5s, fail-device: {{device: board, how: {fault}}}}}\n  ";
         if (faultyLevels == 2) faults += $"- {{at: 5s, fail-device: {{device: right, how: {fault}}}}}\n  ";
         var parts = isQuorate ? "[[n1, n2], [n3]]" : "[[n1], [n2], [n3]]";
-        var promises = fault == "lie" ? "none" : "no-split-brain, fence-before-takeover";
+        var invariants = fault == "lie" ? "none" : "no-split-brain, fence-before-takeover";
         var scenario = ScenarioTexts.Read($$$"""
             ocf: 1
             name: truth-table
@@ -57,7 +57,7 @@ public sealed class FencingTruthTableTests
             steps:
               {{{faults}}}- {at: 20s, id: cut, partition: {{{parts}}}}
             expect:
-              invariants: [{{{promises}}}]
+              invariants: [{{{invariants}}}]
               {{{expected}}}
             """);
         var result = SeedSweep.Run(scenario, scenario.Seeds.All(), workers: 1);

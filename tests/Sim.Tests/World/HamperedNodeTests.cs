@@ -18,7 +18,7 @@ public sealed class HamperedNodeTests
         var heard = toys.Toys[0].Heard.Where(each => each.Event is Ping).ToList();
         Assert.Equal([1, 2, 3], heard.Select(each => ((Ping)each.Event).Number));
         Assert.Equal([10, 20, 30], heard.Select(each => (each.Now.Ticks - began) / TimeSpan.TicksPerMillisecond));
-        Assert.False(toys.Node(0).IsWell);
+        Assert.False(toys.Node(0).IsHealthy);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public sealed class HamperedNodeTests
         toys.Node(0).Slow(null);
         toys.Run(TimeSpan.FromMilliseconds(500));
         Assert.Equal([1, 2, 3], Numbers(toys));
-        Assert.True(toys.Node(0).IsWell);
+        Assert.True(toys.Node(0).IsHealthy);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class HamperedNodeTests
         Assert.False(toys.Node(0).Clock.IsFrozen);
         toys.Node(0).PowerOn();
         toys.Run(TimeSpan.FromSeconds(11));
-        Assert.True(toys.Node(0).IsWell);
+        Assert.True(toys.Node(0).IsHealthy);
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public sealed class HamperedNodeTests
         toys.Run(TimeSpan.FromMinutes(1));
         Assert.Equal([1], Numbers(toys));
         Assert.DoesNotContain(toys.Toys[0].Heard, heard => heard.Event is Tick);
-        Assert.False(toys.Node(0).IsWell);
+        Assert.False(toys.Node(0).IsHealthy);
         toys.Node(0).ThawClock();
         toys.Run(TimeSpan.FromMilliseconds(1001));
         Assert.Single(toys.Toys[0].Heard, heard => heard.Event is Tick);

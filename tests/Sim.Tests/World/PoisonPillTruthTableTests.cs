@@ -37,7 +37,7 @@ public sealed class PoisonPillTruthTableTests
     {
         var step = fault == "" ? "" : $"- {{at: 15s, fail-device: {{device: pill, how: {fault}, from: {from}}}}}\n  ";
         var parts = isQuorate ? "[[n1, n2], [n3]]" : "[[n1], [n2], [n3]]";
-        var promises = fault == "lie" ? "none" : "no-split-brain, fence-before-takeover";
+        var invariants = fault == "lie" ? "none" : "no-split-brain, fence-before-takeover";
         var scenario = ScenarioTexts.Read($$$"""
             ocf: 1
             name: truth-table
@@ -52,7 +52,7 @@ public sealed class PoisonPillTruthTableTests
             steps:
               {{{step}}}- {at: 20s, id: cut, partition: {{{parts}}}}
             expect:
-              invariants: [{{{promises}}}]
+              invariants: [{{{invariants}}}]
               {{{expected}}}
             """);
         var result = SeedSweep.Run(scenario, scenario.Seeds.All(), workers: 1);

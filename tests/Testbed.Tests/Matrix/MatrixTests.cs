@@ -10,7 +10,7 @@ public sealed class MatrixTests
         new(Cell("loss", isCoordinator: true, 5), [Run(1, 3), Run(2, 3.25)], TimeSpan.FromSeconds(3)),
         new(
             Cell("loss", isCoordinator: false, 5),
-            [Run(1, 3), Run(2, 9, views: 13), Run(3, 4) with { IsWellNodeFenced = true, Broken = "L2" }],
+            [Run(1, 3), Run(2, 9, views: 13), Run(3, 4) with { IsHealthyNodeFenced = true, Broken = "L2" }],
             TimeSpan.FromSeconds(3)),
         new(Cell("pauses", isCoordinator: false, 5), [Run(1, 3.5), Run(2, 4.5)], TimeSpan.FromSeconds(3)),
     ];

@@ -11,7 +11,7 @@ namespace Ocf.Locks;
 internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 {
     private WaitGraph _graph = new();
-    private IReadOnlyList<WaitCircle> _suspected = [];
+    private IReadOnlyList<WaitCycle> _suspected = [];
     private NodeSet _missing;
     private ulong _round;
     private Instant _since;
@@ -44,17 +44,17 @@ internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 
     private void Judge(Instant now, Effects effects)
     {
-        var circles = _graph.FindCircles();
+        var cycles = _graph.FindCycles();
         var before = _suspected;
-        _suspected = circles;
+        _suspected = cycles;
         var isNew = false;
-        foreach (var circle in circles)
+        foreach (var cycle in cycles)
         {
-            Invariant.That(view.Contains(circle.Victim.Node) && circle.Turn > 0);
-            if (before.Any(circle.IsSameAs))
+            Invariant.That(view.Contains(cycle.Victim.Node) && cycle.Turn > 0);
+            if (before.Any(cycle.IsSameAs))
                 effects.Send(
-                    circle.Victim.Node,
-                    new DeadlockFound(view.Id, circle.Victim.Number, circle.Turn, _graph.OwnersOf(circle)));
+                    cycle.Victim.Node,
+                    new DeadlockFound(view.Id, cycle.Victim.Number, cycle.Turn, _graph.OwnersOf(cycle)));
             else isNew = true;
         }
 

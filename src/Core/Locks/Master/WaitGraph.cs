@@ -25,33 +25,33 @@ internal sealed class WaitGraph
     /// One lock of each circle that has to wait no more, so that the others can go on: of those with the lowest
     /// priority that of the youngest transaction, which has least to lose. With it comes the whole circle.
     /// </summary>
-    public IReadOnlyList<WaitCircle> FindCircles()
+    public IReadOnlyList<WaitCycle> FindCycles()
     {
         // A victim waits at its master for a moment longer than on its node. Its circle needs no second victim.
         foreach (var (id, known) in _locks)
             if (known.Turn == 0)
                 _waits.Remove(id);
-        var circles = new List<WaitCircle>();
+        var cycles = new List<WaitCycle>();
         var next = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
         foreach (var waiting in _waits.Keys) next.Add(waiting, NextOf(waiting));
         while (TakeEnds(next))
         {
-            var circle = CircleIn(next);
-            var owned = circle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
+            var cycle = CycleIn(next);
+            var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
                 .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
             // A circle without transactions is none of ours.
-            var broken = owned == default ? circle[^1] : owned;
-            if (owned != default) circles.Add(new WaitCircle(owned, [.. circle.Select(id => (id, TurnOf(id)))]));
+            var broken = owned == default ? cycle[^1] : owned;
+            if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
             var isBroken = next.Remove(broken);
             Invariant.That(isBroken);
         }
 
-        return circles;
+        return cycles;
     }
 
-    public string OwnersOf(WaitCircle circle) => string.Join(
+    public string OwnersOf(WaitCycle cycle) => string.Join(
         ", ",
-        circle.Locks.Select(each => _locks.GetValueOrDefault(each.Id).Owner).Where(owner => owner?.Length > 0));
+        cycle.Locks.Select(each => _locks.GetValueOrDefault(each.Id).Owner).Where(owner => owner?.Length > 0));
 
     /// <summary>What must be granted before that lock is, among the locks that wait themselves.</summary>
     private SortedSet<ProgramCall> NextOf(ProgramCall waiting)
@@ -85,7 +85,7 @@ internal sealed class WaitGraph
     }
 
     /// <summary>Follows the waits from the first lock until one comes again.</summary>
-    private static List<ProgramCall> CircleIn(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
+    private static List<ProgramCall> CycleIn(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
     {
         var way = new List<ProgramCall>();
         for (var at = next.First().Key; ; at = next[at].First(next.ContainsKey))
@@ -93,9 +93,9 @@ internal sealed class WaitGraph
             var before = way.IndexOf(at);
             if (before >= 0)
             {
-                var circle = way[before..];
-                circle.Sort();
-                return circle;
+                var cycle = way[before..];
+                cycle.Sort();
+                return cycle;
             }
 
             way.Add(at);
@@ -111,9 +111,9 @@ internal sealed class WaitGraph
 /// <summary>Locks that wait for each other.</summary>
 /// <param name="Victim">The one that is to wait no more.</param>
 /// <param name="Locks">Each with the number of its wish, in order: the same circle has the same list.</param>
-internal sealed record WaitCircle(ProgramCall Victim, IReadOnlyList<(ProgramCall Id, ulong Turn)> Locks)
+internal sealed record WaitCycle(ProgramCall Victim, IReadOnlyList<(ProgramCall Id, ulong Turn)> Locks)
 {
     public ulong Turn => Locks.First(each => each.Id == Victim).Turn;
 
-    public bool IsSameAs(WaitCircle other) => Locks.SequenceEqual(other.Locks);
+    public bool IsSameAs(WaitCycle other) => Locks.SequenceEqual(other.Locks);
 }

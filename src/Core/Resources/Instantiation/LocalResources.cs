@@ -253,7 +253,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>A level that was carried out in part may have left the resource a second path.</summary>
-    private bool IsCutOff(Resource resource) => Configuration.LevelsOf(Self).Any(
+    private bool IsFenced(Resource resource) => Configuration.LevelsOf(Self).Any(
         level => level.PathsOf(resource) is { Count: > 0 } paths
             && paths.All(path => _cutBy.Any(device => device.Id == path.Id)));
 
@@ -269,7 +269,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var status = resource.StatusIn(view, resource.IsOutdated && IsManaged(resource));
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
-        if (status.State != ResourceState.Stopped && !IsCutOff(resource.Definition))
+        if (status.State != ResourceState.Stopped && !IsFenced(resource.Definition))
             return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
         const string why = "has no access to its storage";

@@ -62,16 +62,16 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         var isMonitor = resource.CallAction == AgentAction.Monitor;
         var mayBeAbsent = !resource.State.IsRunning() && AgentVerdict.IsAbsent(reply);
         var hasSucceeded = AgentVerdict.Exited(reply, AgentVerdict.Success);
-        var isWell = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || mayBeAbsent));
+        var isHealthy = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || mayBeAbsent));
         var isDeclined = resource is { CallAction: AgentAction.Reload, IsOutdated: true }
             && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
-        if (resource.IsOrphan || isDeclined || (isWell && _traces is not { IsFollowed: true })) return;
+        if (resource.IsOrphan || isDeclined || (isHealthy && _traces is not { IsFollowed: true })) return;
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
         var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.Current].Depth : 0;
         if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
-        Traces.Add(resource.Number, new TraceEntry(DateOf(now), !isWell, text, reply.Output), effects);
+        Traces.Add(resource.Number, new TraceEntry(DateOf(now), !isHealthy, text, reply.Output), effects);
     }
 
     /// <summary>Tells what has changed, and does what had to wait for the agent.</summary>

@@ -52,10 +52,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool StopsUnscoped => StopsEverything
         || (StopsAlone && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
 
-    private bool IsCutOff => resources.Storage == StorageAccess.Cut;
+    private bool IsFenced => resources.Storage == StorageAccess.Cut;
 
     /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
-    private bool StopsOrphans => StopsUnscoped || IsCutOff || resources.View is { Level: < FeatureLevel.Definitions };
+    private bool StopsOrphans => StopsUnscoped || IsFenced || resources.View is { Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
@@ -92,7 +92,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>A call of an agent has ended, so the next member of its group may be stopped.</summary>
     public void OnCallEnded(Effects effects)
     {
-        if (StopsAlone || IsCutOff) StopAll(again: false, effects);
+        if (StopsAlone || IsFenced) StopAll(again: false, effects);
         else StopOrphans(effects);
         TellStopped(effects);
         TellUnused(effects);
@@ -101,8 +101,8 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>What has lost its storage is of no use, and keeps this node from getting it back.</summary>
     public void OnStorageChanged(Effects effects)
     {
-        Invariant.That(!_toldUnused || IsCutOff);
-        if (!IsCutOff) return;
+        Invariant.That(!_toldUnused || IsFenced);
+        if (!IsFenced) return;
         StopAll(again: true, effects);
         TellUnused(effects);
         if (!_checksLeftovers) ArmLeftoverCheck(effects);
@@ -114,7 +114,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// </summary>
     public void OnLeftoversDue(Effects effects)
     {
-        Invariant.That(IsCutOff && _checksLeftovers);
+        Invariant.That(IsFenced && _checksLeftovers);
         foreach (var resource in resources.All)
             if (resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false }
                 && resource.Definition is { RequiresUnfencing: true, Index: var index }
@@ -132,7 +132,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>No coordinator stops a resource that is managed again on a node without its storage.</summary>
     public void OnCareChanged(Effects effects)
     {
-        if (IsCutOff) StopAll(again: false, effects);
+        if (IsFenced) StopAll(again: false, effects);
     }
 
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
@@ -176,7 +176,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <param name="again">Also try once more what could not be stopped before.</param>
     private void StopAll(bool again, Effects effects)
     {
-        Invariant.That(StopsAlone || IsCutOff);
+        Invariant.That(StopsAlone || IsFenced);
         StopOrphans(effects);
         foreach (var group in resources.Configuration.Groups)
         {
@@ -189,7 +189,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private void StopNextOf(ResourceGroup group, bool again, Effects effects)
     {
         Invariant.That(MustStop(group));
-        var mayStay = !StopsEverything && !IsCutOff && group is { IsPromotable: true, IsScoped: false }
+        var mayStay = !StopsEverything && !IsFenced && group is { IsPromotable: true, IsScoped: false }
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
         for (var i = group.Members.Count - 1; i >= 0; i--)
         {
@@ -221,14 +221,14 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private bool MustStop(ResourceGroup group) =>
         (group.IsScoped ? StopsAlone && !IsKeptByZone(group) : StopsUnscoped)
-        || (IsCutOff && group.Members.Any(member => member.RequiresUnfencing));
+        || (IsFenced && group.Members.Any(member => member.RequiresUnfencing));
 
     private bool IsKeptByZone(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
         && ZoneQuorum.Of(resources.Configuration).Admits(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 
     private void TellUnused(Effects effects)
     {
-        if (!IsCutOff || _toldUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
+        if (!IsFenced || _toldUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
         _toldUnused = true;
         effects.Raise(new StorageUnused());
     }

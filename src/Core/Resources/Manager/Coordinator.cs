@@ -56,7 +56,7 @@ internal sealed class Coordinator
 
     public Confinement Confined { get; }
 
-    public SickNodes? Sick => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
+    public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     public Departure Departure { get; }
 
@@ -339,7 +339,7 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
-        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty) | Disks.Avoided,
+        Unsteady = _fencing.Unsteady | (Degraded?.Nodes ?? NodeSet.Empty) | Disks.Avoided,
         Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

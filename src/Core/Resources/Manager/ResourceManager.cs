@@ -113,7 +113,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                     + "resources; start Ocf there";
             foreach (var node in _decisions.State.Locked & Configuration.AllNodes)
                 yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
-            foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
+            foreach (var node in _coordinator.Degraded?.Nodes ?? NodeSet.Empty)
                 yield return $"finds {Configuration.NameOf(node)} degraded, so resources prefer other nodes";
             foreach (var orphan in _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10))
                 yield return $"knows that {orphan.Describe(Configuration)}";
@@ -213,7 +213,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Locks.OnExpired(expired)) _coordinator.Replan(effects);
                 break;
             case ConditionLasted lasted:
-                if (_coordinator.Sick?.OnLasted(lasted) == true) _coordinator.Replan(effects);
+                if (_coordinator.Degraded?.OnLasted(lasted) == true) _coordinator.Replan(effects);
                 break;
             case MemberStays or RollCallOver:
                 if (_coordinator.Grants.Locked.Step(input)) _coordinator.Replan(effects);
@@ -236,7 +236,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
-                if (input.Event is ConnectivityChanged heard) _coordinator.Sick?.OnHeard(heard.Connectivity, effects);
+                if (input.Event is ConnectivityChanged heard) _coordinator.Degraded?.OnHeard(heard.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;

@@ -225,8 +225,8 @@ internal sealed class ScheduledPlan
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
         // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
         // then have been stopped for nothing, so they wait for the probe.
-        var isWell = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        return !(isWell && _unprobed[related] > 0) && _rules.MayOrder(step);
+        var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
+        return !(isHealthy && _unprobed[related] > 0) && _rules.MayOrder(step);
     }
 
     private void Explain(ResourceGroup group)

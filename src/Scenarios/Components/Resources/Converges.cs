@@ -54,7 +54,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         if (!_core.IsPossible()) return null;
         var core = _core.Find();
-        if (!core.IsEmpty && _core.TryFindSick(core, out var sick)) return FindMissing(core, sick, groups);
+        if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded)) return FindMissing(core, degraded, groups);
 
         // Several views could be right, so the cluster's own choice is judged.
         var chosen = truth.Members();
@@ -64,12 +64,12 @@ internal sealed class Converges(ITruth truth) : IChecker
         return missing is null || truth.Exemptions.Grant(RecoveryExemptions.UnclearCore) ? null : missing;
     }
 
-    private string? FindMissing(NodeSet core, NodeSet sick, IEnumerable<ResourceGroup> groups)
+    private string? FindMissing(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
     {
         var (members, log) = (core - truth.RemoteNodes, truth.Exemptions);
         if (MayLackChange(members) && log.Grant(SharedExemptions.VotesInTransition)) return null;
-        if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
-            return MayWaitForStalled(members, sick) && log.Grant(RecoveryExemptions.EmptyDisks)
+        if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
+            return MayWaitForStalled(members, degraded) && log.Grant(RecoveryExemptions.EmptyDisks)
                 ? null
                 : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
@@ -215,11 +215,11 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// Nodes without a vote wait outside while quorum needs a member whose disk is degraded
     /// (a-first-start-beside-a-stalled-disk-keeps-quorum).
     /// </summary>
-    private bool MayWaitForStalled(NodeSet core, NodeSet sick)
+    private bool MayWaitForStalled(NodeSet core, NodeSet degraded)
     {
         var (inside, joined) = (core.Those(truth.Quorate), truth.Exemptions.Quorums.HadQuorum);
-        return truth is IServiceTruth exact && !sick.Those(exact.IsDegraded).IsEmpty && !inside.IsEmpty
-            && truth.ViewOf(inside.Lowest)?.Nodes == (inside | sick) && !MostVotes.Have(inside, truth.Cluster)
+        return truth is IServiceTruth exact && !degraded.Those(exact.IsDegraded).IsEmpty && !inside.IsEmpty
+            && truth.ViewOf(inside.Lowest)?.Nodes == (inside | degraded) && !MostVotes.Have(inside, truth.Cluster)
             && !(core - inside).Overlaps(joined - exact.ReplacedDisks);
     }
 

@@ -36,15 +36,15 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         foreach (var node in truth.Cluster.MemberNodes)
             if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = DiskOf(node);
-        var well = FindWell();
-        NoteCuts(well);
+        var healthy = FindHealthy();
+        NoteCuts(healthy);
         var (troubled, inDoubt) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = HasLostQuorum(node);
             if (!truth.HasStorage(node) || (hasLostQuorum && _troubled.InForce.Contains(node))
-                || ((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, well))) troubled += node;
-            else if (hasLostQuorum && QuorumDoubts(node, well).FirstOrDefault(truth.Exemptions.Allows) is { } why)
+                || ((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, healthy))) troubled += node;
+            else if (hasLostQuorum && QuorumDoubts(node, healthy).FirstOrDefault(truth.Exemptions.Allows) is { } why)
                 (_lostQuorumBy[node.Index], inDoubt) = (why, inDoubt + node);
         }
 
@@ -85,29 +85,29 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
             && (each.Score < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)
                 || Placers.Of(truth.Cluster, group) != PlacedBy.OtherResources));
 
-    private NodeSet FindWell()
+    private NodeSet FindHealthy()
     {
-        var well = NodeSet.Empty;
+        var healthy = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
             if (hasLasted(truth.WellSince(node)) && !truth.IsLetGo(node))
-                well += node;
-        return well;
+                healthy += node;
+        return healthy;
     }
 
     /// <summary>
     /// A link that is down may cost either end, also the faster one. That end may learn so only when the link has
     /// healed (the-end-of-a-healed-link-may-still-lose-its-quorum).
     /// </summary>
-    private void NoteCuts(NodeSet well)
+    private void NoteCuts(NodeSet healthy)
     {
-        foreach (var other in truth.Cluster.AllNodes - well)
+        foreach (var other in truth.Cluster.AllNodes - healthy)
         {
             if (!truth.IsUp(other)) continue;
             var cut = NodeSet.Empty;
-            foreach (var node in well)
+            foreach (var node in healthy)
                 if (!truth.AreInContact(node, other))
                     cut += node;
-            if (cut == well) continue;
+            if (cut == healthy) continue;
             foreach (var node in cut) _cutAt[node.Index] = truth.Now;
         }
     }
@@ -132,17 +132,17 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         && truth.Cluster.WatchdogOf(node) is { IsPoisonPill: false };
 
     /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority, or win by a rule.</summary>
-    private bool MayLoseQuorum(NodeId node, NodeSet well)
+    private bool MayLoseQuorum(NodeId node, NodeSet healthy)
     {
         var quorums = truth.Exemptions.Quorums;
         if (quorums.Winners is { } due && due.Survivors.Those(each => !truth.IsLetGo(each)) is var survivors
             && survivors.Contains(node) && due.Include(survivors)) return IsBeingFenced(node);
-        var counted = well.Those(each => DiskOf(each) == _countedDisk[each.Index]);
-        return !well.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
+        var counted = healthy.Those(each => DiskOf(each) == _countedDisk[each.Index]);
+        return !healthy.Contains(node) || !MostVotes.Have(counted, truth.Cluster)
             || quorums.Winners?.Include(counted) == false || IsBeingFenced(node);
     }
 
-    private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet well)
+    private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet healthy)
     {
         if (truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
             && truth is IServiceTruth { Witness: { FaultyAt: >= 0 } witness }
@@ -153,7 +153,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
                 || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
             yield return SharedExemptions.VotesInTransition;
         if (truth.Cluster.Quorum.WaitForAll && _quorateIncarnation[node.Index] != truth.LifeOf(node)
-            && !well.Contains(truth.Cluster.MemberNodes)) yield return RecoveryExemptions.WaitsForAll;
+            && !healthy.Contains(truth.Cluster.MemberNodes)) yield return RecoveryExemptions.WaitsForAll;
         if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.DegradedMember;
     }
 

@@ -44,7 +44,7 @@ internal sealed class NodeCauses(IExactTruth truth)
 
     public void Look()
     {
-        var (present, unwell, unsteady) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+        var (present, unhealthy, unsteady) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
         foreach (var node in truth.Cluster.AllNodes)
         {
             var peers = truth.Quorate(node) ? truth.ViewOf(node)?.Nodes ?? NodeSet.Empty : NodeSet.Empty;
@@ -56,17 +56,17 @@ internal sealed class NodeCauses(IExactTruth truth)
 
             _peers[node.Index] = peers;
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
-            if (truth.WellSince(node) is null || truth.IsLetGo(node)) unwell += node;
+            if (truth.WellSince(node) is null || truth.IsLetGo(node)) unhealthy += node;
             if (IsUnsteady(node)) unsteady += node;
         }
 
-        _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unwell)));
+        _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unhealthy)));
         _unsteady = unsteady;
         NoteLateAnswers();
         _present.Set(present);
-        _lost.Set((truth.Cluster.AllNodes - present) | unwell);
+        _lost.Set((truth.Cluster.AllNodes - present) | unhealthy);
         var handover = truth.Cluster.Properties.SickNodeHandover;
-        _degraded.Set(handover > TimeSpan.Zero ? unwell : NodeSet.Empty, Convalescence * handover);
+        _degraded.Set(handover > TimeSpan.Zero ? unhealthy : NodeSet.Empty, Convalescence * handover);
     }
 
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);

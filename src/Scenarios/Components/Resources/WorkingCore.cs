@@ -29,15 +29,15 @@ internal sealed class WorkingCore(ITruth truth)
     /// <summary>Empty if there is none, or more than one could be.</summary>
     public NodeSet Find()
     {
-        var well = NodeSet.Empty;
+        var healthy = NodeSet.Empty;
         foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes)
             if (truth.IsWell(node))
-                well += node;
+                healthy += node;
         var core = NodeSet.Empty;
-        foreach (var node in well)
+        foreach (var node in healthy)
         {
             var group = NodeSet.Of(node);
-            foreach (var other in well)
+            foreach (var other in healthy)
                 if (other != node && truth.AreInContact(node, other))
                     group += other;
             if (!IsClique(group) || ClaimOf(group) == Claim.None) continue;
@@ -58,9 +58,9 @@ internal sealed class WorkingCore(ITruth truth)
     /// The node outside that is up and neither cut off for good nor in order, if there is one. False if there are
     /// several, or if that node has good links to a part of the core: then several views could be right.
     /// </summary>
-    public bool TryFindSick(NodeSet core, out NodeSet sick)
+    public bool TryFindDegraded(NodeSet core, out NodeSet degraded)
     {
-        sick = NodeSet.Empty;
+        degraded = NodeSet.Empty;
         foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
         {
             var hampered = NodeSet.Empty;
@@ -69,8 +69,8 @@ internal sealed class WorkingCore(ITruth truth)
                     && !(truth.IsWell(outsider) && truth.AreInContact(outsider, node)))
                     hampered += node;
             if (hampered.IsEmpty) continue;
-            if (hampered != core - truth.RemoteNodes || !sick.IsEmpty) return false;
-            sick += outsider;
+            if (hampered != core - truth.RemoteNodes || !degraded.IsEmpty) return false;
+            degraded += outsider;
         }
 
         return true;

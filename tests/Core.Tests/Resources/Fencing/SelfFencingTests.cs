@@ -35,20 +35,20 @@ public sealed class SelfFencingTests
     [Theory]
     [InlineData("the same boot", PowerAction.Off)]
     [InlineData("the next boot", PowerAction.KeepOn)]
-    public void A_sentence_holds_until_the_machine_has_booted(string boot, PowerAction then)
+    public void A_poison_pill_holds_until_the_machine_has_booted(string boot, PowerAction then)
     {
-        var before = Sentenced().Tell(new Started(5, []) { Boot = "the same boot" });
+        var before = Poisoned().Tell(new Started(5, []) { Boot = "the same boot" });
         var view = View(1, 0, 1, 2) with { Level = FeatureLevel.WatchdogLeases };
         var kept = Assert.Single(before.Tell(new QuorumDecided(view, true)).Take<WatchedBoot>());
 
-        var after = Sentenced().Tell(new Started(6, [kept]) { Boot = boot });
+        var after = Poisoned().Tell(new Started(6, [kept]) { Boot = boot });
         after.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
         var question = after.Take<PowerCall>().Last(call => call.Action == PowerAction.ReadSentence);
         after.Tell(new PowerReply(question.Id, PowerOutcome.On, "") { Life = 5 });
         Assert.Equal(then, Assert.Single(after.Take<PowerCall>()).Action);
     }
 
-    private static ComponentBench Sentenced()
+    private static ComponentBench Poisoned()
     {
         var cluster = Cluster();
         var pill = cluster.Fencing[0] with { Agent = FencingDevice.PoisonPillAgent };

@@ -11,7 +11,7 @@ public sealed class PlannerCareTests
     private static ClusterConfiguration Two => TestResources.Cluster(3, 1, 1);
 
     [Fact]
-    public void A_sick_node_admits_no_resource_to_nodes_that_it_avoids()
+    public void A_degraded_node_admits_no_resource_to_nodes_that_it_avoids()
     {
         var avoiding = TestResources.Cluster(
             3, ClusterProperties.Default, each => each, group => group with { Scores = [0, -10, -10] }, 1);

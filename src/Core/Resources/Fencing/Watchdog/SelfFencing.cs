@@ -22,7 +22,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private readonly NodeId _self;
     private readonly FencingDevice? _watchdog;
     private readonly OwnWatchdog _device;
-    private readonly SharedSentence? _sentence;
+    private readonly SharedPoisonPill? _pill;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
     private (ulong Hash, Votes Of) _votes;
@@ -44,7 +44,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _votes = VotesOf(configuration);
         _watchdog = configuration.WatchdogOf(self);
         _device = new OwnWatchdog(self, _watchdog);
-        if (_watchdog is { IsPoisonPill: true }) _sentence = new SharedSentence(self, _watchdog);
+        if (_watchdog is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdog);
     }
 
     public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", 15)
@@ -67,8 +67,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         {
             if (_device.Problem != "")
                 yield return $"starts no resources, because its watchdog cannot be used: {_device.Problem}";
-            if (_sentence is { Problem: not "" })
-                yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_sentence.Problem}";
+            if (_pill is { Problem: not "" })
+                yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_pill.Problem}";
         }
     }
 
@@ -107,7 +107,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case LeaseDue when !_isArmed:
                 Register(effects);
                 break;
-            case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _sentence is not null):
+            case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _pill is not null):
                 // The last question has been answered, or the lease is in danger and nothing new should begin.
                 if (!_isFed) Hold(false, effects);
                 AskForLease(effects);
@@ -118,10 +118,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case PowerReply reply when _device.IsAnsweredBy(reply):
                 Hold(_device.OnReply(reply, _decided?.View.Level ?? 0, effects) && _isFed && _wasOpen, effects);
                 break;
-            case PowerReply reply when _sentence?.OnReply(reply) is { } mayGoOn && _isArmed:
+            case PowerReply reply when _pill?.OnReply(reply) is { } mayGoOn && _isArmed:
                 if (mayGoOn) Feed(effects);
                 else _device.LetExpire(effects);
-                if (_sentence.HasJustRecognised) _sentence.Ask(++_lastCall, effects);
+                if (_pill.HasJustRecognised) _pill.Ask(++_lastCall, effects);
                 break;
             case ResetYourself reset when reset.View == _decided?.View.Id && reset.Life == _incarnation:
             case DeclaredOff or ResetOverdue:
@@ -147,9 +147,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _device.OnStarted(started);
         if (_watchdog is null) return;
         effects.Raise(new LeaseChanged(false));
-        _sentence?.OnStarted(started, _device.HasChanged);
+        _pill?.OnStarted(started, _device.HasChanged);
         // The watchdog has counted on since the last process of the node ended.
-        _isArmed = _sentence is { IsSameBoot: true };
+        _isArmed = _pill is { IsSameBoot: true };
         _device.IsInherited |= _isArmed;
         if (_isArmed) AskForLease(effects);
         else Register(effects);
@@ -159,8 +159,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private void Register(Effects effects)
     {
         Invariant.That(_watchdog is not null && !_isArmed);
-        if (_sentence is not { IsRegistered: false }) return;
-        _sentence.Ask(++_lastCall, effects);
+        if (_pill is not { IsRegistered: false }) return;
+        _pill.Ask(++_lastCall, effects);
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
     }
 
@@ -182,10 +182,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             return;
         }
 
-        _sentence?.OnView(decided.View, effects);
+        _pill?.OnView(decided.View, effects);
         if (!_device.IsInherited || IsKnownToLaterQuorums(decided))
         {
-            _sentence?.Trust();
+            _pill?.Trust();
             if (!_device.IsOpen) _device.Feed(effects);
         }
 
@@ -209,7 +209,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         // The answer to a question from before the device was opened could be older than the watchdog.
         (_isFed, _wasOpen) = (false, _device.IsOpen);
         effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
-        _sentence?.Ask(++_lastCall, effects);
+        _pill?.Ask(++_lastCall, effects);
         SendRequest(effects);
     }
 

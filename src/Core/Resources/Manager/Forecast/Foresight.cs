@@ -68,21 +68,21 @@ internal static class Foresight
         Invariant.That(state is null || state.Id == ticket);
         var next = now with { Tickets = [.. now.Tickets.Where(each => each.Id != ticket)] };
         if (state is not null) next = next with { Tickets = [.. next.Tickets, state] };
-        var cutOff = Planner.Make(next).Fence & now.Members;
-        return (cutOff, OfLoss(next, cutOff));
+        var fenced = Planner.Make(next).Fence & now.Members;
+        return (fenced, OfLoss(next, fenced));
     }
 
     /// <summary>What follows when those nodes are off, and the others keep their quorum.</summary>
-    public static IReadOnlyList<PlannedAction> OfLoss(in Situation now, NodeSet cutOff)
+    public static IReadOnlyList<PlannedAction> OfLoss(in Situation now, NodeSet fenced)
     {
-        Invariant.That(!cutOff.Contains(now.Members)); // One has to do it.
+        Invariant.That(!fenced.Contains(now.Members)); // One has to do it.
         var next = now with
         {
-            Members = now.Members - cutOff,
-            Reported = now.Reported - cutOff,
-            Condemned = now.Condemned - cutOff,
-            Leaving = now.Leaving - cutOff,
-            KnownOff = now.KnownOff | cutOff,
+            Members = now.Members - fenced,
+            Reported = now.Reported - fenced,
+            Condemned = now.Condemned - fenced,
+            Leaving = now.Leaving - fenced,
+            KnownOff = now.KnownOff | fenced,
         };
         return Play(next, Settled(next));
     }

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// A disk that all nodes share, on which they write which lives of each other are to end. MODEL: a read gives what was
 /// there when it began; a write is there when it ends, which a node that has given up or lost its power does not hear.
 /// </summary>
-internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldPart
+internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorldPart
 {
     /// <summary>So many requests of a daemon may be under way, as on a real node. Further ones are not made.</summary>
     private const int MaxUnderWay = 8;
@@ -55,7 +55,7 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
                 Unregistered = ReaderFor(session, how: null) == session.Requester.Incarnation
                     ? Unregistered - call.Target
                     : Unregistered + call.Target;
-            reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : slot.Sentence, Reader = slot.Reader };
+            reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : slot.Pill, Reader = slot.Reader };
         }
         else
         {
@@ -76,7 +76,7 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
         // Of a node that was never seen it is the life that the disk knows.
-        slot.Sentence = Math.Max(slot.Sentence, call.Life > 0 ? call.Life : slot.Reader);
+        slot.Pill = Math.Max(slot.Pill, call.Life > 0 ? call.Life : slot.Reader);
         var id = world.Configuration.Fencing[device].Id;
         world.Tell(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }
@@ -98,6 +98,6 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
     {
         public ulong Reader { get; set; }
 
-        public ulong Sentence { get; set; }
+        public ulong Pill { get; set; }
     }
 }

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// which life this one is to end. A machine that has been reset since then has carried that out, so nothing is ever
 /// taken back.
 /// </summary>
-internal sealed class SharedSentence(NodeId self, FencingDevice device)
+internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
     private ulong _incarnation;
     private WatchedBoot? _boot;

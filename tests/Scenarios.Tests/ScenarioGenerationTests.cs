@@ -4,20 +4,20 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>A seed draws a cluster that the reader accepts, the same each time.</summary>
-public sealed class DrawnScenarioTests
+public sealed class ScenarioGenerationTests
 {
     private const int Seeds = 2000;
 
-    private static readonly Scenario[] Drawn = [.. Enumerable.Range(1, Seeds).Select(seed => Read().For((ulong)seed))];
+    private static readonly Scenario[] Generated = [.. Enumerable.Range(1, Seeds).Select(seed => Read().For((ulong)seed))];
 
     private static readonly Scenario[] WithAllObjects =
         [.. Enumerable.Range(1, 300).Select(seed => Sample.Read(Text("1..9, all-objects: true")).For((ulong)seed))];
 
     /// <summary>As a file of its own, so that a shrunk run is a plain scenario.</summary>
     [Fact, Slow]
-    public void Every_drawn_cluster_can_be_written_and_read_without_a_complaint()
+    public void Every_generated_cluster_can_be_written_and_read_without_a_complaint()
     {
-        foreach (var scenario in Drawn.Concat(WithAllObjects))
+        foreach (var scenario in Generated.Concat(WithAllObjects))
         {
             var text = YamlWriter.Write(ScenarioWriter.Tree(scenario));
             Assert.DoesNotContain("drawn", text);
@@ -29,12 +29,12 @@ public sealed class DrawnScenarioTests
 
     [Fact]
     public void The_same_seed_draws_the_same_cluster() =>
-        Assert.Null(DeepEquality.Difference(Drawn[41], Read().For(42)));
+        Assert.Null(DeepEquality.Difference(Generated[41], Read().For(42)));
 
     [Fact]
     public void The_seeds_draw_every_size_and_every_option()
     {
-        var clusters = Drawn.Select(scenario => scenario.Cluster).ToList();
+        var clusters = Generated.Select(scenario => scenario.Cluster).ToList();
         Assert.Equal(Enumerable.Range(1, 9), clusters.Select(each => each.AllNodes.Count).Distinct().Order());
         Assert.Contains(clusters, each => each.Quorum.TwoNode);
         Assert.Contains(clusters, each => each.Quorum is { TwoNode: false, WaitForAll: true });

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Resources that wait for each other in a circle never start.</summary>
-internal static class OrderCircle
+internal static class OrderCycle
 {
     public static Check Check { get; } = new("order-circle", Find);
 
@@ -15,11 +15,11 @@ internal static class OrderCircle
         var reported = new HashSet<string>(StringComparer.Ordinal);
         foreach (var order in orders)
         {
-            var circle = Path(orders, ClusterFiles.Text(order, "then"), ClusterFiles.Text(order, "first"), []);
-            if (circle is null || !reported.Add(string.Join(' ', circle.Order(StringComparer.Ordinal)))) continue;
+            var cycle = Path(orders, ClusterFiles.Text(order, "then"), ClusterFiles.Text(order, "first"), []);
+            if (cycle is null || !reported.Add(string.Join(' ', cycle.Order(StringComparer.Ordinal)))) continue;
             yield return Finding.Error(
                 order,
-                $"{string.Join(", ", circle.Select(id => $"'{id}'"))} wait for each other, so none of them starts",
+                $"{string.Join(", ", cycle.Select(id => $"'{id}'"))} wait for each other, so none of them starts",
                 "delete one of these orders, or give it kind=\"Optional\"");
         }
     }

@@ -13,7 +13,7 @@ namespace Ocf.Real;
 /// <remarks>Block: magic 8, life 8, length of the cluster's name 4, that name, crc 4. Little endian.</remarks>
 /// <param name="self">The node that writes.</param>
 /// <param name="disk">Null to open the path for each request.</param>
-internal sealed class SentenceFile(string path, string cluster, NodeId self, ISharedDisk? disk = null)
+internal sealed class PoisonPillFile(string path, string cluster, NodeId self, ISharedDisk? disk = null)
 {
     /// <summary>A multiple of the sectors of every disk, so that a block is written as a whole or not at all.</summary>
     public const int BlockLength = DirectFile.BlockLength;
@@ -28,35 +28,35 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self, ISh
 
     /// <param name="incarnation">Registers as the reader of this disk, unless it is zero.</param>
     /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
-    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
+    public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (present, sentence) = Read(file, node);
+        var (present, pill) = Read(file, node);
         if (incarnation > 0 && present != incarnation) Write(file, node, 0, incarnation);
-        return (incarnation > 0 ? incarnation : present, sentence);
+        return (incarnation > 0 ? incarnation : present, pill);
     });
 
     /// <param name="incarnation">Zero for the life that the node has said itself.</param>
     /// <returns>The life of that node which has registered; zero for none.</returns>
     public ulong Condemn(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (present, sentence) = Read(file, node);
+        var (present, pill) = Read(file, node);
         if (incarnation == 0) incarnation = present;
-        if (sentence < incarnation) Write(file, node, 1 + self.Index, incarnation);
+        if (pill < incarnation) Write(file, node, 1 + self.Index, incarnation);
         return present;
     });
 
     /// <returns>The life that the node has written itself, and the last one that some node wants to end.</returns>
-    private (ulong Present, ulong Sentence) Read(ISharedDisk file, NodeId node)
+    private (ulong Present, ulong Pill) Read(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(Blocks);
         var content = buffer.Bytes;
         // A file system in use has something else in its first block, though its later ones may be empty.
         IncarnationIn(content[..file.Read(content[..BlockLength], 0)]);
         var length = file.Read(content, PlaceOf(node, 0));
-        var sentence = 0UL;
+        var pill = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
-            sentence = Math.Max(sentence, IncarnationIn(content[at..Math.Min(length, at + BlockLength)]));
-        return (IncarnationIn(content[..Math.Min(length, BlockLength)]), sentence);
+            pill = Math.Max(pill, IncarnationIn(content[at..Math.Min(length, at + BlockLength)]));
+        return (IncarnationIn(content[..Math.Min(length, BlockLength)]), pill);
     }
 
     /// <returns>Zero if nothing was written there.</returns>

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Tests;
 
 /// <summary>A run whose cluster is drawn can be made again, looked into and shrunk like any other.</summary>
-public sealed class DrawnClusterTests
+public sealed class GeneratedClusterTests
 {
     private const string Swarm = """
         ocf: 1

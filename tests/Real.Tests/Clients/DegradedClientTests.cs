@@ -13,7 +13,7 @@ namespace Ocf.Tests;
 /// <c>reports/sick-clients.md</c>.
 /// </summary>
 [Slow]
-public sealed class SickClientTests : ChangingCluster
+public sealed class DegradedClientTests : ChangingCluster
 {
     private const int Rate = 2000;
 

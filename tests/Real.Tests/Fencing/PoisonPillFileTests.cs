@@ -4,7 +4,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>FE11: the disk on which nodes tell each other to end.</summary>
-public sealed class SentenceFileTests : IDisposable
+public sealed class PoisonPillFileTests : IDisposable
 {
     private static readonly NodeId Alice = new(0);
     private static readonly NodeId Bob = new(63);
@@ -12,7 +12,7 @@ public sealed class SentenceFileTests : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly string _path;
 
-    public SentenceFileTests()
+    public PoisonPillFileTests()
     {
         _path = _folder.At("shared");
         File.WriteAllBytes(_path, []);
@@ -21,24 +21,24 @@ public sealed class SentenceFileTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void A_sentence_is_read_by_that_node_alone_and_never_taken_back()
+    public void A_poison_pill_is_read_by_that_node_alone_and_never_taken_back()
     {
-        var one = new SentenceFile(_path, "demo", Alice);
-        var other = new SentenceFile(_path, "demo", Bob);
-        Assert.Equal(0UL, one.ReadSentence(Alice, 7).Sentence);
+        var one = new PoisonPillFile(_path, "demo", Alice);
+        var other = new PoisonPillFile(_path, "demo", Bob);
+        Assert.Equal(0UL, one.ReadPill(Alice, 7).Pill);
         other.Condemn(Alice, 7);
         other.Condemn(Alice, 3);
-        Assert.Equal(7UL, one.ReadSentence(Alice, 8).Sentence);
-        Assert.Equal(0UL, one.ReadSentence(Bob, 7).Sentence);
+        Assert.Equal(7UL, one.ReadPill(Alice, 8).Pill);
+        Assert.Equal(0UL, one.ReadPill(Bob, 7).Pill);
     }
 
     [Fact]
     public void A_read_leaves_next_to_nothing_for_the_garbage_collector()
     {
-        var disk = new SentenceFile(_path, "demo", Alice);
-        disk.ReadSentence(Alice, 7);
+        var disk = new PoisonPillFile(_path, "demo", Alice);
+        disk.ReadPill(Alice, 7);
         var before = GC.GetAllocatedBytesForCurrentThread();
-        disk.ReadSentence(Alice, 7);
+        disk.ReadPill(Alice, 7);
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1000);
     }
 
@@ -50,40 +50,40 @@ public sealed class SentenceFileTests : IDisposable
         {
             var (older, newer) = (incarnation, incarnation + 1);
             Parallel.Invoke(
-                () => new SentenceFile(_path, "demo", Alice).Condemn(Bob, older),
-                () => new SentenceFile(_path, "demo", new NodeId(1)).Condemn(Bob, newer));
-            Assert.Equal(newer, new SentenceFile(_path, "demo", Bob).ReadSentence(Bob, 0).Sentence);
+                () => new PoisonPillFile(_path, "demo", Alice).Condemn(Bob, older),
+                () => new PoisonPillFile(_path, "demo", new NodeId(1)).Condemn(Bob, newer));
+            Assert.Equal(newer, new PoisonPillFile(_path, "demo", Bob).ReadPill(Bob, 0).Pill);
         }
     }
 
     [Fact]
     public void Of_a_node_that_was_never_seen_the_incarnation_that_it_wrote_itself_is_to_end()
     {
-        var disk = new SentenceFile(_path, "demo", Alice);
-        disk.ReadSentence(Bob, 9);
+        var disk = new PoisonPillFile(_path, "demo", Alice);
+        disk.ReadPill(Bob, 9);
         disk.Condemn(Bob, 0);
-        Assert.Equal(9UL, disk.ReadSentence(Bob, 0).Sentence);
+        Assert.Equal(9UL, disk.ReadPill(Bob, 0).Pill);
     }
 
     [Fact]
     public void A_copy_of_the_disk_does_not_show_the_incarnation_that_reads_the_original()
     {
-        Assert.Equal(0UL, new SentenceFile(_path, "demo", Bob).Condemn(Alice, 0));
-        new SentenceFile(_path, "demo", Alice).ReadSentence(Alice, 7);
+        Assert.Equal(0UL, new PoisonPillFile(_path, "demo", Bob).Condemn(Alice, 0));
+        new PoisonPillFile(_path, "demo", Alice).ReadPill(Alice, 7);
         File.Copy(_path, _folder.At("copy"));
-        Assert.Equal(8UL, new SentenceFile(_path, "demo", Alice).ReadSentence(Alice, 8).Reader);
-        Assert.Equal(8UL, new SentenceFile(_path, "demo", Bob).Condemn(Alice, 8));
-        Assert.Equal(7UL, new SentenceFile(_folder.At("copy"), "demo", Bob).Condemn(Alice, 8));
+        Assert.Equal(8UL, new PoisonPillFile(_path, "demo", Alice).ReadPill(Alice, 8).Reader);
+        Assert.Equal(8UL, new PoisonPillFile(_path, "demo", Bob).Condemn(Alice, 8));
+        Assert.Equal(7UL, new PoisonPillFile(_folder.At("copy"), "demo", Bob).Condemn(Alice, 8));
     }
 
     [Fact]
     public void What_belongs_to_others_is_not_written_to()
     {
-        new SentenceFile(_path, "demo", Alice).Condemn(Alice, 7);
-        var foreign = Assert.Throws<IOException>(() => new SentenceFile(_path, "other", Alice).Condemn(Alice, 8));
+        new PoisonPillFile(_path, "demo", Alice).Condemn(Alice, 7);
+        var foreign = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "other", Alice).Condemn(Alice, 8));
         Assert.Contains("belongs to another cluster than other", foreign.Message);
         File.WriteAllText(_path, new string('x', 1 << 20));
-        var full = Assert.Throws<IOException>(() => new SentenceFile(_path, "demo", Alice).Condemn(Bob, 1));
+        var full = Assert.Throws<IOException>(() => new PoisonPillFile(_path, "demo", Alice).Condemn(Bob, 1));
         Assert.Contains("has other data", full.Message);
         Assert.Equal(new string('x', 1 << 20), File.ReadAllText(_path));
     }

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// A file whose cluster is drawn. The drawn cluster takes the place of <c>drawn</c> in the tree of the file, which is
 /// then read like any other: so the reader checks each drawn cluster, and all that follows sees a plain scenario.
 /// </summary>
-internal sealed class DrawnScenario(YamlMapping file, ClusterDraw draw, SourceText source, Testbed? testbed)
+internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, SourceText source, Testbed? testbed)
 {
     /// <summary>
     /// What the file says besides must be right for the largest cluster that a seed can draw and for the smallest one.
@@ -14,7 +14,7 @@ internal sealed class DrawnScenario(YamlMapping file, ClusterDraw draw, SourceTe
     public Scenario? Read(ValueReader values)
     {
         Read(new Bound(count => count - 1), values);
-        return Read(new Bound(_ => 0), values) is { } smallest ? smallest with { Drawn = draw, DrawnBy = For } : null;
+        return Read(new Bound(_ => 0), values) is { } smallest ? smallest with { Drawn = draw, GeneratedBy = For } : null;
     }
 
     private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// heartbeats have long told of a slow disk or processor, or of bad links to most peers. Every node keeps this set,
 /// because a sick coordinator is soon replaced.
 /// </summary>
-internal sealed class SickNodes(ManagerView view)
+internal sealed class DegradedNodes(ManagerView view)
 {
     /// <summary>
     /// A node must be without symptoms so many times as long. Its resources may have been the load that made it slow.
