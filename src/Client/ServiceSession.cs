@@ -29,7 +29,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     private ServiceSession(Connection connection, Message first)
     {
         (_connection, First, _news) = (connection, first, Open(Place));
-        _hearing = HearAsync();
+        _hearing = ReceiveAsync();
     }
 
     /// <summary>The answer to the join.</summary>
@@ -146,7 +146,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
     }
 
-    private async Task HearAsync()
+    private async Task ReceiveAsync()
     {
         try
         {

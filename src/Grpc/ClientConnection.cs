@@ -91,7 +91,7 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
             {
                 var path = socket ?? NodeSocket.Find();
                 _node = await (remote?.ConnectAsync(path, ending) ?? Connection.OpenAsync(path, ending));
-                _ = HearAsync(_node);
+                _ = ReceiveAsync(_node);
             }
 
             _calls[++_last] = answers;
@@ -129,7 +129,7 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
         }
     }
 
-    private async Task HearAsync(Connection node)
+    private async Task ReceiveAsync(Connection node)
     {
         while (await node.ReadAnyAsync(client.ConnectionClosed) is { } told)
             if (_calls.TryGetValue(told.Call, out var answers)

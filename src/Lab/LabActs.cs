@@ -20,7 +20,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         lab[node].KillDaemon();
         lab.Truth.DaemonEnded(node);
-        lab.Tell(node, new DaemonChanged(false, why));
+        lab.Report(node, new DaemonChanged(false, why));
     }
 
     public void Start(NodeId node) => lab.StartDaemon(lab[node]);
@@ -44,14 +44,14 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         lab[node].Pause();
         lab.Truth.Trouble(node);
-        lab.Tell(node, new DaemonFrozen(true));
+        lab.Report(node, new DaemonFrozen(true));
     }
 
     public void Resume(NodeId node)
     {
         lab[node].Resume();
         lab.Truth.MarkHealthy(node);
-        lab.Tell(node, new DaemonFrozen(false));
+        lab.Report(node, new DaemonFrozen(false));
     }
 
     public void SnapshotDisk(NodeId node) => throw new InvariantViolation("the lab takes no snapshots");
@@ -62,7 +62,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
         lab[node].ReplaceDisk();
         if (how == DiskFaultKind.Reinstalled) new RevisionFile(lab.FileOf(lab[node])).Write(default);
         lab.Truth.DiskReplaced(node);
-        lab.Tell(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
+        lab.Report(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
         done();
     }
 
@@ -80,7 +80,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
     {
         if (!lab.Truth.ActiveOn(resource).Contains(node)) return;
         lab.Truth.Broke(resource);
-        lab.Tell(node, new ResourceChanged(resource, ResourceChange.Die));
+        lab.Report(node, new ResourceChanged(resource, ResourceChange.Die));
         File.Delete(lab[node].Inside(LabAgents.StateFile(lab.Cluster.Resources[resource])));
     }
 

@@ -26,7 +26,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is { Attempts: 0 }) lab.Tell(null, CommandStory.FileReplaced);
+        if (_wanted is { Attempts: 0 }) lab.Report(null, CommandStory.FileReplaced);
         _wanted = new Wish(edited, change, 0);
         if (!_isAtWork) GoOn();
     }
@@ -77,14 +77,14 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
             || result is { End: ChildEnd.Exited, Code: 0 })
         {
             JudgeBy(wish);
-            lab.Tell(null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
+            lab.Report(null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
             GoOn();
             return;
         }
 
         var why = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
         var isRefused = result.Error.Contains("nothing was changed", StringComparison.Ordinal);
-        lab.Tell(null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
+        lab.Report(null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
         if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
         lab.Loop.After(RetryDelay, GoOn);
     }

@@ -62,10 +62,10 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
     /// Tells all programs what has come; false if nothing has. It reads until no socket has more, or a leader could
     /// seem to overlap the one before, whose node had told it of its end in time.
     /// </summary>
-    public bool Look()
+    public bool Check()
     {
         var rounds = 0;
-        while (_links.ToArray().Count(link => link.Look()) > 0) rounds++;
+        while (_links.ToArray().Count(link => link.Check()) > 0) rounds++;
         _links.RemoveAll(link => link.IsClosed);
         return rounds > 0;
     }

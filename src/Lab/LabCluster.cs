@@ -16,14 +16,14 @@ internal sealed class LabCluster : IDisposable
     private readonly CancellationTokenSource _ending = new();
     private readonly LabSwitch _switch;
     private readonly string _folder;
-    private readonly Action<NodeId?, Happening> _tell;
+    private readonly Action<NodeId?, Happening> _report;
 
     public LabCluster(
-        Scenario scenario, string folder, ulong seed, Func<int, bool> stepDone, Action<NodeId?, Happening> tell)
+        Scenario scenario, string folder, ulong seed, Func<int, bool> stepDone, Action<NodeId?, Happening> report)
     {
         Cluster = scenario.Cluster;
         _folder = folder;
-        _tell = tell;
+        _report = report;
         Choices = new SeededChoices(seed);
         Dice = new Dice(Choices, "lab", "");
         var shell = new LabShell(_children);
@@ -86,7 +86,7 @@ internal sealed class LabCluster : IDisposable
     public LabNode this[NodeId node] => Nodes[node.Index];
 
     /// <param name="node">The node that it is about; null for the cluster.</param>
-    public void Tell(NodeId? node, Happening what) => _tell(node, what);
+    public void Report(NodeId? node, Happening what) => _report(node, what);
 
     public bool IsPowered(string name) => Cluster.FindNode(name) is { } node && Nodes[node.Index].HasPower;
 
@@ -97,7 +97,7 @@ internal sealed class LabCluster : IDisposable
         if (node.HasPower) return;
         node.PowerOn();
         Truth.Powered(id, true);
-        Tell(id, new PowerChanged(true, "is powered on"));
+        Report(id, new PowerChanged(true, "is powered on"));
         StartDaemon(node);
     }
 
@@ -107,7 +107,7 @@ internal sealed class LabCluster : IDisposable
         if (!node.HasPower) return;
         node.PowerOff();
         Truth.Powered(id, false);
-        Tell(node.Id, new PowerChanged(false, why));
+        Report(node.Id, new PowerChanged(false, why));
     }
 
     public void Dispose()
@@ -128,7 +128,7 @@ internal sealed class LabCluster : IDisposable
             $"--data {node.Disk} --socket {node.ControlSocket} " +
             $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
         Truth.MarkHealthy(node.Id);
-        Tell(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
+        Report(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
         _ = WatchAsync(node, node.Incarnation);
     }
 
@@ -152,7 +152,7 @@ internal sealed class LabCluster : IDisposable
         Truth.DaemonEnded(node.Id);
         if (node.LastExitCode < 0) return;
         var why = $"has its cluster process end with exit code {node.LastExitCode}";
-        Tell(node.Id, new DaemonChanged(false, why));
+        Report(node.Id, new DaemonChanged(false, why));
     }
 
     /// <summary>Follows what the node says of itself, from when it can speak until it ends.</summary>

@@ -48,7 +48,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     }
 
     /// <summary>Tells the program what has come; false if nothing has.</summary>
-    public bool Look()
+    public bool Check()
     {
         if (IsClosed) return false;
         // A program ends with its machine, before the kernel has closed anything.
@@ -64,7 +64,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         if (error == SocketError.WouldBlock) return false;
         _isBroken = received <= 0;
         _count += Math.Max(0, received);
-        while (!IsClosed && !_isBroken && TakeFrame() is { } told) Tell(told);
+        while (!IsClosed && !_isBroken && TakeFrame() is { } told) Deliver(told);
         return true;
     }
 
@@ -94,7 +94,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         return told;
     }
 
-    private void Tell(ClientTold told)
+    private void Deliver(ClientTold told)
     {
         if (told.Answer is ClientAnswer answer) client.Told(answer, told.IsLast);
         else if (told.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;

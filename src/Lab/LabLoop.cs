@@ -41,9 +41,9 @@ internal sealed class LabLoop
 
     public void RestartClock() => _began = Stopwatch.GetTimestamp();
 
-    /// <param name="look">Looks at the machines; true if anything is not as it was.</param>
+    /// <param name="check">Looks at the machines; true if anything is not as it was.</param>
     /// <param name="changed">Something happened: time to judge.</param>
-    public void Run(Func<bool> isOver, Func<bool> look, Action changed)
+    public void Run(Func<bool> isOver, Func<bool> check, Action changed)
     {
         while (!isOver())
         {
@@ -62,10 +62,10 @@ internal sealed class LabLoop
                 happened = true;
             }
 
-            happened |= look();
+            happened |= check();
             if (!happened) continue;
             changed();
-            LookAtWatches();
+            CheckWatches();
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class LabLoop
         return left <= TimeSpan.Zero ? TimeSpan.Zero : left < Glance ? left : Glance;
     }
 
-    private void LookAtWatches()
+    private void CheckWatches()
     {
         var due = _watches.Count;
         for (var i = 0; i < due; i++)

@@ -60,7 +60,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             using var client = await ControlClient.ConnectAsync(speaker.ControlSocket, ending).ConfigureAwait(false);
             if (client is null)
             {
-                Tell(CommandStory.NoEffect(text, $"{speaker.Name} does not listen"));
+                Send(CommandStory.NoEffect(text, $"{speaker.Name} does not listen"));
                 return;
             }
 
@@ -68,11 +68,11 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, () => Expect(answer, speaker, request, false)));
             var said = await answer.ConfigureAwait(false);
             var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
-            Tell(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
+            Send(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
-            Tell(CommandStory.InDoubt(text, $"{speaker.Name} ended before it answered"));
+            Send(CommandStory.InDoubt(text, $"{speaker.Name} ended before it answered"));
         }
         finally
         {
@@ -80,9 +80,9 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         }
     }
 
-    private void Tell(Told? told)
+    private void Send(Told? told)
     {
-        if (told is not null) lab.Loop.Post(() => lab.Tell(null, told));
+        if (told is not null) lab.Loop.Post(() => lab.Report(null, told));
     }
 
     /// <param name="wasPaused">Whether the node stood still when this was looked at last.</param>

@@ -31,7 +31,7 @@ public sealed class LabRun
         _seed = seed;
         _listener = listener;
         StepDriver? steps = null;
-        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Tell)
+        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Report)
         {
             LogFormat = logs,
         };
@@ -44,9 +44,9 @@ public sealed class LabRun
         _lab.Truth.Clients = [.. _clients.Select(workload => workload.Seen).OfType<IClientTimes>()];
         _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_clients) };
         _invariants = new PromiseJudge(
-            _lab.Truth, scenario.Testbed, scenario.Expect, offence => Tell(null, new PromiseBroken(offence)));
+            _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
-        _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Tell);
+        _components = new ComponentStory(_lab.Truth, scenario.Testbed.Story, Report);
         var stage = new LabStage(_lab, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
         steps = _steps = new StepDriver(scenario.Steps, stage, _judge);
         _commands = new CommandClients(stage, scenario.Workloads);
@@ -70,7 +70,7 @@ public sealed class LabRun
         _steps.Begin();
         _commands.Begin();
         foreach (var workload in _clients) workload.Begin();
-        loop.Run(IsOver, _lab.Truth.Look, Judge);
+        loop.Run(IsOver, _lab.Truth.Check, Judge);
         var values = _meters.Finish();
         // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
         if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
@@ -84,7 +84,7 @@ public sealed class LabRun
     private void Judge()
     {
         var now = _lab.Loop.Now;
-        _components.Look();
+        _components.Check();
         _invariants.Look(Aspect.All);
         _judge.Observe(now, _lab.Truth);
         _meters.Look();
@@ -111,7 +111,7 @@ public sealed class LabRun
         return now - _wholeSince >= Calm && _judge.AllDecided;
     }
 
-    private void Tell(NodeId? node, Happening what)
+    private void Report(NodeId? node, Happening what)
     {
         var told = KeyEvent.Of(_lab is null ? 0 : _lab.Loop.Now.Ticks, 0, node, what, _scenario.Cluster);
         _story.Add(told);

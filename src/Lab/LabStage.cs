@@ -27,7 +27,7 @@ internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<strin
     /// <summary><see cref="LabLimits"/> has refused a scenario with another site.</summary>
     public void EnterOtherCluster(Action<IStage> act) => throw new InvariantViolation("a lab has one cluster");
 
-    public void Tell(NodeId? node, Happening what) => lab.Tell(node, what);
+    public void Report(NodeId? node, Happening what) => lab.Report(node, what);
 
     /// <summary>The loop judges after whatever it did.</summary>
     public void Changed()

@@ -107,8 +107,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     {
         if (lab.Cluster.FindNode(order.By) is not { } by || lab.Cluster.FindNode(order.Plug) is not { } target) return;
         lab.Truth.Fence(kind, by, target, outcome);
-        if (kind == FencingKind.Asked) lab.Tell(by, new FenceAsked(target));
-        if (kind == FencingKind.Answered) lab.Tell(by, new FenceAnswered(target, outcome));
+        if (kind == FencingKind.Asked) lab.Report(by, new FenceAsked(target));
+        if (kind == FencingKind.Answered) lab.Report(by, new FenceAnswered(target, outcome));
     }
 
     private int CutIfAsked(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone) =>
@@ -140,7 +140,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         _cutByIt[device] += target;
         if (LeavesPower(device))
         {
-            TellPaths(target);
+            ReportPaths(target);
             return true;
         }
 
@@ -170,13 +170,13 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         }
 
         _cutByIt[target.Device] -= target.Node;
-        TellPaths(target.Node);
+        ReportPaths(target.Node);
         return Done;
     }
 
     private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
 
-    private void TellPaths(NodeId node) => lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
+    private void ReportPaths(NodeId node) => lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
 
     private async Task<int> StatusAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
     {
@@ -212,7 +212,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         // A switch that lies about the cut lies about the state as well, as one with a stuck relay does.
         var lies = _faults[target.Device].Exists(each => each.How == DeviceFaultKind.Lie);
         if (lies && lab.Cluster.FindNode(order.By) is { } by)
-            lab.Tell(by, new FenceAnswered(target.Node, PowerOutcome.Off));
+            lab.Report(by, new FenceAnswered(target.Node, PowerOutcome.Off));
         Refresh(seen);
         var isDark = !LeavesPower(target.Device) && !lab.Truth.HasPower(seen);
         return lies || isDark || _cutByIt[target.Device].Contains(seen) ? IsOff : Done;

@@ -210,9 +210,9 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void MarkHealthy(NodeId node) => _troubledSince[node.Index] = null;
 
     /// <summary>Reads the log and looks at every state file; true if anything is not as it was.</summary>
-    public bool Look()
+    public bool Check()
     {
-        var changed = lab.Clients.Look() || _installed.Count > 0;
+        var changed = lab.Clients.Check() || _installed.Count > 0;
         foreach (var entry in _log.ReadNew())
         {
             Apply(entry);
@@ -282,7 +282,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
             if (resource.Id != entry.Resource) continue;
             if (entry is { Action: "stop" or "demote", Outcome: "0" }) _promotions[resource.Index].Stopped(node, Now);
             if (entry is { Action: "migrate_from", Outcome: "0" })
-                lab.Tell(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
+                lab.Report(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
             // Debian's Dummy has nothing to move: it is stopped at one end, and started at the other.
             if (entry is { Action: "stop" or "migrate_to", Outcome: "0" })
                 _resources[resource.Index].Stopped(node, Now);

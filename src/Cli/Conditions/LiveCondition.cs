@@ -15,7 +15,7 @@ internal sealed class LiveCondition(string text, string? socket)
     };
 
     /// <summary>Null while the node cannot tell, since another member has not told what it runs.</summary>
-    public bool? Look()
+    public bool? Check()
     {
         var facts = new StatusFacts(LocalNode.Status(socket));
         var condition = Read(facts);

@@ -16,7 +16,7 @@ internal static class QueryCommand
         command.SetAction(parsed =>
         {
             var condition = new LiveCondition(parsed.GetRequiredValue(text), parsed.GetValue(socket));
-            var holds = condition.Look();
+            var holds = condition.Check();
             var word = holds switch { true => "true", false => "false", null => "unknown to this node" };
             terminal.Output.WriteLine($"{word}: {condition.Explanation}");
             return holds switch { true => ExitCode.Success, false => ExitCode.ClaimFailed, null => ExitCode.Undecided };

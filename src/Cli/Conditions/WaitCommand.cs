@@ -21,7 +21,7 @@ internal static class WaitCommand
         {
             var condition = new LiveCondition(parsed.GetRequiredValue(text), parsed.GetValue(socket));
             var seconds = parsed.GetValue(timeout);
-            for (var clock = Stopwatch.StartNew(); Look(condition) != true;)
+            for (var clock = Stopwatch.StartNew(); Check(condition) != true;)
             {
                 if (clock.Elapsed.TotalSeconds >= seconds)
                     throw new CommandFailure(
@@ -36,11 +36,11 @@ internal static class WaitCommand
     }
 
     /// <summary>A node that starts, or starts again, is what many waits begin with.</summary>
-    private static bool? Look(LiveCondition condition)
+    private static bool? Check(LiveCondition condition)
     {
         try
         {
-            return condition.Look();
+            return condition.Check();
         }
         catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
         {

@@ -29,7 +29,7 @@ internal static class ConfigCommand
                 [file, force, dryRun, noWait],
                 (parsed, cluster) => ApplyFileAsync(parsed, cluster, parsed.GetValue(dryRun))),
             Make("history", "List the last changes: when, by which user, and what", [], (_, cluster) =>
-                TellHistoryAsync(cluster, terminal)),
+                PrintHistoryAsync(cluster, terminal)),
             Make("rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
                 async (parsed, cluster) =>
                 {
@@ -103,7 +103,7 @@ internal static class ConfigCommand
         return command;
     }
 
-    private static async Task TellHistoryAsync(RunningCluster cluster, Terminal terminal)
+    private static async Task PrintHistoryAsync(RunningCluster cluster, Terminal terminal)
     {
         var running = (await cluster.ReadAsync()).Revision;
         var last = default(Scenarios.ClusterFile);

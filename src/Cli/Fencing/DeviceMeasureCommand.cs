@@ -36,7 +36,7 @@ internal static class DeviceMeasureCommand
             for (var i = 1; i < cycles && !signals.First.IsCancellationRequested; i++)
                 if (await cycle.RunAsync(signals.First) is { } later)
                     terminal.Error.WriteLine($"ocf: {later}");
-            models.Set(site.Devices(id)[0].Agent, Tell(cycle, terminal));
+            models.Set(site.Devices(id)[0].Agent, Report(cycle, terminal));
             if (path is not null) TextFile.Save(path, writer => writer.Write(DeviceModelsWriter.Write(models)));
             return signals.First.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
         });
@@ -53,7 +53,7 @@ internal static class DeviceMeasureCommand
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
     }
 
-    private static DeviceModel Tell(PowerCycle cycle, Terminal terminal)
+    private static DeviceModel Report(PowerCycle cycle, Terminal terminal)
     {
         var (off, status) = (cycle.Off, cycle.Status);
         ActionTimes.WriteTable(status.Count == 0 ? [off] : [off, status], terminal.Output, withReasons: false);

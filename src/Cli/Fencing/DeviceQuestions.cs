@@ -11,7 +11,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     /// <summary>The agent is installed, and the device answers it.</summary>
     public async Task<bool> ReachAsync(FencingDevice device)
     {
-        if (TellOfMachine(device) is { } isHealthy) return isHealthy;
+        if (ReportMachine(device) is { } isHealthy) return isHealthy;
         var run = await site.Bench.ReachAsync(device);
         var isReached = run.Outcome is PowerOutcome.On or PowerOutcome.Off;
         output.WriteLine($"{device.Id}: {(isReached ? $"answers in {Words.Span(run.Took)}" : run.Reason)}");
@@ -21,7 +21,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     /// <summary>Each order that would cut a node off, and the state of the plug that the order names.</summary>
     public async Task<bool> DryAsync(FencingDevice device)
     {
-        if (TellOfMachine(device) is { } isHealthy) return isHealthy;
+        if (ReportMachine(device) is { } isHealthy) return isHealthy;
         var status = await site.StatusAsync();
         isHealthy = true;
         foreach (var target in device.Targets)
@@ -52,7 +52,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     }
 
     /// <summary>Null if the device has an agent that can be run.</summary>
-    private bool? TellOfMachine(FencingDevice device)
+    private bool? ReportMachine(FencingDevice device)
     {
         var why = site.Bench.WhyNotUsable(device);
         if (why is null && !device.IsWatchdog) return null;

@@ -22,7 +22,7 @@ internal static class FenceCommand
                     ?? throw new CommandFailure(ExitCode.Usage, "name the node to fence, or a command");
                 if (parsed.GetValue(dryRun))
                 {
-                    await FenceTrial.TellAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
+                    await FenceTrial.ReportAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
                     return;
                 }
 

@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf fence NODE --dry-run</c>: which devices would be asked, and what would follow.</summary>
 internal static class FenceTrial
 {
-    public static async Task TellAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
+    public static async Task ReportAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
         var running = new RunningCluster(socket, LocalNode.Timeout, stop);
         var cluster = ConfigurationApplier.Read((await running.ReadAsync()).File, "the running configuration").Cluster;

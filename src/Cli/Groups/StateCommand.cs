@@ -112,7 +112,7 @@ internal static class StateCommand
             {
                 await foreach (var update in cluster.State.WatchAsync(below, known ?? 0, goesOn, stop))
                 {
-                    Tell(update, isGap: hasBegun && update.IsWhole, terminal);
+                    Report(update, isGap: hasBegun && update.IsWhole, terminal);
                     hasBegun = true;
                 }
             }
@@ -125,7 +125,7 @@ internal static class StateCommand
         }).With(after, resync);
     }
 
-    private static void Tell(StateUpdate update, bool isGap, Terminal terminal)
+    private static void Report(StateUpdate update, bool isGap, Terminal terminal)
     {
         var revision = update.Revision.ToString(CultureInfo.InvariantCulture);
         if (isGap) terminal.Output.WriteLine($"{revision}: changes are missing; all entries follow");

@@ -67,7 +67,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         if (this is IPromotableAgent roles && action != "validate-all")
         {
             var runs = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;
-            TellScore(runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null);
+            ReportScore(runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null);
         }
 
         return (int)state;
@@ -109,7 +109,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
     }
 
     /// <summary>A score that does not arrive is no failure of the resource: the next monitor tells it again.</summary>
-    private static void TellScore(int? score)
+    private static void ReportScore(int? score)
     {
         string[] change = score is { } value ? ["-v", value.ToString(CultureInfo.InvariantCulture)] : ["-D"];
         ChildProcess.Run(["crm_attribute", "--promotion", .. change]);

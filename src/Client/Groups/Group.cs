@@ -35,12 +35,12 @@ public sealed class Group : IGroup
         _stateWait = options?.State is null ? null : new StateWait(_reader, options, GiveUp);
         if (_handler is null)
         {
-            _working = HearAsync();
+            _working = ReceiveAsync();
             return;
         }
 
         // The thread begins last, because the handler may leave the group at once.
-        var hearing = new Task<Task>(HearAsync, TaskCreationOptions.LongRunning);
+        var hearing = new Task<Task>(ReceiveAsync, TaskCreationOptions.LongRunning);
         _working = hearing.Unwrap();
         hearing.Start(TaskScheduler.Default);
     }
@@ -69,7 +69,7 @@ public sealed class Group : IGroup
     /// It was to be sent with quorum, and the members changed while it was under way.
     /// </exception>
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
-        SayAsync(new ReadOnlySequence<byte>(content), how);
+        SendOneAsync(new ReadOnlySequence<byte>(content), how);
 
     /// <summary>
     /// Says something of at most 32 KiB, unless a message with this key was said in the group before. The task then
@@ -87,7 +87,7 @@ public sealed class Group : IGroup
 
     /// <summary>Says several buffers as one message. They must stay as they are until the task ends.</summary>
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed) =>
-        SayAsync(BufferChain.Of(buffers), how);
+        SendOneAsync(BufferChain.Of(buffers), how);
 
     /// <summary>
     /// Sends a message. A cancellation ends the wait, and the message may still be delivered, whole and in its order.
@@ -243,7 +243,7 @@ public sealed class Group : IGroup
     private static ReadOnlyMemory<byte> Kept(ReadOnlyMemory<byte> content, CancellationToken cancellation) =>
         cancellation.CanBeCanceled ? content.ToArray() : content;
 
-    private Task SayAsync(ReadOnlySequence<byte> content, GroupSend how)
+    private Task SendOneAsync(ReadOnlySequence<byte> content, GroupSend how)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, SayInGroup.MaxLength);
         return _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
@@ -289,7 +289,7 @@ public sealed class Group : IGroup
         }
     }
 
-    private async Task HearAsync()
+    private async Task ReceiveAsync()
     {
         try
         {
@@ -307,7 +307,7 @@ public sealed class Group : IGroup
                     if (_handler is not null) Handle(_handler, happened);
                     else if (!_isSendOnly) _inbox.Add(happened);
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
-                _stateWait?.Look();
+                _stateWait?.Check();
                 if (_handler is not null && !_place.HasAnswer) _sender.Flush();
             }
         }

@@ -78,7 +78,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private IReadOnlyList<GroupEvent> EventsOf(Message? answer) => answer switch
     {
         GroupChanged changed => [Change(changed)],
-        GroupSaid said => Hear(said.Messages),
+        GroupSaid said => Receive(said.Messages),
         MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
@@ -151,17 +151,17 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         return early;
     }
 
-    private List<GroupEvent> Hear(IReadOnlyList<MessageTold> messages)
+    private List<GroupEvent> Receive(IReadOnlyList<MessageTold> messages)
     {
         var heard = new List<GroupEvent>(messages.Count);
         for (var i = 0; i < messages.Count; i++)
-            if (Hear(messages[i]) is { } message)
+            if (Receive(messages[i]) is { } message)
                 heard.Add(message);
         return heard;
     }
 
     /// <summary>Null if more of the message is to come, or its beginning is not known.</summary>
-    private GroupEvent? Hear(MessageTold told)
+    private GroupEvent? Receive(MessageTold told)
     {
         var content = told.Content.Bytes;
         if (told.About > 0) return new GroupReply(told.About, MessageOf(told, content));

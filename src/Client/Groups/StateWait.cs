@@ -17,7 +17,7 @@ internal sealed class StateWait(GroupReader reader, GroupOptions options, Action
     }
 
     /// <summary>The events of an answer have been passed on or kept.</summary>
-    public void Look()
+    public void Check()
     {
         if (!reader.IsWaiting) return;
         if (reader.Backlog > options.StateBacklog)

@@ -41,7 +41,7 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     }
 
     /// <returns>True for the first answer, with which the call has to be completed.</returns>
-    public bool Hear(ClientTold? told)
+    public bool Receive(ClientTold? told)
     {
         listener?.Invoke(told);
         var isFirst = !_isAnswered;
@@ -55,6 +55,6 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     /// <summary>The connection has ended.</summary>
     public void Abort()
     {
-        if (Hear(null)) _ = Task.Run(() => Complete(null));
+        if (Receive(null)) _ = Task.Run(() => Complete(null));
     }
 }

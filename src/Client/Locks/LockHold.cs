@@ -214,7 +214,7 @@ public sealed class LockHold : ILockHold
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = _wanted.CancelAsync();
                 if (OnBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
-                if (_options.OnWaiter is { } tell) _ = Task.Run(() => tell(this, wanted.Mode, wanted.Signal));
+                if (_options.OnWaiter is { } report) _ = Task.Run(() => report(this, wanted.Mode, wanted.Signal));
                 break;
             default:
                 _ = _lost.CancelAsync();

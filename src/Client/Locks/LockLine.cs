@@ -110,7 +110,7 @@ internal sealed class LockLine
             lock (_calls)
                 if (_calls.TryGetValue(told.Call, out call) && told.IsLast)
                     _calls.Remove(told.Call);
-            var isFirst = call?.Hear(told) == true;
+            var isFirst = call?.Receive(told) == true;
             next = ReadAsync();
             if (call is null || !isFirst) continue;
             if (next.IsCompleted)

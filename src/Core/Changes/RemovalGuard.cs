@@ -83,7 +83,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Without quorum no fencing ends the wait for a removed node that is back, and the members that have applied the
     /// removal stay apart (a-removed-node-that-returns-leaves-by-itself).
     /// </summary>
-    public void TellRemoved(ulong revision, Effects effects)
+    public void ReportRemoved(ulong revision, Effects effects)
     {
         if (context is { IsQuorate: false, Level: >= FeatureLevel.RemovalProofs } && _asked.Overlaps(context.Present))
             effects.Send(_asked & context.Present, new NodeRemoved(revision));

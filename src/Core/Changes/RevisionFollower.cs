@@ -107,7 +107,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
 
         AwaitRemoval(file, effects);
-        removal.TellRemoved(current.Revision.Number, effects);
+        removal.ReportRemoved(current.Revision.Number, effects);
     }
 
     /// <param name="needsFile">A client waits for <see cref="Running"/>.</param>

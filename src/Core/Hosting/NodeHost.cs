@@ -125,7 +125,7 @@ public sealed class NodeHost
             History = records.OfType<IViewHistory>().SingleOrDefault(),
         };
         foreach (var (component, own) in _routes.ByOwner(records).Index())
-            Tell(component, own is null ? started : started with { Records = own }, _written);
+            Dispatch(component, own is null ? started : started with { Records = own }, _written);
         Drain();
         if (!started.HasStoodDown) return;
 
@@ -169,7 +169,7 @@ public sealed class NodeHost
         if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot) Write(_boot = boot);
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
-        foreach (var hearer in hearers) Tell(hearer, command, 0);
+        foreach (var hearer in hearers) Dispatch(hearer, command, 0);
         Drain();
     }
 
@@ -221,7 +221,7 @@ public sealed class NodeHost
     /// Tells a component an event of its own node. A component that hears late hears one event after another: an event
     /// that could be heard at once waits for those before it.
     /// </summary>
-    private void Tell(int component, Event happened, long cause)
+    private void Dispatch(int component, Event happened, long cause)
     {
         if (_routes.Kinds[component].HearsLate)
         {
@@ -373,7 +373,7 @@ public sealed class NodeHost
     private void Audit(int owner, CommandAudited command)
     {
         _observer?.OnRaised(Self, owner, command);
-        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Tell(hearer, command, 0);
+        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Dispatch(hearer, command, 0);
     }
 
     private void Raise(int component, Event raised)
@@ -383,7 +383,7 @@ public sealed class NodeHost
         _observer?.OnRaised(Self, component, raised);
         var cause = _dependsOn[component];
         if (raised is Arrived arrived) Deliver(arrived.From, arrived.Message, cause);
-        foreach (var hearer in _routes.HearersOf(component, raised)) Tell(hearer, raised, cause);
+        foreach (var hearer in _routes.HearersOf(component, raised)) Dispatch(hearer, raised, cause);
     }
 
     private readonly record struct Pending(int Component, NodeId From, Event Event, long Cause);

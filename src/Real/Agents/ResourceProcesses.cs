@@ -8,7 +8,7 @@ namespace Ocf.Real;
 /// Watches the process, control group, port and file of each resource that names them, while its agent says that it
 /// runs.
 /// </summary>
-internal sealed class ResourceProcesses(ClusterConfiguration configuration, Action<ResourceProcessEnded> tell)
+internal sealed class ResourceProcesses(ClusterConfiguration configuration, Action<ResourceProcessEnded> report)
     : IDisposable
 {
     private readonly Dictionary<(string Resource, Sign Sign), (PassiveWatch Watch, long Call)> _watched = [];
@@ -68,7 +68,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     {
         lock (_watched)
             if (_watched.GetValueOrDefault(key) is ({ IsOver: true }, var call))
-                tell(new ResourceProcessEnded(key.Resource, call, key.Sign.Reason));
+                report(new ResourceProcessEnded(key.Resource, call, key.Sign.Reason));
     }
 
     /// <param name="Reason">What the end of the watch means.</param>

@@ -118,16 +118,16 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// </summary>
     public async ValueTask AdmitAsync(CancellationToken stopping)
     {
-        if (Interlocked.Increment(ref _admitted) % ProgramCalls.MaxOpen == 0) call(LookAtBacklogs);
+        if (Interlocked.Increment(ref _admitted) % ProgramCalls.MaxOpen == 0) call(CheckBacklogs);
         while (_isCongested)
         {
             await Task.Delay(Pause, stopping).ConfigureAwait(false);
-            call(LookAtBacklogs);
+            call(CheckBacklogs);
             await CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
         }
     }
 
-    private void LookAtBacklogs() =>
+    private void CheckBacklogs() =>
         _isCongested = stack.Components.Any(each => each is IBacklog { IsCongested: true });
 
     void IClients.Tell(Answered answered, Standing standing)
@@ -138,7 +138,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         else if (answered.Answer is CibPart { Configured: { } cluster } && WriteConfiguredCib is { } export)
             SendCib(session, answered.Call, () => export(cluster));
         else
-            session.Tell(answered, standing);
+            session.Notify(answered, standing);
     }
 
     /// <summary>Writes in the pool, because the XML of a large cluster would delay heartbeats.</summary>
@@ -147,7 +147,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         {
             var parts = Encoding.UTF8.GetBytes(write()).Chunk(CibPart.MaxBytes).ToList();
             call(() => parts.ForEach(part =>
-                session.Tell(new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
+                session.Notify(new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
         });
 
     void IClients.Lose(ClientCall call)
@@ -162,7 +162,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         public TaskCompletionSource<List<ClientAnswer>?> Ended { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public void Tell(Answered answered, Standing standing)
+        public void Notify(Answered answered, Standing standing)
         {
             _answers.Add(answered.Answer);
             if (answered.IsLast) Ended.TrySetResult(_answers);
@@ -175,7 +175,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 /// <summary>What the node's thread tells a program. It must not wait.</summary>
 internal interface IClientSession
 {
-    void Tell(Answered answered, Standing standing);
+    void Notify(Answered answered, Standing standing);
 
     /// <summary>No answer will come to that call.</summary>
     void Lose(ulong call);

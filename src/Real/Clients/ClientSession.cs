@@ -101,7 +101,7 @@ internal sealed class ClientSession(
     }
 
     /// <summary>Called on the node's thread.</summary>
-    public void Tell(Answered answered, Standing standing)
+    public void Notify(Answered answered, Standing standing)
     {
         lock (calls)
         {

@@ -182,7 +182,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         foreach (var node in to) _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
     }
 
-    private void TellClosed(NodeSocket socket)
+    private void ReportClosed(NodeSocket socket)
     {
         var to = new SocketAddress(socket.Own.AddressFamily);
         var closed = NodeSet.Empty;
@@ -208,7 +208,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             count = received.Receive();
             // An error that an earlier packet of ours caused on its way; the socket goes on.
-            if (count < 0) TellClosed(socket);
+            if (count < 0) ReportClosed(socket);
             for (var i = 0; i < count; i++)
             {
                 var train = received.Received(i, out var control);

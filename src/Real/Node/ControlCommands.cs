@@ -48,16 +48,16 @@ internal sealed class ControlCommands
 
     public Task<ControlAnswer> DoAsync(ControlRequest request, string caller) => request.Do switch
     {
-        "status" => TellStatusAsync(request),
-        "configuration" => Task.FromResult(Tell(_running())),
+        "status" => ReportStatusAsync(request),
+        "configuration" => Task.FromResult(Send(_running())),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
-        "cib" => TellCibAsync(),
+        "cib" => ReportCibAsync(),
         "foresee-ticket" => PreviewAsync(
             new PreviewAttribute(AttributeName.Ticket(request.Resource ?? "").Key, request.Command)),
         "foresee-loss" => PreviewAsync(new PreviewLoss(request.Node ?? "")),
         "foresee-attribute" => PreviewAsync(new PreviewAttribute(request.Resource ?? "", request.Command)),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
-        "tell" => Task.FromResult(Tell(request.Message ?? [], caller)),
+        "tell" => Task.FromResult(Send(request.Message ?? [], caller)),
         _ => OperateAsync(request, caller),
     };
 
@@ -89,10 +89,10 @@ internal sealed class ControlCommands
     public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
         new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = timeout });
 
-    private static ControlAnswer Tell(NextConfiguration running) =>
+    private static ControlAnswer Send(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
 
-    private ControlAnswer Tell(byte[] bytes, string caller)
+    private ControlAnswer Send(byte[] bytes, string caller)
     {
         var command = _node.Codec.DecodeMessage(bytes);
         if (command is null || !_node.Stack.Kinds.Any(kind => kind.Commands.Contains(command.GetType())))
@@ -160,7 +160,7 @@ internal sealed class ControlCommands
         return new ControlAnswer(Nodes: names);
     }
 
-    private async Task<ControlAnswer> TellCibAsync()
+    private async Task<ControlAnswer> ReportCibAsync()
     {
         var parts = await _node.Clients.CallAsync<CibPart>(new GetCib()).ConfigureAwait(false);
         byte[] xml = [.. parts.SelectMany(part => part.Xml.Bytes.ToArray())];
@@ -187,7 +187,7 @@ internal sealed class ControlCommands
         }).ConfigureAwait(false);
     }
 
-    private async Task<ControlAnswer> TellStatusAsync(ControlRequest request)
+    private async Task<ControlAnswer> ReportStatusAsync(ControlRequest request)
     {
         if (request is { Resource: not null, Node: { } node } && _node.Configuration.FindNode(node) is null)
             return new ControlAnswer($"there is no node '{node}'");

@@ -94,7 +94,7 @@ internal sealed class NodeIncarnation(
         var own = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {own}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
-        TellFaults(node, log);
+        ReportFaults(node, log);
         var said = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
         var end = await StopFilesAsync(said, port, log).ConfigureAwait(false);
@@ -156,7 +156,7 @@ internal sealed class NodeIncarnation(
             ? (at.ToUnixTimeSeconds(), by)
             : (Math.Max(0, edited), "");
         _ = Task.Run(() => WatchSecretsAsync(node, log));
-        port.Installed += _ => TellFaults(node, log);
+        port.Installed += _ => ReportFaults(node, log);
         port.RestartDue += next => _ended.TrySetResult(new IncarnationEnd(0, next));
         node.Ended += (why, reason) =>
         {
@@ -188,7 +188,7 @@ internal sealed class NodeIncarnation(
         }
     }
 
-    private void TellFaults(RealNode node, NodeLog log)
+    private void ReportFaults(RealNode node, NodeLog log)
     {
         foreach (var missing in node.Missing) log.Error("agents", missing);
         _ = Task.Run(() => CheckParametersAsync(node, log));

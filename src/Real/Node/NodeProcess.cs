@@ -39,7 +39,7 @@ public static class NodeProcess
             while (true)
             {
                 var settings = read(file, options.ConfigPath);
-                Tell(settings.Remarks, early);
+                Report(settings.Remarks, early);
                 if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
                 var incarnation = new NodeIncarnation(options, read, log, signals) { RefusedUpTo = refusedUpTo };
                 // A member whose new address is missing must not wait for it, since its resources run on.
@@ -115,7 +115,7 @@ public static class NodeProcess
         }
     }
 
-    private static void Tell(IReadOnlyList<SettingsRemark> remarks, NodeLog log)
+    private static void Report(IReadOnlyList<SettingsRemark> remarks, NodeLog log)
     {
         foreach (var remark in remarks)
         {

@@ -33,17 +33,17 @@ internal sealed class PresenceWatch(Func<bool> isThere) : PassiveWatch
     {
         for (; !IsOver; Thread.Sleep(PauseMilliseconds))
         {
-            var look = Look();
+            var check = Check();
             // A list that changes while it is read may lack an entry, so one miss proves nothing.
-            if (WasThere && look == false && Look() == false) return;
-            _wasThere |= look == true;
+            if (WasThere && check == false && Check() == false) return;
+            _wasThere |= check == true;
         }
     }
 
     private static IEnumerable<string> LinesOf(string path) => File.Exists(path) ? File.ReadLines(path) : [];
 
     /// <summary>Null if the node cannot tell, for lack of descriptors, say. That is no failure of a resource.</summary>
-    private bool? Look()
+    private bool? Check()
     {
         try
         {

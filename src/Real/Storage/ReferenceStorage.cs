@@ -35,13 +35,13 @@ public static class ReferenceStorage
         using var server = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await server.ConnectAsync(new UnixDomainSocketEndPoint(SocketOf(file)), stop).ConfigureAwait(false);
         using var answers = new StreamReader(new NetworkStream(server));
-        await SayAsync(answers.BaseStream, request.ReplaceLineEndings(" "), stop).ConfigureAwait(false);
+        await SendAsync(answers.BaseStream, request.ReplaceLineEndings(" "), stop).ConfigureAwait(false);
         return await answers.ReadLineAsync(stop).ConfigureAwait(false);
     }
 
     private static string SocketOf(string file) => $"{file}.sock";
 
-    private static ValueTask SayAsync(Stream stream, string line, CancellationToken stop) =>
+    private static ValueTask SendAsync(Stream stream, string line, CancellationToken stop) =>
         stream.WriteAsync(Encoding.UTF8.GetBytes($"{line}\n"), stop);
 
     private static async Task AnswerAsync(Socket user, GuardedLog log, CancellationToken stop)
@@ -51,7 +51,7 @@ public static class ReferenceStorage
         try
         {
             while (await lines.ReadAsync(stop).ConfigureAwait(false) is { } line)
-                await SayAsync(stream, log.Ask(line), stop).ConfigureAwait(false);
+                await SendAsync(stream, log.Ask(line), stop).ConfigureAwait(false);
         }
         catch (IOException)
         {

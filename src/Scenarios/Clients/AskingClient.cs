@@ -14,5 +14,5 @@ internal sealed class AskingClient(ClientWorkload workload, NodeId node, Dice di
         _isAnswered = false;
     }
 
-    protected override void Hear(ClientAnswer answer) => _isAnswered = true;
+    protected override void Receive(ClientAnswer answer) => _isAnswered = true;
 }

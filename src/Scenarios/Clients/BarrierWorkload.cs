@@ -44,7 +44,7 @@ internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : C
             if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             if (answer is WithdrawalTaken) return;
             (_hasJoined, IsWaiting) = (true, false);

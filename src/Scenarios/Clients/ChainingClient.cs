@@ -18,5 +18,5 @@ internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dic
         (_next, IsWaiting) = (null, true);
     }
 
-    protected sealed override void Hear(ClientAnswer answer) => (IsWaiting, _next) = (false, After(answer));
+    protected sealed override void Receive(ClientAnswer answer) => (IsWaiting, _next) = (false, After(answer));
 }

@@ -59,7 +59,7 @@ internal sealed class EventWorkload(IClientStage stage, Workload workload) : Cli
             (_isAnswered, IsWaiting) = (false, true);
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             (_isAnswered, IsWaiting) = (true, false);
             if (answer is EventsTold told) _places[told.Place] = _places[told.Place] with { After = told.Last };

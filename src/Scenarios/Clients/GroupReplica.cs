@@ -25,7 +25,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
     public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_line)]);
 
     /// <returns>False if another replica has another state.</returns>
-    public bool Hear(ClientAnswer answer)
+    public bool Receive(ClientAnswer answer)
     {
         switch (answer)
         {

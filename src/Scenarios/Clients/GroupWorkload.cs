@@ -95,7 +95,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         {
             var stage = workload.Stage;
             if (answer is GroupChanged or GroupQuorumTold) stage.Note(node, new ProgramTalked(this, answer));
-            answer = _long.Hear(answer);
+            answer = _long.Receive(answer);
             if (answer is GroupChanged changed)
             {
                 foreach (var joined in changed.Joined)
@@ -123,15 +123,15 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             }
             else if (answer is GroupSaid said)
             {
-                for (var i = 0; i < said.Messages.Count; i++) Hear(said.Messages[i]);
+                for (var i = 0; i < said.Messages.Count; i++) Receive(said.Messages[i]);
             }
 
-            if (!_replica.Hear(answer)) stage.Blame("a program has another state of its group than others have");
+            if (!_replica.Receive(answer)) stage.Blame("a program has another state of its group than others have");
         }
 
-        private void Hear(MessageTold message)
+        private void Receive(MessageTold message)
         {
-            workload._order.Hear(message, ref _last);
+            workload._order.Receive(message, ref _last);
             if (message.IsRest || message.From != _self) return;
             if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
                 workload.Stage.Blame("a program does not hear what it has said itself, once and in order");

@@ -14,7 +14,7 @@ internal interface IClientWorkload
     void Begin();
 
     /// <summary>What is active where, or which nodes work, may have changed.</summary>
-    void Look()
+    void Check()
     {
     }
 }

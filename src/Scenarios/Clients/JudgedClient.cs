@@ -45,7 +45,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
     public void Told(ClientAnswer answer, bool isLast)
     {
         Note(answer);
-        Hear(answer);
+        Receive(answer);
     }
 
     public void Ended()
@@ -62,7 +62,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
 
     protected abstract void TakeTurn();
 
-    protected abstract void Hear(ClientAnswer answer);
+    protected abstract void Receive(ClientAnswer answer);
 
     /// <returns>The number of the call.</returns>
     protected ulong Ask(ClientRequest request)

@@ -31,7 +31,7 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
         {
             _link = _stage.Connect(node, this);
             _link.Ask(1, terms.Candidacy(""));
-            After(terms.BetweenLooks.Ticks, Look);
+            After(terms.BetweenLooks.Ticks, Check);
         }
 
         public void Told(ClientAnswer answer, bool isLast)
@@ -52,14 +52,14 @@ internal sealed class LeaseWorkload(IClientStage stage, Workload workload) : Cli
             workload.BeginAnother(dice);
         }
 
-        private void Look()
+        private void Check()
         {
             if (_token > 0) return;
             Read(terms.LeadKey, lead => Read(terms.RenewalKey, renewal =>
             {
                 var removal = terms.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
-                if (removal is not null && _token == 0) Change(removal, _ => After(terms.BetweenLooks.Ticks, Look));
-                else After(terms.BetweenLooks.Ticks, Look);
+                if (removal is not null && _token == 0) Change(removal, _ => After(terms.BetweenLooks.Ticks, Check));
+                else After(terms.BetweenLooks.Ticks, Check);
             }));
         }
 

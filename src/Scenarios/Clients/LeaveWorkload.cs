@@ -28,7 +28,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         {
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             if (_hasOrdered || answer is not MembershipTold { Members: [_, ..] members }) return;
             _hasOrdered = true;
@@ -63,7 +63,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             Ask(new FinishLeaveStep(Place, told.Number, Dice.Below(3) == 0 ? "it is busy" : "", told.Node));
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
             if (_lacksQuorum) _worksUntil = 0;

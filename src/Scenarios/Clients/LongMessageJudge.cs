@@ -18,7 +18,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
         new((byte[])[.. BitConverter.GetBytes(message), (byte)place]);
 
     /// <summary>The answer with whole messages only. The last part stands for a long one.</summary>
-    public ClientAnswer Hear(ClientAnswer answer)
+    public ClientAnswer Receive(ClientAnswer answer)
     {
         if (answer is MessageAbandoned abandoned) _begun.Remove(abandoned.From);
         if (answer is GroupChanged changed && changed.Gone.Any(gone => _begun.ContainsKey(gone.Id)))

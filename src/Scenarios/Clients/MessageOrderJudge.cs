@@ -18,7 +18,7 @@ internal sealed class MessageOrderJudge(Action<string> blame)
 
     /// <param name="told">A whole message.</param>
     /// <param name="last">The last short message that the program has heard, if there is one.</param>
-    public void Hear(MessageTold told, ref MessageTold? last)
+    public void Receive(MessageTold told, ref MessageTold? last)
     {
         MessageId message = (told.From, told.Number);
         if (!Agrees(_views, message, told.View)) blame("programs hear one message in two views");

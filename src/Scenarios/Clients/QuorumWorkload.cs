@@ -38,7 +38,7 @@ internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : Cl
             // Only its being there counts.
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             if (answer is GroupAsked asked)
                 Ask(new ActInGroup(group, Place, GroupItemKind.Allowed, asked.Program.Id, default, IsPart: false));

@@ -53,7 +53,7 @@ internal sealed class VoterWorkload(IClientStage stage, Workload workload) : Cli
             }
         }
 
-        protected override void Hear(ClientAnswer answer)
+        protected override void Receive(ClientAnswer answer)
         {
             if (answer is VotersTold told) (_voters, IsWaiting, _isIn) = (told.Voters, IsWaiting && _isIn, true);
             else if (answer is VoteAsked asked) (_asked, IsWaiting) = (asked, true);

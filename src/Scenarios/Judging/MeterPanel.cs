@@ -4,18 +4,18 @@ namespace Ocf.Scenarios;
 public sealed class MeterPanel
 {
     private readonly (string Name, IMeter Meter)[] _meters;
-    private readonly IMeter[] _looking;
+    private readonly IMeter[] _checking;
 
     public MeterPanel(ITruth truth, Testbed testbed)
     {
         _meters = [.. testbed.Metrics.Select(metric => (metric.Name, metric.Begin(truth)))];
-        _looking = [.. _meters.Select(each => each.Meter).Where(meter => meter is not Metric.LastLook)];
+        _checking = [.. _meters.Select(each => each.Meter).Where(meter => meter is not Metric.LastCheck)];
     }
 
     /// <summary>Something has changed.</summary>
     public void Look()
     {
-        foreach (var meter in _looking) meter.Look();
+        foreach (var meter in _checking) meter.Look();
     }
 
     /// <summary>By the names of the metrics that the run had to do with.</summary>

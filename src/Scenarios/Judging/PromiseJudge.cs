@@ -14,7 +14,7 @@ public sealed class PromiseJudge
     private readonly ITruth _truth;
     private readonly Testbed _testbed;
     private readonly Expectations _expect;
-    private readonly Action<string> _tell;
+    private readonly Action<string> _report;
     private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
     private readonly List<(Excuse Excuse, long Since)> _excuses = [];
@@ -37,7 +37,7 @@ public sealed class PromiseJudge
         _truth = truth;
         _testbed = testbed;
         _expect = expect;
-        _tell = tell;
+        _report = tell;
         _exemptions = truth.Exemptions;
         foreach (var invariant in testbed.Promises)
             if (invariant.Begin(truth) is { } checker)
@@ -66,7 +66,7 @@ public sealed class PromiseJudge
 
     public void Look(Aspect changed)
     {
-        _exemptions.Look(_truth, changed);
+        _exemptions.Check(_truth, changed);
         for (var i = _excuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
             if (_excuses[i].Since < _exemptions.Settling.WholeHorizon
                 && _excuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
@@ -190,6 +190,6 @@ public sealed class PromiseJudge
         if (!isBeyond && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
         _violations.Add(invariant.Id, new Violation(invariant.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
         var budget = isBeyond ? ", which no cluster could keep under these faults" : "";
-        _tell($"{invariant.Id} is broken{budget}: {offence}");
+        _report($"{invariant.Id} is broken{budget}: {offence}");
     }
 }

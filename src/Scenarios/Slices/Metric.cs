@@ -14,9 +14,9 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
     /// <summary>A number that can be read off the truth when the run is over.</summary>
     public static Metric AtEnd(
         string name, MetricUnit unit, string meaning, Func<ITruth, IReadOnlyList<long>?> measure) =>
-        new(name, unit, meaning, truth => new LastLook(truth, measure));
+        new(name, unit, meaning, truth => new LastCheck(truth, measure));
 
-    internal sealed class LastLook(ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure) : IMeter
+    internal sealed class LastCheck(ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure) : IMeter
     {
         public void Look()
         {

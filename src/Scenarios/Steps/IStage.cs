@@ -29,9 +29,9 @@ internal interface IStage
 
     /// <summary>Adds something to the story of the run.</summary>
     /// <param name="node">The node that it is about; null for the cluster.</param>
-    void Tell(NodeId? node, Happening what);
+    void Report(NodeId? node, Happening what);
 
-    void Tell(string kind, NodeId? node, string text) => Tell(node, new Told(kind, text));
+    void Report(string kind, NodeId? node, string text) => Report(node, new Told(kind, text));
 
     /// <summary>A step has done something: time to look at conditions and claims.</summary>
     void Changed();

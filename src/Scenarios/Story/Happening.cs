@@ -10,23 +10,23 @@ namespace Ocf.Scenarios;
 public abstract record Happening(string Kind)
 {
     /// <summary>A sentence whose subject is the node, without that.</summary>
-    internal abstract string Say(ClusterConfiguration cluster);
+    internal abstract string Describe(ClusterConfiguration cluster);
 }
 
 /// <summary>What nothing but people reads: what a verb does, or a component tells.</summary>
 public sealed record Told(string Kind, string Sentence) : Happening(Kind)
 {
-    internal override string Say(ClusterConfiguration cluster) => Sentence;
+    internal override string Describe(ClusterConfiguration cluster) => Sentence;
 }
 
 /// <summary>Links are as they were before a fault.</summary>
 public sealed record Healed(string Sentence) : Happening("heal")
 {
-    internal override string Say(ClusterConfiguration cluster) => Sentence;
+    internal override string Describe(ClusterConfiguration cluster) => Sentence;
 }
 
 /// <summary>A standing promise is broken.</summary>
 public sealed record PromiseBroken(string Offence) : Happening("violation")
 {
-    internal override string Say(ClusterConfiguration cluster) => Offence;
+    internal override string Describe(ClusterConfiguration cluster) => Offence;
 }

@@ -12,5 +12,5 @@ public sealed record KeyEvent(long Time, long Number, NodeId? Node, Happening Wh
 {
     /// <summary>The one printer of what happened.</summary>
     internal static KeyEvent Of(long time, long number, NodeId? node, Happening what, ClusterConfiguration cluster) =>
-        new(time, number, node, what, what.Say(cluster));
+        new(time, number, node, what, what.Describe(cluster));
 }

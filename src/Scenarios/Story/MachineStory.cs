@@ -6,31 +6,31 @@ namespace Ocf.Scenarios;
 /// <summary>A machine got power, or lost it.</summary>
 public sealed record PowerChanged(bool IsOn, string Why) : Happening(IsOn ? "power-on" : "power-off")
 {
-    internal override string Say(ClusterConfiguration cluster) => Why;
+    internal override string Describe(ClusterConfiguration cluster) => Why;
 }
 
 /// <summary>A cluster process began or ended.</summary>
 public sealed record DaemonChanged(bool IsRunning, string Why) : Happening(IsRunning ? "boot" : "end")
 {
-    internal override string Say(ClusterConfiguration cluster) => Why;
+    internal override string Describe(ClusterConfiguration cluster) => Why;
 }
 
 /// <summary>A cluster process was stopped as by SIGSTOP, or goes on.</summary>
 public sealed record DaemonFrozen(bool IsFrozen) : Happening(IsFrozen ? "pause" : "resume")
 {
-    internal override string Say(ClusterConfiguration cluster) => IsFrozen ? "is frozen" : "goes on";
+    internal override string Describe(ClusterConfiguration cluster) => IsFrozen ? "is frozen" : "goes on";
 }
 
 /// <summary>An operator wants a node to leave the cluster.</summary>
 public sealed record LeaveWanted() : Happening("leave")
 {
-    internal override string Say(ClusterConfiguration cluster) => "is asked to leave";
+    internal override string Describe(ClusterConfiguration cluster) => "is asked to leave";
 }
 
 /// <summary>The clock or the disk of a machine does not work as it should, or does again.</summary>
 public sealed record PartChanged(MachinePart Part, string How) : Happening(Part == MachinePart.Disk ? "disk" : "clock")
 {
-    internal override string Say(ClusterConfiguration cluster) => How;
+    internal override string Describe(ClusterConfiguration cluster) => How;
 }
 
 public enum MachinePart
@@ -42,6 +42,6 @@ public enum MachinePart
 /// <summary>A node has another view, or takes its view for quorate where it did not, or the reverse.</summary>
 public sealed record ViewChanged(View View, bool IsQuorate, bool IsNew) : Happening(IsNew ? "view" : "quorum")
 {
-    internal override string Say(ClusterConfiguration cluster) =>
+    internal override string Describe(ClusterConfiguration cluster) =>
         $"is in view {View.Id} of {cluster.NamesOf(View.Nodes)} {(IsQuorate ? "with quorum" : "without quorum")}";
 }

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// <param name="Resource">Index in the configuration.</param>
 public sealed record ResourceChanged(int Resource, ResourceChange How) : Happening(How.ToString().ToLowerInvariant())
 {
-    internal override string Say(ClusterConfiguration cluster) => How switch
+    internal override string Describe(ClusterConfiguration cluster) => How switch
     {
         ResourceChange.Start => $"runs {cluster.Resources[Resource].Id}",
         ResourceChange.Stop => $"has stopped {cluster.Resources[Resource].Id}",
@@ -38,7 +38,7 @@ public enum ResourceChange
 public sealed record AgentFailed(int Resource, AgentAction Action, AgentOutcome Outcome, int ExitCode)
     : Happening("agent-failure")
 {
-    internal override string Say(ClusterConfiguration cluster)
+    internal override string Describe(ClusterConfiguration cluster)
     {
         var how = Outcome switch
         {
@@ -53,13 +53,13 @@ public sealed record AgentFailed(int Resource, AgentAction Action, AgentOutcome 
 /// <summary>A node asks a power switch to cut another one off.</summary>
 public sealed record FenceAsked(NodeId Target) : Happening("fence")
 {
-    internal override string Say(ClusterConfiguration cluster) => $"asks for {cluster.NameOf(Target)} to be cut off";
+    internal override string Describe(ClusterConfiguration cluster) => $"asks for {cluster.NameOf(Target)} to be cut off";
 }
 
 /// <summary>A power switch answers, truly or not.</summary>
 public sealed record FenceAnswered(NodeId Target, PowerOutcome Outcome) : Happening("fence-answer")
 {
-    internal override string Say(ClusterConfiguration cluster)
+    internal override string Describe(ClusterConfiguration cluster)
     {
         var said = Outcome == PowerOutcome.Off ? "off" : $"not cut off ({Outcome.ToString().ToLowerInvariant()})";
         return $"is told that {cluster.NameOf(Target)} is {said}";

@@ -42,7 +42,7 @@ internal sealed class CommandHistory(Settling settling)
     /// <summary>Whether a command or an edit has recently been about the group.</summary>
     public bool IsChanged(int group) => settling.IsRecent(Of(group).ChangedAt);
 
-    public void Look(ITruth truth)
+    public void Check(ITruth truth)
     {
         if (_leaves.Count > 0 && truth is IExactTruth exact) EndLeaves(exact);
         if (_lifetimes.Count > 0 && truth is IExactTruth dated) EndLifetimes(dated);

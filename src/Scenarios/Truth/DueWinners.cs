@@ -51,7 +51,7 @@ internal sealed class DueWinners(ITruth truth)
 
     private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
 
-    public void Look()
+    public void Check()
     {
         if (_calm is { } calm && truth.Now - calm.Since >= SettlingTime(_files[^1]).Ticks) Settle(calm);
         if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);

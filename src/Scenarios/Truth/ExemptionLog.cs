@@ -39,13 +39,13 @@ public sealed class ExemptionLog
     }
 
     /// <summary>Brings the histories up to date, before the checkers look.</summary>
-    internal void Look(ITruth truth, Aspect changed)
+    internal void Check(ITruth truth, Aspect changed)
     {
-        Settling.Look(truth, changed, Commands);
-        Commands.Look(truth);
-        if (Copies.Look(truth)) Quorums.Winners?.OnLogIntact();
-        Quorums.Look(truth, changed);
-        Unseen.Look(truth, changed);
+        Settling.Check(truth, changed, Commands);
+        Commands.Check(truth);
+        if (Copies.Check(truth)) Quorums.Winners?.OnLogIntact();
+        Quorums.Check(truth, changed);
+        Unseen.Check(truth, changed);
     }
 
     /// <summary>Whether it would be granted.</summary>

@@ -107,7 +107,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     public void Blame(string offence) => Offence ??= offence;
 
     /// <summary>The first offence, also that of a node which has thawed and has not revoked a lock.</summary>
-    internal string? Look()
+    internal string? Check()
     {
         if (_contested.Count == 0) return Offence;
         var names = _contested.ToArray();

@@ -89,12 +89,12 @@ internal sealed class QuorumHistory(StateCopies copies)
         copies.OnNewDisk(node);
     }
 
-    public void Look(ITruth truth, Aspect changed)
+    public void Check(ITruth truth, Aspect changed)
     {
-        if (truth is IExactTruth exact) _witnesses.Look(exact, _rolledBack);
+        if (truth is IExactTruth exact) _witnesses.Check(exact, _rolledBack);
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
         if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
-        Winners?.Look();
+        Winners?.Check();
         if ((changed & Aspect.Views) == 0) return;
         var quorate = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
@@ -113,7 +113,7 @@ internal sealed class QuorumHistory(StateCopies copies)
             if (view.Nodes.Count == 1) WereAlone += node;
             else _survivors -= node;
             if (view.Nodes.Count == 1) copies.OnAlone(node);
-            LookAtDisks(truth, view);
+            CheckDisks(truth, view);
             HaveLostNodesServed |= _lost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _lost)
                 .Those(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
         }
@@ -128,7 +128,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     private bool IsNoticed(View view, NodeId node) =>
         view.Newcomers.Contains(node) || (!IsRevived && _witnesses.CanTell(view, node));
 
-    private void LookAtDisks(ITruth truth, View view)
+    private void CheckDisks(ITruth truth, View view)
     {
         foreach (var node in view.Nodes & _rolledBack)
             copies.HasUnnoticedRollback |= !IsNoticed(view, node)

@@ -27,7 +27,7 @@ internal sealed class RollbackWitnesses
         && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
     /// <param name="rolledBack">What their peers learn from now on shows nothing.</param>
-    public void Look(IExactTruth truth, NodeSet rolledBack)
+    public void Check(IExactTruth truth, NodeSet rolledBack)
     {
         if (_snapshots.Count == 0) return;
         foreach (var each in _meetings)

@@ -60,7 +60,7 @@ internal sealed class Settling
         _busyUntil = now;
     }
 
-    public void Look(ITruth truth, Aspect changed, CommandHistory commands)
+    public void Check(ITruth truth, Aspect changed, CommandHistory commands)
     {
         Advance(truth.Now);
         if ((changed & ~(Aspect.Raised | Aspect.Operators)) == 0) return;

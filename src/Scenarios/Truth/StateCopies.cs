@@ -48,7 +48,7 @@ internal sealed class StateCopies(Settling settling)
     public bool MayBeBehind(NodeId node) => _behind.Contains(node);
 
     /// <returns>True if all nodes have been at rest with an intact log: no earlier disk has cost anything.</returns>
-    public bool Look(ITruth truth)
+    public bool Check(ITruth truth)
     {
         var hasRested = _wholeHorizon != settling.WholeHorizon;
         if (hasRested && truth is not IExactTruth) _behind = NodeSet.Empty;

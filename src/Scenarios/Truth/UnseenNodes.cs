@@ -17,7 +17,7 @@ internal sealed class UnseenNodes
     /// <summary>-1 for never.</summary>
     public long OverlookedAt { get; private set; } = -1;
 
-    public void Look(ITruth truth, Aspect changed)
+    public void Check(ITruth truth, Aspect changed)
     {
         if ((changed & (Aspect.Views | Aspect.Machines)) == 0 || truth is not IExactTruth exact
             || truth.Cluster.Properties is not { StartupFencing: false, FencingEnabled: true }) return;
@@ -27,7 +27,7 @@ internal sealed class UnseenNodes
             var disk = truth.DiskOf(node, ulong.MaxValue);
             if (_members[node.Index] is not { } memory || memory.Disk != disk)
                 memory = _members[node.Index] = new Memory(disk);
-            memory.Look(exact, node);
+            memory.Check(exact, node);
         }
 
         foreach (var node in members)
@@ -52,7 +52,7 @@ internal sealed class UnseenNodes
 
         public NodeSet Seen { get; private set; }
 
-        public void Look(IExactTruth truth, NodeId node)
+        public void Check(IExactTruth truth, NodeId node)
         {
             if (truth.Now - _healthySince > Stored) (_afterRestart, _afterReboot) = (Seen, Seen - _view);
             if (!truth.HasPower(node) || truth.IsLetGo(node)) _afterRestart = _afterReboot;

@@ -88,16 +88,16 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var (ban, command) = (new PromotionBan(group, $"ban-by-{owner}", [owner], ""), $"attribute {Name}");
         if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
-            stage.Tell(null,
+            stage.Report(null,
                 CommandStory.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
             return Nothing;
         }
 
-        stage.Tell(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
+        stage.Report(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
         new AttributeRequest(stage, command, new(ban.Name, ban.Value, TimeSpan.Zero)).GiveOnce(node);
         return () =>
         {
-            stage.Tell(Kind.Name, node, $"lifts its ban on the promotion of {group}");
+            stage.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
             new AttributeRequest(stage, $"{command} --remove", new(ban.Name, null, TimeSpan.Zero)).Insist();
         };
     }
@@ -108,7 +108,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         foreach (var node in stage.Targets(Nodes, $"attribute {Name}"))
         {
             var name = new AttributeName(scope, stage.Cluster.NameOf(node), Name);
-            stage.Tell(Kind.Name, node, text);
+            stage.Report(Kind.Name, node, text);
             var command = $"attribute {Name} {value ?? "--remove"} --node {name.Owner}";
             var request = new AttributeRequest(stage, command, new SetAttribute(name, value, Dampen));
             if (value is null) request.Insist(node);

@@ -14,7 +14,7 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
 
     public void GiveOnce(NodeId node)
     {
-        if (stage.IsReachable(node, command)) stage.Acts.Ask(node, request, answer => Tell(node, answer));
+        if (stage.IsReachable(node, command)) stage.Acts.Ask(node, request, answer => Report(node, answer));
     }
 
     /// <summary>Gives it to a node with quorum, again and again until it is committed.</summary>
@@ -25,23 +25,23 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         var listener = first is { } own && stage.Facts.IsUp(own) ? own : stage.FindQuorate(_ => true);
         if (listener is not { } node)
         {
-            Tell(CommandStory.Waits(command));
+            Report(CommandStory.Waits(command));
             stage.After(RetryDelay, () => Insist(first));
             return;
         }
 
         stage.Acts.Ask(node, request, answer =>
         {
-            Tell(node, answer);
+            Report(node, answer);
             if (answer is AttributeSet { Outcome: StateOutcome.Done or StateOutcome.Invalid }) return;
             stage.After(RetryDelay, () => Insist(first));
         });
     }
 
-    private void Tell(NodeId node, ClientAnswer? answer)
+    private void Report(NodeId node, ClientAnswer? answer)
     {
         var name = stage.Cluster.NameOf(node);
-        Tell((answer as AttributeSet)?.Outcome switch
+        Report((answer as AttributeSet)?.Outcome switch
         {
             StateOutcome.Done => null,
             null => CommandStory.InDoubt(command, $"{name} ended before it answered"),
@@ -53,8 +53,8 @@ internal sealed class AttributeRequest(IStage stage, string command, SetAttribut
         });
     }
 
-    private void Tell(Told? told)
+    private void Report(Told? told)
     {
-        if (told is not null && told != _lastTold) stage.Tell(null, _lastTold = told);
+        if (told is not null && told != _lastTold) stage.Report(null, _lastTold = told);
     }
 }

@@ -51,7 +51,7 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
         var id = stage.Cluster.Groups[Group].Id;
         foreach (var node in stage.Targets(Nodes, $"ban {id}"))
         {
-            stage.Tell(Word.Name, node, $"is banned for {id}");
+            stage.Report(Word.Name, node, $"is banned for {id}");
             stage.Acts.Command(OperatorAction.Ban, node, Group, Lifetime);
         }
 

@@ -67,11 +67,11 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         var (from, to) = (Rule.From.Named, Rule.To.Named);
         cables.Add(fault, from, to, Rule.BothWays);
         var links = $"links from {stage.Cluster.NamesOf(from)} to {stage.Cluster.NamesOf(to)}";
-        stage.Tell("link", null, $"{links} change");
+        stage.Report("link", null, $"{links} change");
         return () =>
         {
             cables.Remove(fault);
-            stage.Tell(null, new Healed($"{links} are as before"));
+            stage.Report(null, new Healed($"{links} are as before"));
         };
     }
 

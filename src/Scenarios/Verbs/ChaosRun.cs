@@ -34,7 +34,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         _gap = new SpanDistribution(DistributionKind.Exponential, mean, TimeSpan.Zero);
         _end = _stage.Now + lasts;
         var names = string.Join(", ", _on.Select(share => share.Kind.Name));
-        _stage.Tell("chaos", null, $"chaos begins, a fault every {(long)mean.TotalMilliseconds} ms or so: {names}");
+        _stage.Report("chaos", null, $"chaos begins, a fault every {(long)mean.TotalMilliseconds} ms or so: {names}");
         Next();
 
         // What was done for exactly so long is undone at the same tick, and before this.
@@ -112,7 +112,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
     private void End()
     {
-        _stage.Tell("chaos", null, "chaos ends");
+        _stage.Report("chaos", null, "chaos ends");
         if (chaos.Then != ChaosEnd.Nothing)
         {
             Do(new Heal(NodeSelector.All));
@@ -193,7 +193,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         if (groups.Count > 1) Do(new Partition(PartitionShape.Groups, groups));
         if (rest.IsEmpty) return;
         var cluster = _stage.Cluster;
-        _stage.Tell("core", null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(rest)}");
+        _stage.Report("core", null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(rest)}");
     }
 
     private void SwitchOn(NodeSet core)
@@ -208,11 +208,11 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
         // An order to cut a node off may still be under way, and so may a write that is going to fail; an operator
         // looks once more. A run that ended before that, with too few nodes up, would say nothing about L1.
-        var hasLooked = false;
-        _stage.IsRecoveryPending = () => !hasLooked && !CanHaveQuorum(Find(_stage.Facts.IsUp) & core);
+        var hasChecked = false;
+        _stage.IsRecoveryPending = () => !hasChecked && !CanHaveQuorum(Find(_stage.Facts.IsUp) & core);
         _stage.After(LastOrders, () =>
         {
-            hasLooked = true;
+            hasChecked = true;
             Revive(core);
         });
     }

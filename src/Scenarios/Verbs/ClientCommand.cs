@@ -54,7 +54,7 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
         foreach (var node in stage.Targets(Nodes, Kind.Name))
         {
             if (!stage.IsReachable(node, Kind.Name)) continue;
-            stage.Tell(Kind.Name, node, Command.Told);
+            stage.Report(Kind.Name, node, Command.Told);
             stage.Acts.Command(node, Command.Message);
         }
 

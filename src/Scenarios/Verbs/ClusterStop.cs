@@ -39,13 +39,13 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
         foreach (var node in stage.Targets(Nodes, Command))
         {
             if (!stage.IsReachable(node, Command)) continue;
-            stage.Tell(Word.Name, node, "is asked to stop the cluster");
+            stage.Report(Word.Name, node, "is asked to stop the cluster");
             stage.Acts.Ask(node, new StopCluster(Timeout), answer =>
             {
                 var told = answer is OrderAnswered answered
                     ? CommandStory.Of(Command, answered.Outcome, answered.Why, false, null)
                     : CommandStory.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
-                if (told is not null) stage.Tell(null, told);
+                if (told is not null) stage.Report(null, told);
             });
         }
 

@@ -72,7 +72,7 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
             ConfigChange.Restart => ("restart", $"{subject} is to be started anew", OperatorAction.Restart),
             _ => ("cleanup", $"the failures of {subject} are forgotten", OperatorAction.Cleanup),
         };
-        stage.Tell(kind, null, text);
+        stage.Report(kind, null, text);
         stage.Acts.Command(action, default, Subject);
         if (IsAboutResource(Change)) return Nothing;
         var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;

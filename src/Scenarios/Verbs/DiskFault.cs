@@ -148,7 +148,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
             foreach (var node in Nodes.Named)
             {
                 stage.Acts.SnapshotDisk(node);
-                stage.Tell(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
+                stage.Report(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
             }
 
             return Nothing;
@@ -185,7 +185,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         foreach (var node in Nodes.Named)
         {
             stage.Acts.SetDisk(node, how, Takes);
-            stage.Tell(node, new PartChanged(MachinePart.Disk, $"has a disk that {state}"));
+            stage.Report(node, new PartChanged(MachinePart.Disk, $"has a disk that {state}"));
         }
     }
 

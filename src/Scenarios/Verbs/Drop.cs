@@ -47,11 +47,11 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         var cables = stage.Acts.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
         var packets = $"packets from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
-        stage.Tell("drop", null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
+        stage.Report("drop", null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Tell(null, new Healed($"{packets} arrive again"));
+            stage.Report(null, new Healed($"{packets} arrive again"));
         };
     }
 

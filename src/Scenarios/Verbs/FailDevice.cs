@@ -128,11 +128,11 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.DriverSlow => "have a slow driver",
             _ => "be slow",
         };
-        stage.Tell("device", null, $"{name} begins to {how}");
+        stage.Report("device", null, $"{name} begins to {how}");
         return () =>
         {
             fix();
-            stage.Tell("device", null, $"{name} works again");
+            stage.Report("device", null, $"{name} works again");
         };
     }
 

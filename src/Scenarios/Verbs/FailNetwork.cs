@@ -59,11 +59,11 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         var cables = stage.Acts.Cables;
         cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
         var (share, nodes) = (Loss == Probability.Always ? "all" : "some", stage.Cluster.NamesOf(Nodes.Named));
-        stage.Tell("fail-network", null, $"the network {Network} loses {share} packets of {nodes}");
+        stage.Report("fail-network", null, $"the network {Network} loses {share} packets of {nodes}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Tell(null, new Healed($"the network {Network} carries the packets of {nodes} again"));
+            stage.Report(null, new Healed($"the network {Network} carries the packets of {nodes} again"));
         };
     }
 

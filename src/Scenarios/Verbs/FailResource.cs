@@ -140,7 +140,7 @@ public sealed record FailResource(
         if (How == ResourceFaultKind.Report)
         {
             var report = new ReportHealth(stage.Cluster.Resources[Resource].Id, 0, ResourceHealth.Failed, "", "");
-            stage.Tell("agent", null, $"{report.Resource} reports a failure");
+            stage.Report("agent", null, $"{report.Resource} reports a failure");
             foreach (var node in nodes) stage.Acts.Command(node, report);
             return Nothing;
         }
@@ -156,11 +156,11 @@ public sealed record FailResource(
             ResourceFaultKind.CannotRun => "not be run",
             _ => Words.Of(Kinds, How),
         };
-        stage.Tell("agent", null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
+        stage.Report("agent", null, $"{subject} will {how} on {stage.Cluster.NamesOf(nodes)}");
         return () =>
         {
             fix();
-            stage.Tell("agent", null, $"{subject} works again");
+            stage.Report("agent", null, $"{subject} works again");
         };
     }
 

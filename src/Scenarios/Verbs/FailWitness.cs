@@ -93,12 +93,12 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             WitnessFaultKind.Wipe => $"{subject} loses its store",
             _ => "the heuristics fail",
         } + (fault.From is { } nodes ? $" for {stage.Cluster.NamesOf(nodes)}" : "");
-        stage.Tell(Kind.Name, null, text);
+        stage.Report(Kind.Name, null, text);
         var end = stage.Acts.BreakWitness(fault);
         return () =>
         {
             end();
-            stage.Tell(null, new Healed($"this fault ends: {text}"));
+            stage.Report(null, new Healed($"this fault ends: {text}"));
         };
     }
 

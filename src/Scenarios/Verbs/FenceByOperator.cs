@@ -39,7 +39,7 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
         var undo = Nothing;
         foreach (var node in stage.Targets(Nodes, Word.Name))
         {
-            stage.Tell("command", node, "is to be fenced, by an operator's command");
+            stage.Report("command", node, "is to be fenced, by an operator's command");
             var call = new FenceCall(stage, node, isConfirmation: false);
             call.Give(stage.FindQuorate(other => !Nodes.Named.Contains(other)));
             undo += call.SwitchOnAfterwards;

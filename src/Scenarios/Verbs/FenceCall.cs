@@ -48,7 +48,7 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
     private void End(Told told)
     {
         _isOver = true;
-        stage.Tell(null, told);
+        stage.Report(null, told);
         stage.Changed();
     }
 }

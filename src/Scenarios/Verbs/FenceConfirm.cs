@@ -71,7 +71,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, b
     private void Confirm(IStage stage, NodeId node)
     {
         if (How == ConfirmationBasis.PowerOff) stage.Acts.CutPower(node, "is switched off by an operator");
-        stage.Tell("command", node, "is to be confirmed as off by an operator");
+        stage.Report("command", node, "is to be confirmed as off by an operator");
         var call = new FenceCall(stage, node, isConfirmation: true)
         {
             Objection = () => How != ConfirmationBasis.Lie && stage.Facts.HasPower(node)

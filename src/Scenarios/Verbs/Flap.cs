@@ -85,7 +85,7 @@ public sealed record Flap(
         return () =>
         {
             cables.Remove(fault);
-            stage.Tell(null, new Healed($"{links} flap no more"));
+            stage.Report(null, new Healed($"{links} flap no more"));
         };
 
         void Turn()
@@ -93,7 +93,7 @@ public sealed record Flap(
             if (!cables.Has(fault)) return;
             fault.Cut = !fault.Cut;
             cables.Refresh(fault);
-            stage.Tell("flap", null, $"{links} go {(fault.Cut ? "down" : "up")}");
+            stage.Report("flap", null, $"{links} go {(fault.Cut ? "down" : "up")}");
             stage.After(dice.DrawTime(fault.Cut ? Down : Up), Turn);
         }
     }

@@ -79,7 +79,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         {
             // Its revocation is as clean as a standby.
             var lease = new LeaseCommand(stage, command, new(Ticket, state == AttributeName.Granted, IsForced: false));
-            stage.Tell(Kind.Name, null, $"an operator {text}");
+            stage.Report(Kind.Name, null, $"an operator {text}");
             if (IsAnywhere) lease.Give(at: null);
             else foreach (var node in stage.Targets(Nodes, command)) lease.Give(node);
             return;
@@ -89,14 +89,14 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             stage, command, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
         if (IsAnywhere)
         {
-            stage.Tell(Kind.Name, null, $"an operator {text}");
+            stage.Report(Kind.Name, null, $"an operator {text}");
             request.Insist();
             return;
         }
 
         foreach (var node in stage.Targets(Nodes, command))
         {
-            stage.Tell(Kind.Name, node, text);
+            stage.Report(Kind.Name, node, text);
             request.GiveOnce(node);
         }
     }

@@ -30,7 +30,7 @@ public sealed record Heal(NodeSelector Nodes) : DirectVerb
     internal override Action Do(IStage stage)
     {
         stage.Acts.Cables.Heal(Nodes.Named);
-        stage.Tell(null, new Healed($"the links of {stage.Cluster.NamesOf(Nodes.Named)} are healed"));
+        stage.Report(null, new Healed($"the links of {stage.Cluster.NamesOf(Nodes.Named)} are healed"));
         return Nothing;
     }
 }

@@ -61,11 +61,11 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         foreach (var node in stage.Targets(Nodes, command))
         {
             if (!stage.IsReachable(node, command)) continue;
-            stage.Tell(Word.Name, node, $"gets the report '{health}' about {id}");
+            stage.Report(Word.Name, node, $"gets the report '{health}' about {id}");
             stage.Acts.Ask(node, new ReportHealth(id, 0, Health, "", ""), answer =>
             {
                 if (answer is HealthNoted { Outcome: not HealthOutcome.Accepted and var outcome })
-                    stage.Tell(null, CommandStory.NoEffect(command, WhyIgnored(outcome)));
+                    stage.Report(null, CommandStory.NoEffect(command, WhyIgnored(outcome)));
             });
         }
 

@@ -44,7 +44,7 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
         {
             if (!stage.IsReachable(node, $"leave {stage.Cluster.NameOf(node)}")) continue;
             leaving += node;
-            stage.Tell(node, new LeaveWanted());
+            stage.Report(node, new LeaveWanted());
             stage.Acts.Command(OperatorAction.Leave, node, 0);
         }
 

@@ -29,11 +29,11 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
     internal override Action Do(IStage stage)
     {
         var (fix, names) = (stage.Acts.Cables.CutRoutes(Nodes.Named), stage.Cluster.NamesOf(Nodes.Named));
-        stage.Tell(Kind.Name, null, $"no router answers {names}");
+        stage.Report(Kind.Name, null, $"no router answers {names}");
         return () =>
         {
             fix();
-            stage.Tell(null, new Healed($"the routers answer {names} again"));
+            stage.Report(null, new Healed($"the routers answer {names} again"));
         };
     }
 }

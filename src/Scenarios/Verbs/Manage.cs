@@ -32,7 +32,7 @@ internal sealed record Manage(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Tell(Unmanage.Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is managed again");
+        stage.Report(Unmanage.Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is managed again");
         stage.Acts.Command(OperatorAction.Manage, default, Group);
         return Nothing;
     }

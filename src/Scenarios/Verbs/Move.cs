@@ -63,7 +63,7 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
     {
         if (stage.Targets(To, $"move {stage.Cluster.Groups[Group].Id}").IsEmpty) return Nothing;
         var to = To.Named.Lowest;
-        stage.Tell("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
+        stage.Report("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
         stage.Acts.Command(OperatorAction.Move, to, Group, Lifetime);
         return () => new Unmove(Group).Do(stage);
     }

@@ -16,7 +16,7 @@ internal static class NodeCommands
     {
         foreach (var node in stage.Targets(nodes, OperatorActionKind.Of(action).Word))
         {
-            stage.Tell(verb, node, text);
+            stage.Report(verb, node, text);
             stage.Acts.Command(action, node, 0);
         }
     }
@@ -24,7 +24,7 @@ internal static class NodeCommands
     /// <summary>The nodes that a command is about. If there are none, the story says so.</summary>
     public static NodeSet Targets(this IStage stage, NodeSelector nodes, string command)
     {
-        if (nodes.Named.IsEmpty) stage.Tell(null, CommandStory.NoEffect(command, "no node fits the step"));
+        if (nodes.Named.IsEmpty) stage.Report(null, CommandStory.NoEffect(command, "no node fits the step"));
         return nodes.Named;
     }
 
@@ -35,7 +35,7 @@ internal static class NodeCommands
     /// <summary>Whether there is a reason against a command. If so, the story gives it.</summary>
     public static bool IsRefused(this IStage stage, string command, string? why)
     {
-        if (why is not null) stage.Tell(null, CommandStory.NoEffect(command, why));
+        if (why is not null) stage.Report(null, CommandStory.NoEffect(command, why));
         return why is not null;
     }
 

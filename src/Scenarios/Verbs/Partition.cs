@@ -82,11 +82,11 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
             foreach (var node in group)
                 reaches[node.Index] |= group;
         var fault = stage.Acts.Cables.Split(reaches);
-        stage.Tell("partition", null, $"the network falls apart: {Describe(stage, reaches)}");
+        stage.Report("partition", null, $"the network falls apart: {Describe(stage, reaches)}");
         return () =>
         {
             stage.Acts.Cables.Remove(fault);
-            stage.Tell(null, new Healed("the partition heals"));
+            stage.Report(null, new Healed("the partition heals"));
         };
     }
 

@@ -120,11 +120,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Tell(Kind.Name, null, "an operator applies another cluster file");
+        stage.Report(Kind.Name, null, "an operator applies another cluster file");
         if (stage.IsRefused("config apply", stage.Acts.Editor.Apply(Change))) return Nothing;
         return () =>
         {
-            stage.Tell(Kind.Name, null, "an operator applies the first cluster file again");
+            stage.Report(Kind.Name, null, "an operator applies the first cluster file again");
             stage.Acts.Editor.Apply(new ClusterChange());
         };
     }

@@ -42,7 +42,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
             {
                 if (stage.IsRefused(Command, why)) return;
                 replaced |= lost;
-                stage.Tell("command", node, $"is recovered without {stage.Cluster.NamesOf(lost)}");
+                stage.Report("command", node, $"is recovered without {stage.Cluster.NamesOf(lost)}");
             });
         }
 

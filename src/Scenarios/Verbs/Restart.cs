@@ -86,7 +86,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         }
 
         var incarnation = stage.Acts.IncarnationOf(node);
-        stage.Tell(node, new LeaveWanted());
+        stage.Report(node, new LeaveWanted());
         stage.Acts.Command(OperatorAction.Leave, node, 0);
         stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.After(StopTimeout, () =>

@@ -34,7 +34,7 @@ internal sealed record Restore(NodeSelector Nodes) : DirectVerb
             stage.Acts.ReplaceDisk(node, () => stage.Acts.Recovery.Restore(node, why =>
             {
                 if (stage.IsRefused(Command, why)) return;
-                stage.Tell("command", node, "is restored from the backup");
+                stage.Report("command", node, "is restored from the backup");
                 stage.Acts.GivePower(node);
             }));
         }

@@ -32,7 +32,7 @@ public sealed record Stop : Verb
     internal override void Run(StepRun run, Action done)
     {
         run.Decide(this);
-        run.Stage.Tell("stop", null, "the scenario ends");
+        run.Stage.Report("stop", null, "the scenario ends");
         run.Stage.Stop();
     }
 }

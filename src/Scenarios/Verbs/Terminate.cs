@@ -36,7 +36,7 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         foreach (var node in stage.Targets(Nodes, Word.Name))
         {
             var (incarnation, isRefused) = (stage.Acts.IncarnationOf(node), false);
-            stage.Tell("command", node, "is to be fenced, as an agent there has asked");
+            stage.Report("command", node, "is to be fenced, as an agent there has asked");
             stage.Acts.Ask(node, new TerminateNode("an agent"), answer =>
             {
                 if (answer is NodeFenced { Life: { } own })

@@ -39,7 +39,7 @@ public sealed record Unmanage(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Tell(Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
+        stage.Report(Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
         stage.Acts.Command(OperatorAction.Unmanage, default, Group);
         return () => new Manage(Group).Do(stage);
     }

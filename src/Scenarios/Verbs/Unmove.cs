@@ -27,7 +27,7 @@ public sealed record Unmove(int Group) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        stage.Tell("unmove", null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
+        stage.Report("unmove", null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
         stage.Acts.Command(OperatorAction.Unmove, default, Group);
         return Nothing;
     }

@@ -43,7 +43,7 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Tell("upgrade", node, "gets the newest release, for its next start");
+            stage.Report("upgrade", node, "gets the newest release, for its next start");
             stage.Acts.Upgrade(node);
         }
 

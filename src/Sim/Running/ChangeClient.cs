@@ -30,7 +30,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is not null && _wanted != _sent) world.Tell(null, CommandStory.FileReplaced);
+        if (_wanted is not null && _wanted != _sent) world.Report(null, CommandStory.FileReplaced);
         var file = world.Drafts.Add(change.AppliedTo(edited), next => applied.Add(next, edited, change), change.Length);
         if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
             && world.Nodes.All(node => node.Steps == 0))
@@ -60,7 +60,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         _isAtWork = _wanted is not null;
         if (_wanted is not { } file) return;
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
-        TellToLeave(removed);
+        AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
         if (ready.Length == 0) script.After(RetryDelay, GoOn);
         else Send(file, ready[_turn++ % ready.Length], removed);
@@ -85,7 +85,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
             if (decided is { Outcome: ChangeOutcome.Acceptable } && _wanted == file) Distribute(file, added);
             var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
-            if (isRefused) world.Tell(null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
+            if (isRefused) world.Report(null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
             if ((isDone || isRefused) && _wanted == file) _wanted = null;
             if (isDone) Ask(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => GoOn());
             else script.After(RetryDelay, GoOn);
@@ -127,7 +127,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         }
     }
 
-    private void TellToLeave(NodeSet nodes)
+    private void AskToLeave(NodeSet nodes)
     {
         foreach (var id in nodes)
         {
@@ -144,7 +144,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         if (file != _sent) return;
         var behind = world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
             .ToList();
-        if (behind.Exists(node => node.Stack?.Of<Reconfiguration>().Obstacle is not null)) TellToLeave(nodes);
+        if (behind.Exists(node => node.Stack?.Of<Reconfiguration>().Obstacle is not null)) AskToLeave(nodes);
         if (behind.Count > 0) RepeatLeave(nodes, file);
     });
 }

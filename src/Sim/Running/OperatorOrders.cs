@@ -26,11 +26,11 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))
         {
             matter.Wanted.Remove(earlier);
-            if (earlier.Last is null) world.Tell(null, CommandStory.Superseded(TextOf(earlier)));
+            if (earlier.Last is null) world.Report(null, CommandStory.Superseded(TextOf(earlier)));
         }
 
         matter.Wanted.Add(order);
-        if (FindListener(order) is null) world.Tell(null, CommandStory.Waits(TextOf(order)));
+        if (FindListener(order) is null) world.Report(null, CommandStory.Waits(TextOf(order)));
         Give(order);
     }
 

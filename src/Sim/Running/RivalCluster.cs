@@ -42,7 +42,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         World = new World(
             cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new OwnChoices(home.Choices), options);
         (_facts, _script) = (new WorldFacts(World, _ => false), new Script(World.Simulation));
-        _story = new ComponentStory(_facts, testbed.Story, World.Tell);
+        _story = new ComponentStory(_facts, testbed.Story, World.Report);
         var own = new DeedLog
         {
             PassTo = deed => deeds.Add(deed with { Verb = new AtOtherCluster(deed.Verb, cluster) }),
@@ -81,7 +81,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         _isEntered = true;
         World.Simulation.MoveTo(_home.Simulation.Now);
         act(_stage);
-        if (World.Truth.Changed != Aspect.None) Look();
+        if (World.Truth.Changed != Aspect.None) Check();
         _isEntered = false;
         if (World.Simulation.NextTime is not { } next || (_wakesAt >= 0 && _wakesAt <= next)) return;
         _home.Simulation.ScheduleAt(_wakesAt = next, new Occurrence(this, 0, Number: next));
@@ -98,13 +98,13 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// <summary>This cluster as a rival for one ticket.</summary>
     public IRival RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
 
-    private void Look()
+    private void Check()
     {
         var isOnlyRaised = World.Truth.Changed == Aspect.Raised;
         World.Truth.Changed = Aspect.None;
-        _story.Look();
+        _story.Check();
         World.Truth.Observed();
-        _script.Look();
+        _script.Check();
 
         // Only a use of a ticket and a slow clock concern the checkers. A renewal must not keep the run going.
         var matters = World.Sites?.IsAnyClockSlow == true
@@ -119,7 +119,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private void Retell(KeyEvent told)
     {
         var subject = told.Node is { } node ? World.Configuration.NameOf(node) + " " : "";
-        _home.Tell(null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
+        _home.Report(null, new Told("other-site", $"at {Name} {subject}{told.Text}"));
     }
 
     private Action Do(RivalAct act, string ticket)

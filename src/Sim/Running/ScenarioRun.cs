@@ -60,9 +60,9 @@ internal sealed class ScenarioRun
             HasWorkloads = scenario.Workloads.Count > 0,
         };
         _invariants = new PromiseJudge(
-            _facts, scenario.Testbed, scenario.Expect, offence => _world.Tell(null, new PromiseBroken(offence)));
+            _facts, scenario.Testbed, scenario.Expect, offence => _world.Report(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
-        _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Tell);
+        _story = new ComponentStory(_facts, scenario.Testbed.Story, _world.Report);
         var stage = new SimStage(
             _world, _facts, _script, _deeds, _invariants.Excuse, _invariants.Fail, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, _judge);
@@ -141,7 +141,7 @@ internal sealed class ScenarioRun
         _steps.Begin();
         _workloads.Begin();
         _commands.Begin();
-        Look();
+        Check();
     }
 
     /// <summary>Lets the next event happen. False when the run is over.</summary>
@@ -156,10 +156,10 @@ internal sealed class ScenarioRun
     {
         _world.Simulation.Step(_scenario.Limit.Ticks);
         _recorder?.Changes?.Note();
-        if (_world.Truth.Changed != Aspect.None) Look();
+        if (_world.Truth.Changed != Aspect.None) Check();
     }
 
-    private void Look()
+    private void Check()
     {
         var changed = _world.Truth.Changed;
         _world.Truth.Changed = Aspect.None;
@@ -169,14 +169,14 @@ internal sealed class ScenarioRun
         if (changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged))
             _calmSince = _lastChange;
         var now = new TimeSpan(_lastChange);
-        _story.Look();
+        _story.Check();
         _invariants.Look(changed);
-        _workloads.Look(changed);
+        _workloads.Check(changed);
         if (HasBegun()) _judge.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
         else _meters.Look();
         _world.Truth.Observed();
-        _script.Look();
+        _script.Check();
         _world.Transitions.Observed();
         WatchDeadline();
     }

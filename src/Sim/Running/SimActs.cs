@@ -51,14 +51,14 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public void SetClock(NodeId node, TimeSpan by)
     {
         Machine(node).Clock.Jump(by.Ticks);
-        world.Tell(node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)by.TotalMilliseconds} ms"));
+        world.Report(node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)by.TotalMilliseconds} ms"));
     }
 
     public long DriftClock(NodeId node, long ppm)
     {
         var before = Machine(node).Clock.DriftPpm;
         Machine(node).Drift(ppm);
-        world.Tell(node, new PartChanged(MachinePart.Clock, $"has a clock that gains {ppm} ppm"));
+        world.Report(node, new PartChanged(MachinePart.Clock, $"has a clock that gains {ppm} ppm"));
         return before;
     }
 
@@ -124,7 +124,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
             && world.Exemptions.GrantTo(ResourcesTestbed.Converges.Id, RecoveryExemptions.CommandInDoubt))
         {
             var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
-            world.Tell(null, CommandStory.NoEffect(command, "another operator removes it"));
+            world.Report(null, CommandStory.NoEffect(command, "another operator removes it"));
             return;
         }
 

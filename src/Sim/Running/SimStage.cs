@@ -28,7 +28,7 @@ internal sealed class SimStage(
 
     public void When(Func<bool> condition, Action then) => script.When(condition, then);
 
-    public void Tell(NodeId? node, Happening what) => world.Tell(node, what);
+    public void Report(NodeId? node, Happening what) => world.Report(node, what);
 
     public void Changed() => world.Truth.Changed |= Aspect.Scenario;
 

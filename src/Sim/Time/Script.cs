@@ -21,7 +21,7 @@ internal sealed class Script(Simulation simulation) : IWorldPart
         if (occurrence.Content is Action action) action();
     }
 
-    public void Look()
+    public void Check()
     {
         // An action may set new watches, which are looked at once when they are set: only the old ones are due here.
         var due = _watches.Count;

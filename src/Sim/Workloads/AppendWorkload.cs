@@ -12,7 +12,7 @@ namespace Ocf.Sim;
 internal sealed class AppendWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     /// <summary>To judge the history takes longer the longer it is.</summary>
-    private const int EndsBetweenLooks = 200;
+    private const int EndsBetweenChecks = 200;
 
     private readonly SerialHistory _history = new();
     private long _last;
@@ -33,7 +33,7 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
             _history.RolledBack(value);
-        if (++_ends % EndsBetweenLooks == 0) Judge();
+        if (++_ends % EndsBetweenChecks == 0) Judge();
     }
 
     protected override void BeginOn(SimNode node, Dice dice)

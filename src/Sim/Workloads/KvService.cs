@@ -21,7 +21,7 @@ internal sealed class KvService(World world, IReadOnlyList<int> resources, int k
     public KvCopy? CopyOn(NodeId node) => _copies[node.Index];
 
     /// <summary>What is active where may have changed.</summary>
-    public void Look()
+    public void Check()
     {
         var active = world.Configuration.AllNodes;
         foreach (var resource in resources) active &= world.Truth.Resource(resource).ActiveOn;

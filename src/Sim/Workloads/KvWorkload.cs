@@ -59,9 +59,9 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     }
 
     /// <summary>What is active, or frozen, may have changed.</summary>
-    public void Look()
+    public void Check()
     {
-        _service.Look();
+        _service.Check();
         for (var i = 0; i < _frozen.Count; i++)
         {
             if (IsFrozen(_frozen[i])) continue;
@@ -105,7 +105,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         if (now >= _end || Seen.History.Operations.Count >= MaxOperations)
         {
             if (now < _end && client == _clients[0])
-                _world.Tell(null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
+                _world.Report(null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
             return;
         }
 

@@ -71,7 +71,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
                 Habit.Rare when _turns % TurnsOfRest == 0 => int.MaxValue,
                 _ => 0,
             };
-            while (reads-- > 0 && _connection.Read() is { } told) Hear(told);
+            while (reads-- > 0 && _connection.Read() is { } told) Receive(told);
             if (_turns-- > 0 && !_connection.HasEnded)
             {
                 workload.Work(this, dice);
@@ -89,7 +89,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             _connection.Ask(++_call, new ReadState("", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
-        private void Hear(ClientTold told)
+        private void Receive(ClientTold told)
         {
             if (told.Call != _call) return;
             if (told.Answer is StateTold part)

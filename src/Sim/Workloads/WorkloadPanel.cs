@@ -42,10 +42,10 @@ internal sealed class WorkloadPanel
         foreach (var workload in _workloads) workload.Begin();
     }
 
-    public void Look(Aspect changed)
+    public void Check(Aspect changed)
     {
         if ((changed & (Aspect.Resources | Aspect.Machines)) == 0) return;
-        foreach (var workload in _workloads) workload.Look();
+        foreach (var workload in _workloads) workload.Check();
     }
 
     private IClientWorkload Make(World world, Workload workload, bool keepsLatencies)

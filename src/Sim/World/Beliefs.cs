@@ -99,7 +99,7 @@ internal sealed class Beliefs(World world)
         _quorate[node.Index] = decided.Quorate;
         world.Truth.Changed |= Aspect.Views;
         var member = world.Configuration.NameOf(decided.View.Coordinator);
-        world.Tell(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));
+        world.Report(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));
     }
 
     private void OnQuorumDecided(NodeId node, QuorumDecided decided)
@@ -110,6 +110,6 @@ internal sealed class Beliefs(World world)
         _quorate[node.Index] = decided.Quorate;
         NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
         world.Truth.Changed |= Aspect.Views;
-        world.Tell(node, new ViewChanged(decided.View, decided.Quorate, isNew));
+        world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNew));
     }
 }

@@ -117,7 +117,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
 
         var (name, value) = changes.Current;
         if (Find(name) != value)
-            world.Tell(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
+            world.Report(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
         world.Truth.Prohibitions.Attributes.Ask(node, new SetAttribute(name, value, TimeSpan.Zero), answer =>
         {
             if (answer is not AttributeSet set) return;

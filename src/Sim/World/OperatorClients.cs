@@ -61,7 +61,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
         given.Outcome = answer.Outcome;
         Confirmed.OnAnswered(given);
-        Tell(given, answer);
+        Report(given, answer);
         if (answer.Outcome != OperatorOutcome.Done || given.IsAwaited) world.Truth.Changed |= Aspect.Operators;
     }
 
@@ -97,14 +97,14 @@ internal sealed class OperatorClients(World world) : IWorldPart
     }
 
     /// <summary>Of the retries of a command the story has only the one that succeeds.</summary>
-    private void Tell(GivenCommand given, OperatorAnswer answer)
+    private void Report(GivenCommand given, OperatorAnswer answer)
     {
         var (command, outcome, why, wasSoAlready) = answer;
         var text = CommandStory.TextOf(command, world.Configuration);
         var told = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
             : outcome == OperatorOutcome.Done ? new Told("command", $"'{text}' is done after a retry")
             : null;
-        if (told is not null) world.Tell(null, told);
+        if (told is not null) world.Report(null, told);
     }
 
     private string? Shortfall(OperatorCommand command)

@@ -117,19 +117,19 @@ internal sealed class PhysicalTruth
         Changed |= Aspect.Machines;
         if (on) Note(new FencingEntry(_world.Simulation.Now, FencingKind.Restored, node, node, PowerOutcome.On));
         RefreshTroubles();
-        _world.Tell(node, new PowerChanged(on, why));
+        _world.Report(node, new PowerChanged(on, why));
     }
 
     public void FenceAsked(NodeId by, NodeId target)
     {
         Note(new FencingEntry(_world.Simulation.Now, FencingKind.Asked, by, target, PowerOutcome.Unknown));
-        _world.Tell(by, new FenceAsked(target));
+        _world.Report(by, new FenceAsked(target));
     }
 
     public void FenceAnswered(NodeId by, NodeId target, PowerOutcome outcome)
     {
         Note(new FencingEntry(_world.Simulation.Now, FencingKind.Answered, by, target, outcome));
-        _world.Tell(by, new FenceAnswered(target, outcome));
+        _world.Report(by, new FenceAnswered(target, outcome));
     }
 
     public void Note(FencingEntry entry)
@@ -143,7 +143,7 @@ internal sealed class PhysicalTruth
         Changed |= Aspect.Machines | Aspect.Views;
         Beliefs.Forget(node);
         RefreshTroubles();
-        _world.Tell(node, new DaemonChanged(isRunning, why));
+        _world.Report(node, new DaemonChanged(isRunning, why));
     }
 
     public void Frozen(NodeId node, bool frozen)
@@ -151,7 +151,7 @@ internal sealed class PhysicalTruth
         FaultChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
-        _world.Tell(node, new DaemonFrozen(frozen));
+        _world.Report(node, new DaemonFrozen(frozen));
     }
 
     /// <summary>It runs on, but not as it should; or it does so again.</summary>
@@ -160,7 +160,7 @@ internal sealed class PhysicalTruth
         FaultChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
-        _world.Tell(node, what);
+        _world.Report(node, what);
     }
 
     public void ConnectionsChanged()
@@ -214,7 +214,7 @@ internal sealed class PhysicalTruth
             _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
                 : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver
                 : ManagerProbes.MovedInOrder);
-        _world.Tell(node, new ResourceChanged(resource, ResourceChange.Start));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Start));
     }
 
     public void MoveBegins(int resource, NodeId source, NodeId target)
@@ -232,7 +232,7 @@ internal sealed class PhysicalTruth
         _resources[resource].Stopped(source, now);
         _resources[resource].Started(target, now);
         _world.Watcher.Coverage.Count(ManagerProbes.MovedAlive);
-        _world.Tell(target, new ResourceChanged(resource, ResourceChange.Arrive));
+        _world.Report(target, new ResourceChanged(resource, ResourceChange.Arrive));
     }
 
     public void Promoted(int resource, NodeId node)
@@ -244,7 +244,7 @@ internal sealed class PhysicalTruth
         // Without its storage it can write nothing.
         if (_databases[resource] is { } data && _promotions[resource].ActiveOn.Contains(node))
             NewlyPromoted.Add(data.Promote(node));
-        _world.Tell(node, new ResourceChanged(resource, ResourceChange.Promote));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Promote));
     }
 
     public void Demoted(int resource, NodeId node)
@@ -254,7 +254,7 @@ internal sealed class PhysicalTruth
         if (!wasPromoted) return;
         _databases[resource]?.Demote(node);
         Touch(resource);
-        _world.Tell(node, new ResourceChanged(resource, ResourceChange.Demote));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Demote));
     }
 
     public void Stopped(int resource, NodeId node)
@@ -265,7 +265,7 @@ internal sealed class PhysicalTruth
         if (!wasActive) return;
         _databases[resource]?.Refresh();
         Touch(resource);
-        _world.Tell(node, new ResourceChanged(resource, ResourceChange.Stop));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Stop));
     }
 
     /// <summary>Its agent has looked, and it does not run there.</summary>
@@ -286,7 +286,7 @@ internal sealed class PhysicalTruth
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);
         _databases[resource]?.Refresh();
-        _world.Tell(node, new ResourceChanged(resource, ResourceChange.Die));
+        _world.Report(node, new ResourceChanged(resource, ResourceChange.Die));
     }
 
     /// <summary>A fence device has taken the shared storage from a node, or has given it back.</summary>
@@ -294,7 +294,7 @@ internal sealed class PhysicalTruth
     {
         PathsChanged(node);
         var by = _world.Configuration.Fencing[device].Id;
-        _world.Tell(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
+        _world.Report(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
     }
 
     /// <summary>What runs on that node counts from now on by the paths that the devices leave it.</summary>
@@ -344,7 +344,7 @@ internal sealed class PhysicalTruth
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         Failed(call.Resource, node, bans, exitCode);
         if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].IncarnationCount;
-        _world.Tell(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
+        _world.Report(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }
 
     /// <summary>Everybody has looked: what counts as new begins anew.</summary>

@@ -78,7 +78,7 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
         // Of a node that was never seen it is the life that the disk knows.
         slot.Pill = Math.Max(slot.Pill, call.Life > 0 ? call.Life : slot.Reader);
         var id = world.Configuration.Fencing[device].Id;
-        world.Tell(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
+        world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }
 
     private int CountUnderWay(SimNode node, DeviceFault? fault)

@@ -310,13 +310,13 @@ internal sealed class PowerDevice : IWorldPart
         if (session.IsAnswered) return;
         session.IsAnswered = true;
         reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
-        if (!session.Call.Device.IsHeuristic) Tell(session, reply.Outcome);
+        if (!session.Call.Device.IsHeuristic) Report(session, reply.Outcome);
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(_dice.Draw(AnswerTravels), answer);
     }
 
-    private void Tell(PowerSession session, PowerOutcome outcome)
+    private void Report(PowerSession session, PowerOutcome outcome)
     {
         if (session.Call.Action == PowerAction.Off)
         {

@@ -23,7 +23,7 @@ internal sealed class RecordedDemotions(World world)
         world.Truth.Promotion(resource).RecordDemotion(node);
         var id = world.Configuration.Resources[resource].Id;
         _stops.Remove((node, id));
-        world.Tell(node, new Told("agent", $"records the demotion of {id}, which serves on as a primary"));
+        world.Report(node, new Told("agent", $"records the demotion of {id}, which serves on as a primary"));
     }
 
     public void OnSent(NodeId to, RunAction order)

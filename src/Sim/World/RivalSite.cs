@@ -68,7 +68,7 @@ internal sealed class RivalSite(World world, string name, ArbitratedTicket ticke
         {
             IsActive = !IsActive;
             world.Truth.Changed |= Aspect.Resources;
-            world.Tell(null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
+            world.Report(null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
         }
 
         if (_faults.Contains(RivalAct.Crash)) return;

@@ -148,7 +148,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
             if (host != _host) return;
             if (Witnesses.Has(WitnessFaultKind.CrashOnWrite, name))
             {
-                world.Tell(null, new Told("witness", $"the witness {name} crashes between a write and its answer"));
+                world.Report(null, new Told("witness", $"the witness {name} crashes between a write and its answer"));
                 Crash();
                 return;
             }

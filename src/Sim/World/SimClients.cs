@@ -55,7 +55,7 @@ internal sealed class SimClients : IClients
         var (call, answer, isLast) = answered;
         if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) Ousted++;
         if (_clients.TryGetValue(call.Session, out var client)) client.Told(answer, isLast);
-        else if (_connections.TryGetValue(call.Session, out var connection)) connection.Tell(answered, standing);
+        else if (_connections.TryGetValue(call.Session, out var connection)) connection.Deliver(answered, standing);
     }
 
     void IClients.Lose(ClientCall call)

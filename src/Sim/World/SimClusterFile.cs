@@ -70,7 +70,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
         var kept = next with { Agreed = next.Agreed with { IsNew = false } };
         ((SimFile)install.File).Applied?.Invoke(kept);
-        world.Tell(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
+        world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
         node.Program.File = next;
         node.FenceAgents.Remember();

@@ -24,10 +24,10 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     /// <summary>How many of its calls were lost because it did not read.</summary>
     public int Losses => calls.Losses;
 
-    public void Ask(ulong call, Message? request) => Say(new ClientAsk(call, request));
+    public void Ask(ulong call, Message? request) => Send(new ClientAsk(call, request));
 
     /// <param name="ask">Null for bytes that the node cannot read.</param>
-    public void Say(ClientAsk? ask)
+    public void Send(ClientAsk? ask)
     {
         if (HasEnded) return;
         Pass(calls.Take(ask));
@@ -51,7 +51,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
         foreach (var ended in calls.End()) Post(ended);
     }
 
-    public void Tell(Answered answered, Standing standing)
+    public void Deliver(Answered answered, Standing standing)
     {
         if (calls.Answer(answered, standing) is { } told) Pass(calls.Keep(told));
     }

@@ -196,11 +196,11 @@ internal sealed class SimNode : IWorldPart, IClock
         if (store.Fault != "")
         {
             IncarnationCount++;
-            _world.Tell(Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
+            _world.Report(Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
             return;
         }
 
-        if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
+        if (store.Torn > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = _awaitsSpace = false;
         Clients = new SimClients { Ousted = Clients.Ousted };
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
@@ -244,7 +244,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (how == DiskFaultKind.Reinstalled) Program.Evidence = default;
         _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
-        _world.Tell(Id, new PartChanged(
+        _world.Report(Id, new PartChanged(
             MachinePart.Disk,
             isRolledBack ? "has its disk rolled back" : "has an empty disk in the place of the old one"));
         done();
@@ -345,7 +345,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private void Handle(NodeHost host, in Occurrence occurrence)
     {
         Digest = occurrence.Code == NodeInput.Timer ? 0 : occurrence.Digest;
-        Program.Tell(host, occurrence);
+        Program.Deliver(host, occurrence);
         EndIfHalted(host);
     }
 

@@ -27,7 +27,7 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 
     /// <summary>Tells the host of the node what has happened to it.</summary>
-    public void Tell(NodeHost host, in Occurrence occurrence)
+    public void Deliver(NodeHost host, in Occurrence occurrence)
     {
         var number = (int)occurrence.Number;
         // The code comes first, because each test for a base class walks up the classes of the event.

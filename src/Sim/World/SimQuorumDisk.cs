@@ -59,7 +59,7 @@ internal sealed class SimQuorumDisk(World world, string path)
         if (call.Erases)
         {
             Wipe();
-            world.Tell(null, new Told("witness", $"the witness {path} is erased for another cluster or generation"));
+            world.Report(null, new Told("witness", $"the witness {path} is erased for another cluster or generation"));
             return;
         }
 

@@ -112,7 +112,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         if (Clones.Exists(clone => grant.Members == NodeSet.Of(clone.Node) && HoldsItsPlace(clone.Node, clone.Since)))
             StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
-        world.Tell(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
+        world.Report(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
     }
 
     public void After(long delay, Action then) =>

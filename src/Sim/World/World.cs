@@ -173,7 +173,7 @@ internal sealed class World : IHostObserver
     }
 
     /// <summary>Adds a key event to the story of the run, and to its hash.</summary>
-    public void Tell(NodeId? node, Happening what)
+    public void Report(NodeId? node, Happening what)
     {
         var told = KeyEvent.Of(Simulation.Now, Simulation.Events, node, what, Configuration);
         Trace.World(told.Time, what.Kind, node, told.Text);

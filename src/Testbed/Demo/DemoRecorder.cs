@@ -30,11 +30,11 @@ internal sealed class DemoRecorder(Scenario scenario)
     private void Add(TimeSpan at, IFacts facts, Happening what, string text)
     {
         var nodes = new List<DemoNode>();
-        foreach (var node in facts.Nodes) nodes.Add(Look(node, facts));
+        foreach (var node in facts.Nodes) nodes.Add(Snapshot(node, facts));
         _frames.Add(new DemoFrame(at, nodes, what, text));
     }
 
-    private DemoNode Look(NodeId node, IFacts facts) => new(
+    private DemoNode Snapshot(NodeId node, IFacts facts) => new(
         scenario.Cluster.NameOf(node),
         facts.HasPower(node),
         facts.IsUp(node),

@@ -24,7 +24,7 @@ internal sealed class FailoverLab
     public static IReadOnlyList<Failover> Run(int times, string folder, ProgressLine progress)
     {
         var lab = new FailoverLab(times, progress);
-        LabRun.Run(lab._scenario, 1, folder, lab.Hear, LogFormat.Json);
+        LabRun.Run(lab._scenario, 1, folder, lab.Receive, LogFormat.Json);
         var logs = Directory.EnumerateFiles(Path.Combine(folder, "nodes"), "log", SearchOption.AllDirectories);
         var log = new FailoverLog(logs.SelectMany(File.ReadLines));
         var ends = lab._deaths.Skip(1).Select(death => death.At).Append(DateTimeOffset.MaxValue);
@@ -32,7 +32,7 @@ internal sealed class FailoverLab
     }
 
     /// <summary>A process that was killed is told of again when the lab has collected it.</summary>
-    private void Hear(KeyEvent told)
+    private void Receive(KeyEvent told)
     {
         if (told is not { What: DaemonChanged changed, Node: { } node }) return;
         if (!changed.IsRunning && !_isDead)

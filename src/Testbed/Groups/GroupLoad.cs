@@ -31,7 +31,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
     public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(
         Cluster cluster, string group, CancellationToken stop)
     {
-        await using (var place = await cluster.JoinAsync(group, new GroupOptions { Handler = Hear }, stop))
+        await using (var place = await cluster.JoinAsync(group, new GroupOptions { Handler = Receive }, stop))
         {
             try
             {
@@ -48,7 +48,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
         return ((long)(_measured / time.TotalSeconds), _delays[_delays.Count / 2], _delays[_delays.Count * 99 / 100]);
     }
 
-    private void Hear(Group place, GroupEvent happened)
+    private void Receive(Group place, GroupEvent happened)
     {
         if (_start == 0 && place.Own is not null) Begin(place);
         if (happened is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) return;

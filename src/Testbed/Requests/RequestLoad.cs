@@ -57,7 +57,7 @@ internal sealed class RequestLoad : IDisposable
             {
                 if (asking[i].Program.Available < _answer.Length) continue;
                 took[answered++] = Stopwatch.GetElapsedTime(asking[i].Due).Ticks;
-                Hear(asking[i].Program);
+                Receive(asking[i].Program);
                 free.Enqueue(asking[i].Program);
                 asking.RemoveAt(i);
             }
@@ -66,7 +66,7 @@ internal sealed class RequestLoad : IDisposable
         return took;
     }
 
-    private void Hear(Socket client)
+    private void Receive(Socket client)
     {
         var length = client.Receive(_heard);
         if (!_heard.AsSpan(0, length).SequenceEqual(_answer))

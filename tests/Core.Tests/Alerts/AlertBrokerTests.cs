@@ -29,7 +29,7 @@ public sealed class AlertBrokerTests
         Assert.Equal(["mail#2", "b@file=/b", "a=1"], target.Parameters.Prepend(target.Name));
         Assert.Empty(_broker.Warnings);
         Assert.Contains("another monitor", Ask<AlertsAnswered>(2, new DeliverAlerts()).Refusal);
-        _bench.Tell(new CallEnded(new ClientCall(1, 1)));
+        _bench.Deliver(new CallEnded(new ClientCall(1, 1)));
         Assert.Single(_broker.Warnings);
         Ask<AlertsAssigned>(2, new DeliverAlerts());
         _node.Configuration = _node.Configuration with { Alerts = [] };
@@ -70,7 +70,7 @@ public sealed class AlertBrokerTests
         Ask<AlertsAssigned>(1, new DeliverAlerts());
         Assert.Contains("no enabled alert 'male'", Ask<AlertsAnswered>(2, new TestAlert("male")).Refusal);
         var report = new ReportAlerts(Ask<AlertTestOrdered>(2, new TestAlert("mail")).Test, [new("mail#2", "")]);
-        var answers = _bench.Tell(report with { Call = new ClientCall(1, 2) }).Take<Answered>();
+        var answers = _bench.Deliver(report with { Call = new ClientCall(1, 2) }).Take<Answered>();
         Assert.Contains(new Answered(new ClientCall(2, 1), new AlertsAnswered("", report.Results), true), answers);
     }
 
@@ -86,5 +86,5 @@ public sealed class AlertBrokerTests
         Answer<T>(request with { Call = new ClientCall(session, 1) });
 
     private T Answer<T>(Event input) =>
-        Assert.IsAssignableFrom<T>(Assert.Single(_bench.Tell(input).Take<Answered>()).Answer);
+        Assert.IsAssignableFrom<T>(Assert.Single(_bench.Deliver(input).Take<Answered>()).Answer);
 }

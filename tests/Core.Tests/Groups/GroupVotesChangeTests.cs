@@ -41,11 +41,11 @@ public sealed class GroupVotesChangeTests
         var (now, self) = (new MiniCluster(5).Configuration, new NodeId(1));
         var bench = new ComponentBench(Composition.Build(now, self).Of<GroupQuorum>(), self);
         var (old, nodes) = (TestViews.View(1, 0, 1, 2, 3, 4), NodeSet.FirstNodes(2));
-        bench.Tell(new ViewInstalled(old));
-        bench.Tell(new GroupNodesChanged("g", Majority, new GroupNodes(old.Id.Packed, 1, nodes)));
-        bench.Tell(new VotesChanged(WithThreeVotesOfFirst(now)));
-        bench.Tell(new ViewInstalled(TestViews.View(2, 1, 2, 3, 4)));
-        bench.Tell(new GroupNodesChanged("g", Majority, new GroupNodes(old.Id.Packed, 2, nodes)));
+        bench.Deliver(new ViewInstalled(old));
+        bench.Deliver(new GroupNodesChanged("g", Majority, new GroupNodes(old.Id.Packed, 1, nodes)));
+        bench.Deliver(new VotesChanged(WithThreeVotesOfFirst(now)));
+        bench.Deliver(new ViewInstalled(TestViews.View(2, 1, 2, 3, 4)));
+        bench.Deliver(new GroupNodesChanged("g", Majority, new GroupNodes(old.Id.Packed, 2, nodes)));
         Assert.False(Assert.Single(bench.Take<GroupQuorumDecided>()).IsQuorate);
     }
 

@@ -22,8 +22,8 @@ public sealed class InterruptedAttemptTests
         var record = new PrimaryRecord(1, "g", new(last, now.Nodes), [new(3, now.Nodes)], []);
         var (effects, vote) = (new Effects(), new GroupVote(first, record with { Tried = [] }));
         vote.Begin(now, now.Nodes, new Forgetting(mayHaveForgotten, hadEmptyDisk), effects);
-        vote.Hear(second, new PrimaryKnown("g", second, now, record.Last, record.Tried, []), effects);
-        vote.Hear(first, Assert.IsType<PrimaryKnown>(effects[0].Event), effects);
+        vote.Receive(second, new PrimaryKnown("g", second, now, record.Last, record.Tried, []), effects);
+        vote.Receive(first, Assert.IsType<PrimaryKnown>(effects[0].Event), effects);
         Assert.Equal(isTried, effects[effects.Count - 1].Event is PrimaryTried);
     }
 

@@ -81,8 +81,8 @@ public sealed class ReplacedDiskTests
         {
             var (now, told) = (new GroupNodes(1, place, both), effects.Count);
             vote.Begin(now, both, new Forgetting(false, false, Disk: 9), effects);
-            vote.Hear(first, new PrimaryKnown("g", first, now, last, [tried], Disks: [4, 7], Disk: 4), effects);
-            vote.Hear(second, Assert.IsType<PrimaryKnown>(effects[told].Event), effects);
+            vote.Receive(first, new PrimaryKnown("g", first, now, last, [tried], Disks: [4, 7], Disk: 4), effects);
+            vote.Receive(second, Assert.IsType<PrimaryKnown>(effects[told].Event), effects);
         }
 
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);

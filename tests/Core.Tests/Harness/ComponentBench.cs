@@ -11,9 +11,9 @@ public sealed class ComponentBench(IComponent component, NodeId self)
 
     public Instant Now { get; set; }
 
-    public ComponentBench Tell(Event happened) => Tell(self, happened);
+    public ComponentBench Deliver(Event happened) => Deliver(self, happened);
 
-    public ComponentBench Tell(NodeId from, Event happened)
+    public ComponentBench Deliver(NodeId from, Event happened)
     {
         component.Step(new Input(Now, from, happened), _effects);
         for (var i = 0; i < _effects.Count; i++) All.Add(_effects[i]);

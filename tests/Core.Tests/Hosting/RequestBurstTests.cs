@@ -104,15 +104,15 @@ public sealed class RequestBurstTests
         const ulong held = 2 * ProgramCalls.MaxWaiting;
         for (var call = 1UL; call <= held; call++)
             Assert.NotNull(calls.Take(new ClientAsk(call, new TakeLock("x", LockMode.Null, default, "", ""))));
-        for (var call = 1UL; call < held; call++) Tell(call, LockOutcome.Released);
-        Tell(held, LockOutcome.Wanted);
+        for (var call = 1UL; call < held; call++) Send(call, LockOutcome.Released);
+        Send(held, LockOutcome.Wanted);
         Assert.Equal(0, calls.Losses);
 
         while (calls.HasNews) calls.Next();
-        for (var i = 0; i <= ProgramCalls.MaxWaiting; i++) Tell(held, LockOutcome.Wanted);
+        for (var i = 0; i <= ProgramCalls.MaxWaiting; i++) Send(held, LockOutcome.Wanted);
         Assert.Equal(1, calls.Losses);
 
-        void Tell(ulong call, LockOutcome outcome)
+        void Send(ulong call, LockOutcome outcome)
         {
             var answered = new Answered(new ClientCall(1, call), LockTold.Of(outcome), call != held);
             calls.Keep(Assert.IsType<ClientTold>(calls.Answer(answered, default)));
@@ -126,13 +126,13 @@ public sealed class RequestBurstTests
         var calls = new ProgramCalls(1, ClientAccess.Use, Composition.RoutesOf(_cluster.Configuration));
         for (var call = 1UL; call <= ProgramCalls.OwnRooms + 1; call++)
             calls.Take(new ClientAsk(call, new JoinGroup($"g{call}", "", true)));
-        Tell(1, ProgramCalls.MaxWaiting + 1);
-        for (var call = 2UL; call <= ProgramCalls.OwnRooms; call++) Tell(call, ProgramCalls.MaxWaiting);
+        Send(1, ProgramCalls.MaxWaiting + 1);
+        for (var call = 2UL; call <= ProgramCalls.OwnRooms; call++) Send(call, ProgramCalls.MaxWaiting);
         Assert.Equal(1, calls.Losses);
-        Tell(ProgramCalls.OwnRooms + 1, 1);
+        Send(ProgramCalls.OwnRooms + 1, 1);
         Assert.Equal(2, calls.Losses);
 
-        void Tell(ulong call, int count)
+        void Send(ulong call, int count)
         {
             for (var i = 0; i < count; i++) calls.Keep(new ClientTold(call, ClientStatus.Answered, "", default, false));
         }

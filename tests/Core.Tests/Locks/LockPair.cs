@@ -15,12 +15,12 @@ internal sealed class LockPair
     private readonly Queue<(int From, int To, Event Event)> _underWay = [];
     private readonly List<(int Node, Event Timer)> _timers = [];
     private readonly Effects _effects = new();
-    private readonly Action<Answered> _hear;
+    private readonly Action<Answered> _receive;
     private ulong _epoch;
 
-    public LockPair(Action<Answered> hear)
+    public LockPair(Action<Answered> receive)
     {
-        _hear = hear;
+        _receive = receive;
         ChangeView();
     }
 
@@ -88,7 +88,7 @@ internal sealed class LockPair
             foreach (var node in effect.To) _underWay.Enqueue((to, node.Index, effect.Event));
             if (effect is { Kind: EffectKind.After, Delay.Ticks: 0 }) _underWay.Enqueue((to, to, effect.Event));
             if (effect.Event is MasterAlarm) _timers.Add((to, effect.Event));
-            if (effect.Event is Answered answered) _hear(answered);
+            if (effect.Event is Answered answered) _receive(answered);
         }
 
         _effects.Clear();

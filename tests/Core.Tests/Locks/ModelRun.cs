@@ -17,7 +17,7 @@ internal sealed class ModelRun
     private ulong _calls;
 
     /// <param name="nodes">By lock: the node of its program.</param>
-    public ModelRun(int[] nodes) => (_nodes, Pair) = (nodes, new LockPair(Hear));
+    public ModelRun(int[] nodes) => (_nodes, Pair) = (nodes, new LockPair(Receive));
 
     public LockPair Pair { get; }
 
@@ -61,7 +61,7 @@ internal sealed class ModelRun
         Pair.Ask(_nodes[at], request with { Call = call });
     }
 
-    private void Hear(Answered answered)
+    private void Receive(Answered answered)
     {
         var (at, told) = ((int)answered.Call.Session, (LockTold)answered.Answer);
         if (told.Outcome is LockOutcome.Wanted or LockOutcome.Done) return;

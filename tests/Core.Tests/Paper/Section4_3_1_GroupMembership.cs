@@ -65,7 +65,7 @@ public sealed class Section4_3_1_GroupMembership
         cluster.RunSeconds(1);
         var listener = StateClients.Ask(
             cluster.Nodes[1], call => new JoinGroup("g", "", IsMember: false) { Call = call });
-        Say(cluster.Nodes[0], "hello");
+        Send(cluster.Nodes[0], "hello");
         cluster.RunSeconds(1);
         Assert.Equal(["+a", "hello"], Heard(cluster.Nodes[1], listener));
         Assert.Equal(["+a", "hello"], Heard(cluster.Nodes[0], member));
@@ -91,7 +91,7 @@ public sealed class Section4_3_1_GroupMembership
         var cluster = Formed(2);
         var closed = new GroupRules(IsClosed: true, AsksMembers: false);
         var member = Join(cluster.Nodes[0], "a", cluster, closed);
-        Assert.Equal(GroupOutcome.NoMember, Outcome(cluster.Nodes[1], Say(cluster.Nodes[1], "hello"), cluster));
+        Assert.Equal(GroupOutcome.NoMember, Outcome(cluster.Nodes[1], Send(cluster.Nodes[1], "hello"), cluster));
         var other = Join(cluster.Nodes[1], "b", cluster, new GroupRules(IsClosed: false, AsksMembers: true));
         Assert.Equal(GroupOutcome.OtherRules, Outcome(cluster.Nodes[1], other, cluster));
         Join(cluster.Nodes[1], "c", cluster);

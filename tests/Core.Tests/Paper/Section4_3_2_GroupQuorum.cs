@@ -84,7 +84,7 @@ public sealed class Section4_3_2_GroupQuorum
         cluster.Isolate(0);
         cluster.RunSeconds(3);
         Assert.Equal(
-            [GroupOutcome.NoQuorum, GroupOutcome.Done], cluster.Nodes[..2].Select(node => Say(node, cluster)));
+            [GroupOutcome.NoQuorum, GroupOutcome.Done], cluster.Nodes[..2].Select(node => Send(node, cluster)));
     }
 
     /// <summary>GQ5: the message would have its place right behind the join, before any decision on quorum.</summary>
@@ -131,9 +131,9 @@ public sealed class Section4_3_2_GroupQuorum
         foreach (var vote in votes) vote.Begin(now, SetOf("abc"), forgetting: default, effects);
         foreach (var node in now.Nodes)
         foreach (var vote in votes)
-            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, []), effects);
+            vote.Receive(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, []), effects);
         GroupPrimary? formed = null;
-        foreach (var node in now.Nodes) formed = votes[0].Hear(node, new PrimaryTried("g", now), effects);
+        foreach (var node in now.Nodes) formed = votes[0].Receive(node, new PrimaryTried("g", now), effects);
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
@@ -148,7 +148,7 @@ public sealed class Section4_3_2_GroupQuorum
         var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
         vote.Begin(now, now.Nodes, forgetting: default, effects);
         foreach (var node in now.Nodes)
-            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
+            vote.Receive(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
         Assert.Equal(open.Split(' ').Select(PrimaryOf), written.Tried);
     }
@@ -272,7 +272,7 @@ public sealed class Section4_3_2_GroupQuorum
         return call;
     }
 
-    private static GroupOutcome Say(MiniNode node, MiniCluster cluster)
+    private static GroupOutcome Send(MiniNode node, MiniCluster cluster)
     {
         var call = StateClients.Ask(
             node, call => new SayInGroup("g", 0, [default], false, false, NeedsQuorum: true) { Call = call });

@@ -17,7 +17,7 @@ public sealed class Section4_3_3_GroupMessaging
         cluster.RunSeconds(1);
         for (var i = 0; i < 50; i++)
         {
-            foreach (var node in cluster.Nodes) Say(node, $"{node.Id.Index}.{i}", isSafe: i % 10 == 0);
+            foreach (var node in cluster.Nodes) Send(node, $"{node.Id.Index}.{i}", isSafe: i % 10 == 0);
             cluster.Run(TimeSpan.FromMicroseconds(300));
         }
 
@@ -38,14 +38,14 @@ public sealed class Section4_3_3_GroupMessaging
         cluster.RunSeconds(1);
         cluster.Isolate(0);
         cluster.RunSeconds(3);
-        Say(cluster.Nodes[0], "alone");
-        Say(cluster.Nodes[1], "together");
+        Send(cluster.Nodes[0], "alone");
+        Send(cluster.Nodes[1], "together");
         cluster.RunSeconds(1);
         Assert.Equal("alone", Heard(cluster.Nodes[0], members[0])[^1]);
         Assert.Equal("together", Heard(cluster.Nodes[2], members[2])[^1]);
         cluster.Heal();
         cluster.RunSeconds(5);
-        Say(cluster.Nodes[2], "again");
+        Send(cluster.Nodes[2], "again");
         cluster.RunSeconds(1);
         Assert.All(members.Index(), each => Assert.Equal("again", Heard(cluster.Nodes[each.Index], each.Item)[^1]));
         Assert.All(cluster.Nodes, node => Assert.Equal(3, node.Stack?.Of<GroupMessaging>().Status.First().Number));
@@ -59,13 +59,13 @@ public sealed class Section4_3_3_GroupMessaging
         var (node, text) = (cluster.Nodes[1], new string('x', GroupItem.MaxContent));
         var member = Join(node, "a", cluster);
         cluster.Nodes[0].Crash();
-        ClientCall[] said = [.. Enumerable.Range(0, 513).Select(_ => Say(node, text))];
+        ClientCall[] said = [.. Enumerable.Range(0, 513).Select(_ => Send(node, text))];
         Assert.Equal(new GroupServiceTold(32 << 10, 16 << 20, 16 << 20, IsBusy: true), Service());
         Assert.Equal(GroupOutcome.Busy, Outcome(node, said[^1], cluster));
         cluster.RunSeconds(5);
         Assert.Equal(new GroupServiceTold(32 << 10, 16 << 20, 0, IsBusy: false), Service());
         Assert.Equal(512, Heard(node, member).Count(heard => heard == text));
-        Assert.Equal(GroupOutcome.Done, Outcome(node, Say(node, text), cluster));
+        Assert.Equal(GroupOutcome.Done, Outcome(node, Send(node, text), cluster));
 
         GroupServiceTold Service() =>
             node.Told<GroupServiceTold>(StateClients.Ask(node, call => new AskGroupService { Call = call })).Single();

@@ -57,7 +57,7 @@ public sealed class ClientPortTests
         for (var next = 1UL; next <= 10;)
         {
             // An earlier watch is answered again when the node forms its first view.
-            var call = (await client.HearAsync())?.Call ?? 0;
+            var call = (await client.ReceiveAsync())?.Call ?? 0;
             Assert.InRange(call, 1UL, next);
             if (call == next) next++;
         }

@@ -154,10 +154,10 @@ public sealed class CoordinationTests : IDisposable
         using var user = await _local.ConnectWithAsync(ClientAccess.Use);
         var news = new PublishEvent("t", "text", "", "", 3, null, "", TimeSpan.FromMinutes(1));
         await user.AskAsync(1, news);
-        Assert.Equal(new StateChanged(new(StateOutcome.Conflict, 0)), (await user.HearAsync())?.Answer);
+        Assert.Equal(new StateChanged(new(StateOutcome.Conflict, 0)), (await user.ReceiveAsync())?.Answer);
         using var created = await OcfProgram.RunAsync(90, "event", "create", "t", "--socket", _local.Socket);
         await user.AskAsync(2, news);
-        Assert.Equal(new StateChanged(new(StateOutcome.Done, 1)), (await user.HearAsync())?.Answer);
+        Assert.Equal(new StateChanged(new(StateOutcome.Done, 1)), (await user.ReceiveAsync())?.Answer);
     }
 
     /// <summary>EV4: each topic has its own place of the cursor.</summary>

@@ -55,7 +55,7 @@ public sealed class DegradedClientTests : ChangingCluster
         async Task PhaseAsync(string name, int seconds)
         {
             var count = IsMeasured ? seconds * Rate : 500;
-            var hearing = Task.WhenAll(HearAsync(sender, count), HearAsync(hearer, count));
+            var hearing = Task.WhenAll(ReceiveAsync(sender, count), ReceiveAsync(hearer, count));
             await Task.Factory.StartNew(() => Send(sender, count), TaskCreationOptions.LongRunning);
             TimeSpan[] delays = [.. (await hearing.WaitAsync(TimeSpan.FromMinutes(2))).SelectMany(all => all).Order()];
             _phases.Add(($"{name}, for {seconds} s", delays[delays.Length / 2], delays[delays.Length * 99 / 100]));
@@ -72,7 +72,7 @@ public sealed class DegradedClientTests : ChangingCluster
         }
     }
 
-    private static async Task<List<TimeSpan>> HearAsync(Group member, int count)
+    private static async Task<List<TimeSpan>> ReceiveAsync(Group member, int count)
     {
         var delays = new List<TimeSpan>(count);
         await foreach (var message in member.ReadAsync().OfType<GroupMessage>().Take(count).ConfigureAwait(false))

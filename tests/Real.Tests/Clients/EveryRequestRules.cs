@@ -30,9 +30,9 @@ public abstract class EveryRequestRules : AskedWorld
         foreach (var request in Empty)
         {
             using var client = await ConnectAsync(ClientAccess.Administer);
-            await client.SayAsync(LaterFrame(request, tag: 1 << 20));
-            Assert.EndsWith($"protocol level is {ProtocolLevel.Newest}", (await client.HearAsync())?.Why);
-            await client.SayAsync(LaterFrame(request, (ulong)request.Tag));
+            await client.SendAsync(LaterFrame(request, tag: 1 << 20));
+            Assert.EndsWith($"protocol level is {ProtocolLevel.Newest}", (await client.ReceiveAsync())?.Why);
+            await client.SendAsync(LaterFrame(request, (ulong)request.Tag));
             Assert.Equal((request, (1UL, ClientStatus.Answered)), (request, await StatusAsync(client)));
         }
     }
@@ -54,7 +54,7 @@ public abstract class EveryRequestRules : AskedWorld
             while (taken.DistinctBy(each => each.Told.Call).Count() < 3)
             {
                 while (!client.IsReadable) await PauseAsync();
-                var told = await client.HearAsync();
+                var told = await client.ReceiveAsync();
                 Assert.NotNull(told);
                 taken.Add((told, ClientFrames.Encode(told)));
             }
@@ -93,7 +93,7 @@ public abstract class EveryRequestRules : AskedWorld
 
         async Task<ClientTold> NextAsync()
         {
-            var told = await client.HearAsync();
+            var told = await client.ReceiveAsync();
             Assert.Equal(ClientStatus.Answered, told?.Status);
             Assert.True(told!.Standing.View >= view, $"{told} comes after an answer of view {view}");
             Assert.True(told.IsLast ? over.Add(told.Call) : !over.Contains(told.Call), $"{told} follows the last one");
@@ -116,7 +116,7 @@ public abstract class EveryRequestRules : AskedWorld
         using (var holder = await ConnectAsync(ClientAccess.Administer))
         {
             await holder.AskAsync(1, new TakeLock("x", LockMode.Exclusive, Long, "", ""));
-            Assert.True(await holder.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
+            Assert.True(await holder.ReceiveAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
             await AssertEndAsync(await ConnectAsync(ClientAccess.Administer), hasty[true]);
         }
 
@@ -141,7 +141,7 @@ public abstract class EveryRequestRules : AskedWorld
         await BecomeQuorateAsync();
         using var client = await ConnectAsync(ClientAccess.Administer);
         await client.AskAsync(5, DeclaredRequests.Of(name));
-        var told = await client.HearAsync();
+        var told = await client.ReceiveAsync();
         Assert.Equal((5UL, ClientStatus.Answered, true), (told?.Call, told?.Status, told?.Standing.IsQuorate));
         Assert.NotEqual(0UL, told?.Standing.View);
     }
@@ -170,7 +170,7 @@ public abstract class EveryRequestRules : AskedWorld
         using (var client = await ConnectAsync(ClientAccess.Administer))
         {
             for (var call = 1UL; call <= 10; call++) await client.AskAsync(call, DeclaredRequests.Of(name));
-            Assert.NotNull(await client.HearAsync());
+            Assert.NotNull(await client.ReceiveAsync());
         }
 
         while (await CountKeptAsync() != before) await PauseAsync();
@@ -187,7 +187,7 @@ public abstract class EveryRequestRules : AskedWorld
             using (var client = await ConnectAsync(ClientAccess.Administer))
             {
                 await client.AskAsync(1, request);
-                if (await client.HearAsync() is { IsLast: false } && await CountKeptAsync() > before)
+                if (await client.ReceiveAsync() is { IsLast: false } && await CountKeptAsync() > before)
                     holding.Add(request.GetType());
             }
 
@@ -209,7 +209,7 @@ public abstract class EveryRequestRules : AskedWorld
         foreach (var request in Empty.OrderBy(each => each.MaxOpen)) await client.AskAsync(++last, request);
         await client.AskAsync(++last, new WatchMembership());
         ClientTold? told;
-        do Assert.False((told = await client.HearAsync())?.Standing.IsQuorate);
+        do Assert.False((told = await client.ReceiveAsync())?.Standing.IsQuorate);
         while (told?.Call != last);
     }
 
@@ -221,7 +221,7 @@ public abstract class EveryRequestRules : AskedWorld
         using var client = await ConnectAsync(ClientAccess.Administer);
         await client.AskAsync(1, DeclaredRequests.Of(name));
         KillNode();
-        while (await client.HearAsync() is { } told) Assert.Equal(1UL, told.Call);
+        while (await client.ReceiveAsync() is { } told) Assert.Equal(1UL, told.Call);
     }
 
     /// <summary>X9: a user without the access that the request needs is refused, and the node does nothing.</summary>
@@ -253,7 +253,7 @@ public abstract class EveryRequestRules : AskedWorld
         var (known, lost) = (new HashSet<ulong>(), 0);
         while (known.Count < calls)
         {
-            var told = await client.HearAsync();
+            var told = await client.ReceiveAsync();
             Assert.NotNull(told);
             known.Add(told.Call);
             if (told.Status == ClientStatus.Lost) lost++;
@@ -285,7 +285,7 @@ public abstract class EveryRequestRules : AskedWorld
         {
             var began = Now;
             await client.AskAsync(1, request);
-            var told = await client.HearAsync();
+            var told = await client.ReceiveAsync();
             Assert.Equal((request, ClientStatus.Answered, true), (request, told?.Status, told?.IsLast));
             Assert.True(Now - began < Promptly, $"{request} is answered after {Now - began}");
         }
@@ -295,9 +295,9 @@ public abstract class EveryRequestRules : AskedWorld
     {
         using var client = await ConnectAsync(ClientAccess.Administer);
         await client.AskAsync(1, request);
-        return Assert.IsAssignableFrom<ClientAnswer>((await client.HearAsync())?.Answer);
+        return Assert.IsAssignableFrom<ClientAnswer>((await client.ReceiveAsync())?.Answer);
     }
 
     private static async Task<(ulong, ClientStatus)?> StatusAsync(IAskingClient client) =>
-        await client.HearAsync() is { } told ? (told.Call, told.Status) : null;
+        await client.ReceiveAsync() is { } told ? (told.Call, told.Status) : null;
 }

@@ -37,7 +37,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
             for (var call = 1UL; ; call++)
             {
                 await early.AskAsync(call, new GetLiveness());
-                if (await early.HearAsync() is not { Status: ClientStatus.Lost }) break;
+                if (await early.ReceiveAsync() is not { Status: ClientStatus.Lost }) break;
                 await PauseAsync();
             }
 

@@ -43,7 +43,7 @@ public sealed class GroupHandlerTests : IDisposable
         const int Each = 10_000;
         var heard = new List<int>();
         var bursts = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var group = await Cluster.JoinAsync("flood", new GroupOptions { Handler = Hear });
+        await using var group = await Cluster.JoinAsync("flood", new GroupOptions { Handler = Receive });
         var others = Enumerable.Range(1, 2).Select(sender => Task.Run(() => Burst(group, sender))).ToList();
         await Task.WhenAll([bursts.Task.Unwrap(), .. others]).WaitAsync(Timeout);
         await group.SendAsync(BitConverter.GetBytes(-1)).WaitAsync(Timeout);
@@ -55,7 +55,7 @@ public sealed class GroupHandlerTests : IDisposable
         static Task Burst(Group own, int sender) => Task.WhenAll(
             Enumerable.Range(sender * Each, Each).Select(number => own.SendAsync(BitConverter.GetBytes(number))));
 
-        void Hear(Group own, GroupEvent happened)
+        void Receive(Group own, GroupEvent happened)
         {
             if (happened is GroupMembers) bursts.SetResult(Burst(own, 0));
             if (happened is not GroupMessage message) return;

@@ -20,8 +20,8 @@ public sealed class HostileClientTests : IDisposable
     public async Task Bytes_that_are_no_request_are_refused_with_a_reason()
     {
         using var client = await _local.ConnectAsync();
-        await client.SayAsync([0, 0, 0, 3, 255, 255, 255]);
-        var told = await client.HearAsync();
+        await client.SendAsync([0, 0, 0, 3, 255, 255, 255]);
+        var told = await client.ReceiveAsync();
         Assert.Equal(ClientStatus.Invalid, told?.Status);
         Assert.Contains("no request that this release knows", told?.Why);
         await AssertIsHealthyAsync();
@@ -40,9 +40,9 @@ public sealed class HostileClientTests : IDisposable
     public async Task A_request_that_is_too_long_ends_the_connection()
     {
         using var client = await _local.ConnectAsync();
-        await client.SayAsync([0, 255, 255, 255]);
-        Assert.Equal(ClientStatus.Invalid, (await client.HearAsync())?.Status);
-        Assert.Null(await client.HearAsync());
+        await client.SendAsync([0, 255, 255, 255]);
+        Assert.Equal(ClientStatus.Invalid, (await client.ReceiveAsync())?.Status);
+        Assert.Null(await client.ReceiveAsync());
         await AssertIsHealthyAsync();
     }
 
@@ -77,7 +77,7 @@ public sealed class HostileClientTests : IDisposable
 
         await client.AskAsync(last, new WatchMembership());
         await AssertIsHealthyAsync();
-        for (ClientTold? told = null; told is not { Call: last }; told = await client.HearAsync())
+        for (ClientTold? told = null; told is not { Call: last }; told = await client.ReceiveAsync())
             Assert.True(told?.Status is null or ClientStatus.Answered or ClientStatus.Lost);
     }
 
@@ -88,7 +88,7 @@ public sealed class HostileClientTests : IDisposable
         using var client = await _local.ConnectAsync();
         var take = new TakeLock("x", LockMode.Exclusive, TimeSpan.FromHours(1), "", "");
         await client.AskAsync(1, take);
-        Assert.True(await client.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
+        Assert.True(await client.ReceiveAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
         using var waiter = await _local.ConnectAsync();
         await waiter.AskAsync(1, take with { Patience = TimeSpan.FromSeconds(2) });
         for (var call = 2UL; call < 5000; call++)
@@ -97,7 +97,7 @@ public sealed class HostileClientTests : IDisposable
             await client.AskAsync(call, null);
         }
 
-        Assert.True(await waiter.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.TimedOut } });
+        Assert.True(await waiter.ReceiveAsync() is { Answer: LockTold { Outcome: LockOutcome.TimedOut } });
         Assert.InRange(await _local.Node.AskAsync(_ => _local.Node.Clock.Count), 1, 1200);
     }
 
@@ -169,14 +169,14 @@ public sealed class HostileClientTests : IDisposable
             using var client = await _local.ConnectWithAsync(ClientAccess.Use);
             _ = Task.Run(async () =>
             {
-                while (await client.HearAsync() is not null)
+                while (await client.ReceiveAsync() is not null)
                 {
                 }
             });
             try
             {
                 for (var sent = 0; sent < ofOneClient; sent += together, left -= together)
-                    await client.SayAsync([.. Enumerable.Range(0, together).SelectMany(_ => Mutated())]);
+                    await client.SendAsync([.. Enumerable.Range(0, together).SelectMany(_ => Mutated())]);
             }
             catch (IOException)
             {
@@ -189,7 +189,7 @@ public sealed class HostileClientTests : IDisposable
 
     private static async Task<(ClientStatus, string)> OutcomeAsync(RawClient client)
     {
-        var told = await client.HearAsync();
+        var told = await client.ReceiveAsync();
         Assert.NotNull(told);
         return (told.Status, told.Why);
     }

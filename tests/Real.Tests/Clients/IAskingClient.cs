@@ -12,8 +12,8 @@ public interface IAskingClient : IDisposable
     Task AskAsync(ulong call, Message? request);
 
     /// <param name="bytes">A frame with its length.</param>
-    Task SayAsync(byte[] bytes);
+    Task SendAsync(byte[] bytes);
 
     /// <summary>What it is told next; null at the end of the connection.</summary>
-    Task<ClientTold?> HearAsync();
+    Task<ClientTold?> ReceiveAsync();
 }

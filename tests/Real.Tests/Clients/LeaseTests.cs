@@ -22,12 +22,12 @@ public sealed class LeaseTests : IDisposable
     {
         using var hanging = await _local.ConnectAsync();
         await hanging.AskAsync(1, new HoldEntry("elections/e", "\nlease-ms=1200", IsExclusive: true));
-        var held = Assert.IsType<HoldTold>((await hanging.HearAsync())?.Answer);
+        var held = Assert.IsType<HoldTold>((await hanging.ReceiveAsync())?.Answer);
         var began = Stopwatch.GetTimestamp();
         await using var next = await Cluster.LeadAsync("e", Short).WaitAsync(Limit);
         Assert.InRange(Stopwatch.GetElapsedTime(began), 3 * Short, TimeSpan.MaxValue);
         Assert.True(next.Token > held.Token);
-        Assert.Equal(HoldState.Ended, Assert.IsType<HoldTold>((await hanging.HearAsync())?.Answer).State);
+        Assert.Equal(HoldState.Ended, Assert.IsType<HoldTold>((await hanging.ReceiveAsync())?.Answer).State);
     }
 
     [Fact]

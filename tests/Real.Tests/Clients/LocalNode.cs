@@ -112,12 +112,12 @@ internal sealed class RawClient(NetworkStream stream) : IAskingClient
     public bool IsReadable => stream.Socket.Poll(0, SelectMode.SelectRead);
 
     public Task AskAsync(ulong call, Message? request) =>
-        SayAsync(ClientFrames.Encode(new ClientAsk(call, request)));
+        SendAsync(ClientFrames.Encode(new ClientAsk(call, request)));
 
-    public Task SayAsync(byte[] bytes) => stream.WriteAsync(bytes).AsTask();
+    public Task SendAsync(byte[] bytes) => stream.WriteAsync(bytes).AsTask();
 
     /// <summary>The next frame; null at the end of the connection.</summary>
-    public async Task<ClientTold?> HearAsync()
+    public async Task<ClientTold?> ReceiveAsync()
     {
         using var timeout = new CancellationTokenSource(Timeout);
         try

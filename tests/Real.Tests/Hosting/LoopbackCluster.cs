@@ -110,7 +110,7 @@ internal sealed class LoopbackCluster : IDisposable
     }
 
     /// <summary>Waits until the status of a node and the log both say that of another node.</summary>
-    public async Task HearAsync(int node, string stranger)
+    public async Task ReceiveAsync(int node, string stranger)
     {
         var seen = "";
         for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Polling.Limit;)

@@ -46,9 +46,9 @@ public sealed class LoopbackClusterTests
         using var cluster = new LoopbackCluster(2, IPAddress.Loopback);
         cluster.Start(0);
         cluster.Start(1, change: usual => usual with { Properties = usual.Properties with { FencingEnabled = true } });
-        await cluster.HearAsync(0, "n1 runs another configuration, so the two do not work together: "
+        await cluster.ReceiveAsync(0, "n1 runs another configuration, so the two do not work together: "
             + "properties.fencing-enabled: false here, true at n1");
-        await cluster.HearAsync(1, "properties.fencing-enabled: true here, false at n0");
+        await cluster.ReceiveAsync(1, "properties.fencing-enabled: true here, false at n0");
     }
 
     [Fact]
@@ -57,8 +57,8 @@ public sealed class LoopbackClusterTests
         using var cluster = new LoopbackCluster(2, IPAddress.Loopback);
         cluster.Start(0);
         cluster.Start(1, key: 4);
-        await cluster.HearAsync(0, "in the name of n1: not made with the key of this node");
-        await cluster.HearAsync(1, "in the name of n0: not made with the key of this node");
+        await cluster.ReceiveAsync(0, "in the name of n1: not made with the key of this node");
+        await cluster.ReceiveAsync(1, "in the name of n0: not made with the key of this node");
     }
 
     [Fact]

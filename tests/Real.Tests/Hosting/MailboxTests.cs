@@ -50,7 +50,7 @@ public sealed class MailboxTests
             var gate = new SteppedGate(choose, defect);
             var mailbox = new Mailbox(gate);
             var taken = new List<string>();
-            var done = gate.Run(() => Pump(mailbox, taken), () => Keep(mailbox), () => Hear(mailbox));
+            var done = gate.Run(() => Pump(mailbox, taken), () => Keep(mailbox), () => Receive(mailbox));
             if (!done)
             {
                 stuck++;
@@ -81,7 +81,7 @@ public sealed class MailboxTests
         mailbox.PostDurable(2);
     }
 
-    private static void Hear(Mailbox mailbox)
+    private static void Receive(Mailbox mailbox)
     {
         for (var i = 0; i < 3; i++) mailbox.Post(Item(WorkKind.Message, i));
     }

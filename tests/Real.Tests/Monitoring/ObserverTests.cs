@@ -227,7 +227,7 @@ public sealed class ObserverTests : IDisposable
         var cluster = new Cluster(_local.Start().Socket);
         using var frozen = await _local.ConnectWithAsync(ClientAccess.Read);
         await frozen.AskAsync(1, new WatchChanges(0, 0));
-        var first = Assert.IsType<ChangeBatch>((await frozen.HearAsync())?.Answer);
+        var first = Assert.IsType<ChangeBatch>((await frozen.ReceiveAsync())?.Answer);
 
         // A client does not wait for its join, and a busy node turns away connections when hundreds are unread.
         for (var i = 0; i < ChangeHistory.Capacity / 2 + 100; i++)
@@ -240,7 +240,7 @@ public sealed class ObserverTests : IDisposable
         var next = first;
         await Polling.UntilAsync(async () => (next = await ResumeAsync()).Missed >= 100, "the history has overflowed");
         ClientTold? told;
-        do told = await frozen.HearAsync();
+        do told = await frozen.ReceiveAsync();
         while (told is { Status: ClientStatus.Answered });
         Assert.True(told is null or { Status: ClientStatus.Lost });
         Assert.InRange(next.Missed, 100, 300);
@@ -250,7 +250,7 @@ public sealed class ObserverTests : IDisposable
         {
             using var again = await _local.ConnectAsync();
             await again.AskAsync(1, new WatchChanges(first.Incarnation, first.Last));
-            return Assert.IsType<ChangeBatch>((await again.HearAsync())?.Answer);
+            return Assert.IsType<ChangeBatch>((await again.ReceiveAsync())?.Answer);
         }
     }
 

@@ -106,10 +106,10 @@ public sealed class ControlSocketTests : IDisposable
     [InlineData("{}\n", "not a request")]
     [InlineData("[1]\n", "not a request")]
     public async Task Rubbish_is_answered_with_what_would_be_right(string text, string words) =>
-        Assert.Contains(words, await Say(text));
+        Assert.Contains(words, await Send(text));
 
     [Fact]
-    public async Task An_endless_line_is_cut_off() => Assert.Equal("", await Say(new string('x', 70_000)));
+    public async Task An_endless_line_is_cut_off() => Assert.Equal("", await Send(new string('x', 70_000)));
 
     /// <summary>GM10. <see cref="ManyGroupsTests"/> opens the connections of an administrator.</summary>
     [Theory]
@@ -161,7 +161,7 @@ public sealed class ControlSocketTests : IDisposable
         return await client.AskAsync(request).WaitAsync(TimeSpan.FromMinutes(2));
     }
 
-    private async Task<string> Say(string text)
+    private async Task<string> Send(string text)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await socket.ConnectAsync(new UnixDomainSocketEndPoint(Path));

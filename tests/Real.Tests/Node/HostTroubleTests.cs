@@ -102,7 +102,7 @@ public sealed class HostTroubleTests : IDisposable
         {
             clients.Add(await LocalNode.ConnectAsync(Socket));
             await clients[^1].AskAsync(7, new Groups.JoinGroup($"g{clients.Count}", "", true));
-            told = await clients[^1].HearAsync();
+            told = await clients[^1].ReceiveAsync();
             Assert.Equal(7UL, told?.Call);
         }
 

@@ -12,13 +12,13 @@ internal static class DeepEquality
     /// <summary>Where the two differ first, or null.</summary>
     public static string? Difference(object? left, object? right, string path = "")
     {
-        if (left is null || right is null) return left is null && right is null ? null : Say(left, right, path);
+        if (left is null || right is null) return left is null && right is null ? null : Describe(left, right, path);
         if (left is IEnumerable list and not string) return Items(list, (IEnumerable)right, path);
-        if (left.GetType() != right.GetType()) return Say(left.GetType(), right.GetType(), path);
+        if (left.GetType() != right.GetType()) return Describe(left.GetType(), right.GetType(), path);
         if (left is ChaosKind or BudgetMove or Transition or Testbed or Promise or ComponentKind)
-            return ReferenceEquals(left, right) ? null : Say(left, right, path);
+            return ReferenceEquals(left, right) ? null : Describe(left, right, path);
         if (left is Condition condition) return Difference(condition.Text, ((Condition)right).Text, path);
-        if (left is string || left.GetType().IsValueType) return left.Equals(right) ? null : Say(left, right, path);
+        if (left is string || left.GetType().IsValueType) return left.Equals(right) ? null : Describe(left, right, path);
         foreach (var property in left.GetType().GetProperties())
         {
             if (Ignored.Contains(property.Name) || property.GetIndexParameters().Length > 0) continue;
@@ -41,5 +41,5 @@ internal static class DeepEquality
         return null;
     }
 
-    private static string Say(object? left, object? right, string path) => $"{path}: {left} and {right}";
+    private static string Describe(object? left, object? right, string path) => $"{path}: {left} and {right}";
 }

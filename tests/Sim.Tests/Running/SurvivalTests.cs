@@ -201,11 +201,11 @@ public sealed class SurvivalTests
             StopAtFailure = false,
             BuildStack = (configuration, self) => Composition.Build(configuration, self, (_, part) =>
                 part is ResourceManager or SelfFencing or Executor
-                    ? new Altered(part, heard => Hear(self, heard), each => each)
+                    ? new Altered(part, heard => Receive(self, heard), each => each)
                     : part),
         });
 
-        Event Hear(NodeId node, Event heard)
+        Event Receive(NodeId node, Event heard)
         {
             if (heard is SurveyDue) _plans++;
             return alter?.Invoke(node, heard) ?? heard;

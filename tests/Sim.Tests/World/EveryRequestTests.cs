@@ -86,10 +86,10 @@ public sealed class EveryRequestTests : EveryRequestRules
 
         public bool IsReadable => (_next ??= connection.Read()) is not null;
 
-        public Task SayAsync(byte[] bytes)
+        public Task SendAsync(byte[] bytes)
         {
             var frame = bytes.AsSpan(ClientFrames.HeaderLength);
-            connection.Say(ClientFrames.TryDecode<ClientAsk>(frame, Composition.Codec, out var ask) ? ask : null);
+            connection.Send(ClientFrames.TryDecode<ClientAsk>(frame, Composition.Codec, out var ask) ? ask : null);
             return Task.CompletedTask;
         }
 
@@ -99,7 +99,7 @@ public sealed class EveryRequestTests : EveryRequestRules
             return Task.CompletedTask;
         }
 
-        public Task<ClientTold?> HearAsync()
+        public Task<ClientTold?> ReceiveAsync()
         {
             while (!IsReadable && !connection.HasEnded) test.Step();
             (var told, _next) = (_next, null);

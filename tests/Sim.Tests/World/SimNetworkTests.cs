@@ -28,16 +28,16 @@ public sealed class SimNetworkTests
     public void A_cut_is_one_way_and_takes_what_is_sent_while_it_lasts()
     {
         var toys = Quiet(2);
-        Say(toys, 0, 1, 1);
+        Send(toys, 0, 1, 1);
         var cut = new LinkFault { Cut = true };
         toys.World.Network.Cables.Add(cut, NodeSet.Of(First), NodeSet.Of(Second));
-        Say(toys, 0, 1, 2);
-        Say(toys, 1, 0, 3);
+        Send(toys, 0, 1, 2);
+        Send(toys, 1, 0, 3);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal([1], Numbers(toys, 1));
         Assert.Equal([3], Numbers(toys, 0));
         toys.World.Network.Cables.Remove(cut);
-        Say(toys, 0, 1, 4);
+        Send(toys, 0, 1, 4);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal([1, 4], Numbers(toys, 1));
     }
@@ -80,7 +80,7 @@ public sealed class SimNetworkTests
             },
             NodeSet.Of(First),
             NodeSet.Of(Second));
-        for (ulong i = 0; i < 5000; i++) Say(toys, 0, 1, i);
+        for (ulong i = 0; i < 5000; i++) Send(toys, 0, 1, i);
         toys.Run(TimeSpan.FromSeconds(1));
         var heard = Numbers(toys, 1);
         Assert.InRange(heard.Distinct().Count(), 3850, 4150);
@@ -92,20 +92,20 @@ public sealed class SimNetworkTests
     public void Reordered_packets_are_overtaken_and_none_is_without_it()
     {
         var toys = Quiet(2);
-        for (ulong i = 0; i < 500; i++) SayAndWait(i);
+        for (ulong i = 0; i < 500; i++) SendAndWait(i);
         Assert.True(Numbers(toys, 1).SequenceEqual(Numbers(toys, 1).Order()));
         toys.World.Network.Cables.Add(
             new LinkFault { Change = new LinkChange { Reorder = new Probability(300_000) } },
             NodeSet.Of(First),
             NodeSet.Of(Second));
-        for (ulong i = 500; i < 1000; i++) SayAndWait(i);
+        for (ulong i = 500; i < 1000; i++) SendAndWait(i);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal(1000, Numbers(toys, 1).Count);
         Assert.False(Numbers(toys, 1).SequenceEqual(Numbers(toys, 1).Order()));
 
-        void SayAndWait(ulong number)
+        void SendAndWait(ulong number)
         {
-            Say(toys, 0, 1, number);
+            Send(toys, 0, 1, number);
             toys.Run(TimeSpan.FromMilliseconds(0.5));
         }
     }
@@ -114,7 +114,7 @@ public sealed class SimNetworkTests
     public void What_is_under_way_reaches_the_next_incarnation_of_its_receiver()
     {
         var toys = Quiet(2);
-        Say(toys, 0, 1, 1);
+        Send(toys, 0, 1, 1);
         toys.Node(1).StopDaemon("is killed");
         toys.Node(1).StartDaemon();
         toys.Run(TimeSpan.FromSeconds(1));
@@ -143,7 +143,7 @@ public sealed class SimNetworkTests
         return toys;
     }
 
-    private static void Say(ToyWorld toys, int from, int to, ulong number) =>
+    private static void Send(ToyWorld toys, int from, int to, ulong number) =>
         toys.Poke(from, new Do(effects => effects.Send(new NodeId((byte)to), new Ping(number))));
 
     private static List<Ping> Pings(ToyWorld toys, int node) =>

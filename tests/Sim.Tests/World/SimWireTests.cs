@@ -15,7 +15,7 @@ public sealed class SimWireTests
         // 108 bytes at 86400 bits a second: 10 ms each.
         var toys = Narrow(new LinkChange { Bandwidth = 86_400, Queue = 64_000 });
         var began = toys.World.Simulation.Now;
-        for (ulong i = 1; i <= 3; i++) Say(toys, 0, 1, i);
+        for (ulong i = 1; i <= 3; i++) Send(toys, 0, 1, i);
         toys.Run(TimeSpan.FromSeconds(1));
         var arrived = toys.Toys[1].Heard.Where(heard => heard.Event is Ping)
             .Select(heard => (heard.Now.Ticks - began) / TimeSpan.TicksPerMillisecond);
@@ -26,9 +26,9 @@ public sealed class SimWireTests
     public void A_full_queue_drops_what_comes_last_and_takes_more_once_it_has_drained()
     {
         var toys = Narrow(new LinkChange { Bandwidth = 86_400, Queue = 250 });
-        for (ulong i = 1; i <= 5; i++) Say(toys, 0, 1, i);
+        for (ulong i = 1; i <= 5; i++) Send(toys, 0, 1, i);
         toys.Run(TimeSpan.FromSeconds(1));
-        Say(toys, 0, 1, 6);
+        Send(toys, 0, 1, 6);
         toys.Run(TimeSpan.FromSeconds(1));
         Assert.Equal([1, 2, 6], Numbers(toys, 1));
         Assert.Equal(3, toys.World.Network.Lost);
@@ -40,8 +40,8 @@ public sealed class SimWireTests
         var toys = Narrow(new LinkChange { Bandwidth = 86_400, Queue = 100 });
         for (ulong i = 1; i <= 2; i++)
         {
-            Say(toys, 0, 1, i);
-            Say(toys, 1, 0, i);
+            Send(toys, 0, 1, i);
+            Send(toys, 1, 0, i);
         }
 
         toys.Run(TimeSpan.FromSeconds(1));
@@ -78,7 +78,7 @@ public sealed class SimWireTests
         var toys = new ToyWorld(2, Act, format: format).Begin();
         toys.Run(TimeSpan.FromSeconds(1));
         Lay(toys, new LinkChange { Corrupt = new Probability(300_000) });
-        for (ulong i = 0; i < 2000; i++) Say(toys, 0, 1, i);
+        for (ulong i = 0; i < 2000; i++) Send(toys, 0, 1, i);
         toys.Run(TimeSpan.FromSeconds(1));
         var corrupted = toys.World.Network.Corrupted;
         Assert.InRange(corrupted, 520, 680);
@@ -120,7 +120,7 @@ public sealed class SimWireTests
     private static void Lay(ToyWorld toys, LinkChange change) =>
         toys.World.Network.Cables.Add(new LinkFault { Change = change }, NodeSet.Of(First), NodeSet.Of(Second));
 
-    private static void Say(ToyWorld toys, int from, int to, ulong number) =>
+    private static void Send(ToyWorld toys, int from, int to, ulong number) =>
         toys.Poke(from, new Do(effects => effects.Send(new NodeId((byte)to), new Ping(number))));
 
     private static List<ulong> Numbers(ToyWorld toys, int node) =>

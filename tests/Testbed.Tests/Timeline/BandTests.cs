@@ -14,17 +14,17 @@ public sealed class BandTests
     public async Task The_bands_tell_the_run()
     {
         var text = new StringBuilder();
-        foreach (var row in FaultBands.Of(Run)) Tell(text, "faults", row.Bands);
-        foreach (var row in ClaimBands.Of(Run)) Tell(text, row.Title, row.Bands);
+        foreach (var row in FaultBands.Of(Run)) Report(text, "faults", row.Bands);
+        foreach (var row in ClaimBands.Of(Run)) Report(text, row.Title, row.Bands);
         foreach (var (node, bands) in NodeBands.Of(Run).Index())
         {
             var name = Run.Scenario.Cluster.Nodes[node].Name;
-            Tell(text, name, bands);
+            Report(text, name, bands);
             foreach (var resource in Run.Scenario.Cluster.Resources)
-                Tell(text, $"{name}: {resource.Id}", ResourceBands.Of(Run, resource.Index, new NodeId((byte)node)));
+                Report(text, $"{name}: {resource.Id}", ResourceBands.Of(Run, resource.Index, new NodeId((byte)node)));
         }
 
-        foreach (var row in PowerBands.Of(Run)) Tell(text, "power", row.Bands);
+        foreach (var row in PowerBands.Of(Run)) Report(text, "power", row.Bands);
         await Verify(text.ToString());
     }
 
@@ -33,7 +33,7 @@ public sealed class BandTests
         NodeBands.Of(Run),
         bands => Assert.All(bands.Zip(bands.Skip(1)), pair => Assert.Equal(pair.First.Until, pair.Second.From)));
 
-    private static void Tell(StringBuilder text, string title, IReadOnlyList<Band> bands)
+    private static void Report(StringBuilder text, string title, IReadOnlyList<Band> bands)
     {
         text.AppendLine(title);
         foreach (var band in bands)

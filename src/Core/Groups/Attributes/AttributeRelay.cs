@@ -68,7 +68,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 break;
             case AttributesWanted wanted when IsServed(from, wanted.View) && !_readers.Contains(from):
                 _readers += from;
-                Tell(from, _known.Values, isWhole: true, effects);
+                Send(from, _known.Values, isWhole: true, effects);
                 break;
             case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _taken[from.Index]:
                 _taken[from.Index] = asked.Number;
@@ -116,10 +116,10 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         }
 
         if (!changed.IsWhole && news.Count == 0) return;
-        foreach (var node in _readers) Tell(node, news, changed.IsWhole, effects);
+        foreach (var node in _readers) Send(node, news, changed.IsWhole, effects);
     }
 
-    private void Tell(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
+    private void Send(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
     {
         Invariant.That(_headed is not null && _readers.Contains(node));
         var (page, bytes) = (new List<RelayedEntry>(), 0);

@@ -85,11 +85,11 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_wasCurrent));
-        TellDecisions(told.IsWhole, effects);
+        ReportDecisions(told.IsWhole, effects);
         (_parts, _wasCurrent) = ([], true);
     }
 
-    private void TellDecisions(bool isWhole, Effects effects)
+    private void ReportDecisions(bool isWhole, Effects effects)
     {
         var changed = _parts.FindAll(entry => ClusterEntry.IsDecision(entry.Key));
         if (isWhole) _decisions.Clear();

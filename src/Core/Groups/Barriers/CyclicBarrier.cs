@@ -36,7 +36,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         else
         {
             var party = Add(new PartyEntry());
-            Tell(party.Call, Told(BarrierOutcome.Joined, party));
+            Send(party.Call, Told(BarrierOutcome.Joined, party));
             if (rules is { Parties: BarrierParties.Nodes, OnLoss: not PartyLoss.Wait })
                 State.Notices.Add(new SessionWatch(party.Call, rules.Nodes));
         }
@@ -173,7 +173,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         }
 
         Head = Head with { Condemned = stragglers, Accuser = accuser.Id };
-        Tell(accuser.Data.Request, Told(BarrierOutcome.Fence, accuser, stragglers));
+        Send(accuser.Data.Request, Told(BarrierOutcome.Fence, accuser, stragglers));
         SetTimer(accuser, FenceTimeout, stragglers);
     }
 
@@ -196,7 +196,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     private void EndWait(Party party, BarrierTold answer)
     {
         Invariant.That(party.Data.Arrival is not null);
-        Tell(party.Data.Request, answer, isLast: true);
+        Send(party.Data.Request, answer, isLast: true);
         party.Data = new PartyEntry();
         SetTimer(party, null);
     }

@@ -59,7 +59,7 @@ internal sealed class GroupClients
         var seat = new GroupSeat(join.Call, _own.NextCall(), join, _node);
         _seats.Add(seat);
         if (join.IsMember) _own.Add(seat.Joins(GroupItemKind.Joined));
-        else if (view is not null) seat.TellAll(view, _table.MembersOf(join.Group), effects);
+        else if (view is not null) seat.ReportAll(view, _table.MembersOf(join.Group), effects);
     }
 
     /// <summary>A program wants no more answers, or has died.</summary>
@@ -81,20 +81,20 @@ internal sealed class GroupClients
         Invariant.That(News.IsAllTold); // No program hears something of the old view after the new one.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
-        foreach (var (group, _) in lost) TellEnds(group, effects);
+        foreach (var (group, _) in lost) ReportEnds(group, effects);
         (_view, _begun, _ends) = (view.Id.Packed, view, null);
-        foreach (var seat in _seats.All) seat.TellView(view, effects);
+        foreach (var seat in _seats.All) seat.ReportView(view, effects);
         _own.EndView(effects);
         _introductions.Begin(view.Nodes, together);
         foreach (var (group, from) in _long.Unfinished.ToArray())
             if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
                 _states.Ask(group);
         foreach (var (group, gone) in lost)
-            _members.TellGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
+            _members.ReportGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
         if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, 0, effects);
         foreach (var seat in _seats.All)
-            if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
+            if (seat is { IsMember: false, IsIn: false }) seat.ReportAll(view, _table.MembersOf(seat.Group), effects);
             // Members that were not asked may let a program in.
             else if (seat.Deciders is not null && together != view.Nodes) _members.AskAgain(seat);
     }
@@ -122,10 +122,10 @@ internal sealed class GroupClients
             return;
         }
 
-        TellEnds(item.Group, effects);
+        ReportEnds(item.Group, effects);
         if (refusal is null) Take(item, effects);
         else if (item.IsRest && _long.Abandon(item.Group, item.From, effects)) _states.Ask(item.Group);
-        if (!item.IsMessage) Quorum.Look(item.Group, _view, place, effects);
+        if (!item.IsMessage) Quorum.Check(item.Group, _view, place, effects);
     }
 
     /// <summary>Partitions have met, and all nodes know the same members. Each group keeps one set of rules.</summary>
@@ -134,16 +134,16 @@ internal sealed class GroupClients
         Invariant.That(_begun is not null);
         foreach (var (group, gone) in _table.Unite())
         {
-            TellEnds(group, effects);
+            ReportEnds(group, effects);
             _members.PutOut(group, gone, _view, effects);
         }
     }
 
-    private void TellEnds(string group, Effects effects)
+    private void ReportEnds(string group, Effects effects)
     {
         if (_ends is null) return;
         Invariant.That(_ends.View == _view);
-        foreach (var seat in _seats.Of(group)) seat.TellEnds(_ends, effects);
+        foreach (var seat in _seats.Of(group)) seat.ReportEnds(_ends, effects);
     }
 
     /// <summary>Something happens in a group: tells the programs that it is for.</summary>
@@ -164,7 +164,7 @@ internal sealed class GroupClients
             case GroupItemKind.Changed:
                 var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
                 if (changed is null) break;
-                foreach (var seat in _seats.Of(item.Group)) seat.TellJoined(_view, item.From, changed, true, effects);
+                foreach (var seat in _seats.Of(item.Group)) seat.ReportJoined(_view, item.From, changed, true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
                 _members.OnAnswered(item, effects);
@@ -193,6 +193,6 @@ internal sealed class GroupClients
         Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
-        News.Hear(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
+        News.Receive(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
     }
 }

@@ -91,7 +91,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _clients.Speakers.Say(say, speech, effects);
+                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _clients.Speakers.Send(say, speech, effects);
                 SendSoon(effects);
                 break;
             case RestDue due:
@@ -245,7 +245,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
-        _clients.News.TellHeard(effects);
+        _clients.News.DeliverReceived(effects);
         if (_turns is { IsDue: true } || MustPause(effects)) SendSoon(effects);
     }
 

@@ -67,9 +67,9 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         kind, Group, id, 0, Text, Rules: join.Rules, State: join.KeepsState ? MemberState.Wanted : MemberState.None,
         Process: join.Process);
 
-    /// <summary>Keeps a message until <see cref="TellHeard"/>.</summary>
+    /// <summary>Keeps a message until <see cref="DeliverReceived"/>.</summary>
     /// <returns>True for the first one that is kept.</returns>
-    public bool Hear(MessageTold message)
+    public bool Receive(MessageTold message)
     {
         // Before its own place in the order a member hears nothing: its first news is the list of members.
         if (!IsIn) return false;
@@ -79,7 +79,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     /// <summary>Tells the program what it has heard in this moment, in as few answers as can hold it.</summary>
-    public void TellHeard(Effects effects)
+    public void DeliverReceived(Effects effects)
     {
         Invariant.That(IsIn || _heard.Count == 0);
         var (first, bytes) = (0, 0);
@@ -95,7 +95,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     /// <summary>Its first news.</summary>
-    public void TellAll(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
+    public void ReportAll(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
     {
         Invariant.That(IsMember == members.ContainsKey(id));
         Invariant.That(!IsIn && _heard.Count == 0);
@@ -103,50 +103,50 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         MemberJoined[] all =
             [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
-            Tell(new GroupChanged(view.Id.Packed, part, []), effects);
-        TellView(view, effects);
+            Send(new GroupChanged(view.Id.Packed, part, []), effects);
+        ReportView(view, effects);
     }
 
-    public void TellView(View view, Effects effects)
+    public void ReportView(View view, Effects effects)
     {
         Invariant.That(view.Contains(id.Node));
         if (!join.WantsViews) return;
         string[] nodes = [.. view.Members.Select(member => node.Configuration.NameOf(member.Node))];
-        Tell(new GroupViewBegins(view.Id.Packed, nodes), effects);
+        Send(new GroupViewBegins(view.Id.Packed, nodes), effects);
     }
 
-    public void TellJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
-        Tell(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], []), effects);
+    public void ReportJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
+        Send(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], []), effects);
 
     /// <summary>Tells it once of the end of a view.</summary>
-    public void TellEnds(GroupViewEnds ends, Effects effects)
+    public void ReportEnds(GroupViewEnds ends, Effects effects)
     {
         if (!IsIn || _endedView == ends.View) return;
         Invariant.That(ends.View > _endedView && ends.Together.Contains(id.Node));
         _endedView = ends.View;
-        Tell(ends, effects);
+        Send(ends, effects);
     }
 
     /// <summary>A program wants to join.</summary>
-    public void TellAsked(GroupItem item, Effects effects)
+    public void ReportAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
-        if (IsMember) Tell(new GroupAsked(Told(item.From, item.Content, item.Process, false)), effects);
+        if (IsMember) Send(new GroupAsked(Told(item.From, item.Content, item.Process, false)), effects);
     }
 
     /// <summary>Tells it something, after all that it has heard before.</summary>
-    public void Tell(ClientAnswer answer, Effects effects)
+    public void Send(ClientAnswer answer, Effects effects)
     {
         if (!IsIn) return;
-        TellHeard(effects);
+        DeliverReceived(effects);
         Answer(answer, effects);
     }
 
     /// <summary>Its last news.</summary>
-    public void TellOut(GroupOutcome why, Effects effects)
+    public void ReportRemoval(GroupOutcome why, Effects effects)
     {
         Invariant.That(why != GroupOutcome.Done && IsMember);
-        TellHeard(effects);
+        DeliverReceived(effects);
         Answer(new SaidInGroup(why), effects);
     }
 

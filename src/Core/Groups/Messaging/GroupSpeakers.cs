@@ -11,7 +11,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     /// <summary>A program is taken to hang if it has all its answers and is silent for so long.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    public void Say(SayInGroup say, Speech speech, Effects effects)
+    public void Send(SayInGroup say, Speech speech, Effects effects)
     {
         Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
         var seat = seats.Find(say.Group, say.Member, say.Call);

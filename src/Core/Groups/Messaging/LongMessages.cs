@@ -41,7 +41,7 @@ internal sealed class LongMessages(SeatList seats)
     public bool Abandon(string group, ProgramCall from, Effects effects)
     {
         if (!End(group, from)) return false;
-        foreach (var seat in seats.Of(group)) seat.Tell(new MessageAbandoned(from), effects);
+        foreach (var seat in seats.Of(group)) seat.Send(new MessageAbandoned(from), effects);
         Invariant.That(!_unfinished.Contains((group, from)));
         return true;
     }

@@ -26,7 +26,7 @@ internal sealed class MemberChanges(
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
                 if (mine is { IsIn: false }) mine.Deciders = [.. table.MembersOf(item.Group).Keys];
-                foreach (var seat in seats.Of(item.Group)) seat.TellAsked(item, effects);
+                foreach (var seat in seats.Of(item.Group)) seat.ReportAsked(item, effects);
                 return;
             }
 
@@ -47,13 +47,13 @@ internal sealed class MemberChanges(
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
         foreach (var seat in seats.Of(item.Group))
             if (seat != mine || seat.IsIn)
-                seat.TellJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
+                seat.ReportJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
         mine.IsAllowed = false;
-        mine.TellAll(view, table.MembersOf(item.Group), effects);
-        if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
+        mine.ReportAll(view, table.MembersOf(item.Group), effects);
+        if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Send(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
-        mine.Tell(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
+        mine.Send(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
         states.OnJoined(mine);
     }
 
@@ -80,7 +80,7 @@ internal sealed class MemberChanges(
         };
         if (messages.Abandon(item.Group, gone, effects)) states.Ask(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
-        TellGone(item.Group, [new MemberGone(gone, reason)], view, effects);
+        ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
         if (seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
     }
 
@@ -103,15 +103,15 @@ internal sealed class MemberChanges(
             if (seat.IsAllowed)
                 AskAgain(seat);
         MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
-        if (expelled.Length > 0) TellGone(group, expelled, view, effects);
+        if (expelled.Length > 0) ReportGone(group, expelled, view, effects);
     }
 
-    public void TellGone(string group, MemberGone[] gone, ulong view, Effects effects)
+    public void ReportGone(string group, MemberGone[] gone, ulong view, Effects effects)
     {
         Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
         foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
         foreach (var seat in seats.Of(group))
-            seat.Tell(new GroupChanged(view, [], part), effects);
+            seat.Send(new GroupChanged(view, [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
         // No member that was asked is left to let the program in.
@@ -133,7 +133,7 @@ internal sealed class MemberChanges(
     {
         Invariant.That(seats.Find(seat.Call) == seat);
         speakers.Abandon(seat, null);
-        seat.TellOut(why, effects);
+        seat.ReportRemoval(why, effects);
         seats.Remove(seat);
     }
 }

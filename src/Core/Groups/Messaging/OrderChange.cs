@@ -44,14 +44,14 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     {
         if (_isBegun) return;
         _isBegun = true;
-        Say(0, effects);
+        Send(0, effects);
     }
 
     /// <summary>Says it again: the others may not have been in this view before.</summary>
     public void OnDue(EndsDue due, Effects effects)
     {
         Invariant.That(due.View == view.Id);
-        if (_plan is null) Say(due.Attempt, effects);
+        if (_plan is null) Send(due.Attempt, effects);
     }
 
     public void OnEndsWanted(Effects effects)
@@ -122,7 +122,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     private bool Fits(PlannedEnd end) => end.Members.Contains(end.Source) && view.Nodes.Contains(end.Members)
         && end.Last == last.Id && (end.Source == self ? end.Received == last.Received : end.Received >= last.Received);
 
-    private void Say(int attempt, Effects effects)
+    private void Send(int attempt, Effects effects)
     {
         Invariant.That(_isBegun && attempt <= MaxBackoff);
         if (view.Coordinator == self)

@@ -30,7 +30,7 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
         Invariant.That(_quorate.Count <= _nodes.Count);
         if (!_nodes.TryGetValue(decided.Group, out var nodes) || nodes.First.IsAfter(decided.Nodes)) return;
         _quorate[decided.Group] = decided.IsQuorate;
-        Tell(decided.Group, decided.IsQuorate, effects);
+        Report(decided.Group, decided.IsQuorate, effects);
     }
 
     /// <summary>
@@ -40,11 +40,11 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
     public void Renew(ulong view, ulong place, Effects effects)
     {
         Invariant.That(view > 0);
-        foreach (var group in _nodes.Keys.Union(table.Names).ToArray()) Look(group, view, place, effects, isAnew: true);
+        foreach (var group in _nodes.Keys.Union(table.Names).ToArray()) Check(group, view, place, effects, isAnew: true);
     }
 
     /// <summary>Something has changed in the group.</summary>
-    public void Look(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
+    public void Check(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
     {
         var rules = table.RulesOf(group);
         if (rules is { Quorum: GroupQuorumRule.None } && !_nodes.ContainsKey(group)) return;
@@ -66,13 +66,13 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
     private void Forget(string group, Effects effects)
     {
         _nodes.Remove(group);
-        if (_quorate.Remove(group, out var wasQuorate) && wasQuorate) Tell(group, isQuorate: false, effects);
+        if (_quorate.Remove(group, out var wasQuorate) && wasQuorate) Report(group, isQuorate: false, effects);
         Invariant.That(_quorate.Count <= _nodes.Count);
     }
 
-    private void Tell(string group, bool isQuorate, Effects effects)
+    private void Report(string group, bool isQuorate, Effects effects)
     {
         Invariant.That(isQuorate == (IsQuorate(group) == true));
-        foreach (var seat in seats.Of(group)) seat.Tell(new GroupQuorumTold(isQuorate), effects);
+        foreach (var seat in seats.Of(group)) seat.Send(new GroupQuorumTold(isQuorate), effects);
     }
 }

@@ -15,18 +15,18 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     public bool IsAllTold => _hearing.Count == 0;
 
     /// <param name="only">The only program that hears the message; null for all of the group.</param>
-    public void Hear(string group, MessageTold message, ProgramCall? only)
+    public void Receive(string group, MessageTold message, ProgramCall? only)
     {
         Invariant.That((only is null) == (message.About == 0));
         foreach (var seat in seats.Of(group))
-            if ((only is null || seat.Id == only) && seat.Hear(message))
+            if ((only is null || seat.Id == only) && seat.Receive(message))
                 _hearing.Add(seat);
     }
 
     /// <summary>Tells programs in one answer what they have heard in this moment.</summary>
-    public void TellHeard(Effects effects)
+    public void DeliverReceived(Effects effects)
     {
-        foreach (var seat in _hearing) seat.TellHeard(effects);
+        foreach (var seat in _hearing) seat.DeliverReceived(effects);
         _hearing.Clear();
     }
 

@@ -53,10 +53,10 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         }
 
         table.Change(item.Group, item.From, member => member with { Donor = item.To, Request = item.Number });
-        joiner?.Tell(new GroupStateTold(GroupStateStep.Begins, item.To, default), effects);
+        joiner?.Send(new GroupStateTold(GroupStateStep.Begins, item.To, default), effects);
         var donor = seats.Find(item.Group, item.To);
         Invariant.That(donor is null or { IsIn: true }); // Else it would not hear that it is asked.
-        donor?.Tell(new GroupStateTold(GroupStateStep.Wanted, item.From, default, item.Number), effects);
+        donor?.Send(new GroupStateTold(GroupStateStep.Wanted, item.From, default, item.Number), effects);
     }
 
     public void OnGiven(GroupItem item, Effects effects)
@@ -69,7 +69,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         if (member.State != MemberState.Wanted || (member.Donor, member.Request) != (item.From, item.About)) return;
         if (!item.IsPart) SetKept(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
-        seats.Find(item.Group, item.To)?.Tell(new GroupStateTold(step, item.From, item.Content), effects);
+        seats.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
     }
 
     public void OnLost(GroupItem item, Effects effects)
@@ -83,7 +83,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         }
 
         SetKept(item.Group, item.From);
-        joiner?.Tell(new GroupStateTold(GroupStateStep.Lost, default, default), effects);
+        joiner?.Send(new GroupStateTold(GroupStateStep.Lost, default, default), effects);
     }
 
     private void SetKept(string group, ProgramCall id) =>

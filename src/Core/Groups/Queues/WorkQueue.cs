@@ -37,7 +37,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         return new StateResult(StateOutcome.Done, State.Revision);
     }
 
-    protected override void OnJoin(Payload data) => Tell(Add(new WorkerEntry()).Call, new QueueTold(Head.Length));
+    protected override void OnJoin(Payload data) => Send(Add(new WorkerEntry()).Call, new QueueTold(Head.Length));
 
     protected override void OnAct(Worker member, Payload data)
     {
@@ -71,7 +71,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         var (priority, attempts) = message.Data.Unpack<QueuedEntry>();
         State.Put(message.Key, message.Value, new QueuedEntry(priority, attempts + 1).Pack());
         var told = new QueuedMessage(message.Created, message.Value, priority, attempts + 1, State.Revision);
-        Tell(worker.Data.Wish.Value, told, isLast: true);
+        Send(worker.Data.Wish.Value, told, isLast: true);
         worker.Data = worker.Data with { Since = State.Revision, Message = message.Key };
     }
 
@@ -86,6 +86,6 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         Invariant.That(State.Find(worker.Data.Message) is not null);
         State.Remove(worker.Data.Message);
         (Head, worker.Data) = (new QueueHead(Head.Length - 1), new WorkerEntry());
-        Tell(State.Caller, new QueueTold(Head.Length), isLast: true);
+        Send(State.Caller, new QueueTold(Head.Length), isLast: true);
     }
 }

@@ -68,10 +68,10 @@ public sealed class GroupQuorum : IComponent
                 effects.Reject(input.From, (Message)input.Event);
                 break;
             case PrimaryKnown known:
-                OnFormed(known.Group, VoteOf(known.Group)?.Hear(input.From, known, effects), effects);
+                OnFormed(known.Group, VoteOf(known.Group)?.Receive(input.From, known, effects), effects);
                 break;
             case PrimaryTried tried:
-                OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
+                OnFormed(tried.Group, VoteOf(tried.Group)?.Receive(input.From, tried, effects), effects);
                 break;
             case FirstPrimaryFormed first:
                 VoteOf(first.Group)?.Witness(first.Primary, effects);
@@ -206,7 +206,7 @@ public sealed class GroupQuorum : IComponent
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
         if (!_forgotten.OnTold(from, told, effects)) return;
         Invariant.That(!_forgotten.State.MayBeAny);
-        foreach (var vote in _votes.Values) vote.Tell(_forgotten.State, effects);
+        foreach (var vote in _votes.Values) vote.Send(_forgotten.State, effects);
     }
 
     private void OnFormed(string group, GroupPrimary? formed, Effects effects)

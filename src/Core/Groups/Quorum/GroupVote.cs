@@ -32,7 +32,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         Invariant.That(now.IsAfter(_now), now, _now);
         (_now, _attempt, _guarding) = (now, null, guarding);
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
-        Tell(forgetting, effects);
+        Send(forgetting, effects);
         return GoOn(effects);
     }
 
@@ -44,7 +44,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     }
 
     /// <summary>Tells the nodes with members what this node knows, unless it has tried a primary with them.</summary>
-    public void Tell(Forgetting forgetting, Effects effects)
+    public void Send(Forgetting forgetting, Effects effects)
     {
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
         Invariant.That(
@@ -93,7 +93,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Hear(NodeId from, PrimaryKnown said, Effects effects)
+    public GroupPrimary? Receive(NodeId from, PrimaryKnown said, Effects effects)
     {
         Invariant.That(said.From == from && said.Group == known.Group, said.From, from, said.Group, known.Group);
         // One that is ahead waits here until this node has come to the same place.
@@ -102,7 +102,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Hear(NodeId from, PrimaryTried tried, Effects effects)
+    public GroupPrimary? Receive(NodeId from, PrimaryTried tried, Effects effects)
     {
         Invariant.That(
             tried.Nodes.Nodes.Contains(from) && tried.Group == known.Group,

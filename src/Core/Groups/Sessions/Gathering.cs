@@ -63,7 +63,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         {
             member.IsOpen = false;
             // A frozen node can come back without ever having seen a view without quorum.
-            Tell(member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
+            Send(member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
         }
 
         OnGone(lost, hasDied: true);
@@ -107,17 +107,17 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected void Remove(Session<TMember> member, ClientAnswer? last = null)
     {
         Invariant.That(last is not null || !member.IsOpen);
-        if (last is not null && member.IsOpen) Tell(member.Call, last, isLast: true);
+        if (last is not null && member.IsOpen) Send(member.Call, last, isLast: true);
         Members.Remove(member);
         state.Remove(StateTopic.KeyOf(key, member.Id));
     }
 
-    protected void Tell(ProgramCall call, ClientAnswer answer, bool isLast = false) =>
+    protected void Send(ProgramCall call, ClientAnswer answer, bool isLast = false) =>
         state.Notices.Add(new SessionAnswer(call, answer, isLast));
 
     /// <summary>Ends the request that is being carried out.</summary>
     protected void Refuse(RefusalReason reason, string why) =>
-        Tell(state.Caller, new ProgramRefused(reason, why), isLast: true);
+        Send(state.Caller, new ProgramRefused(reason, why), isLast: true);
 
     /// <param name="delay">Null stops the timer.</param>
     protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)

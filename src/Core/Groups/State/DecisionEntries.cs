@@ -35,7 +35,7 @@ internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
     public void OnWanted(DecisionsWanted wanted) => (_wantedIn, _isAsked) = (wanted.View, true);
 
     /// <summary>Unasked it tells only changes: a component that hears of the log waits for the disk.</summary>
-    public void Tell(ViewId view, Effects effects)
+    public void Report(ViewId view, Effects effects)
     {
         var entries = HasNews() ? Read() : _told.Entries;
         _seen = log.Last;

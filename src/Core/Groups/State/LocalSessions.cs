@@ -14,7 +14,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     private NodeSet _off;
 
     // The view that all sessions have compared with the nodes that they watch.
-    private ViewId _lookedIn;
+    private ViewId _checkedIn;
 
     public int Count => _calls.Count;
 
@@ -51,7 +51,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
     }
 
     /// <summary>Takes the notices of the command that was applied last.</summary>
-    public void Tell(List<SessionNotice> notices, Effects effects)
+    public void Send(List<SessionNotice> notices, Effects effects)
     {
         foreach (var notice in notices)
         {
@@ -71,11 +71,11 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
                     Invariant.That(call.IsSession);
                     (call.Timer, call.UntilOff) = (timer.Revision, timer.UntilOff);
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
-                    LookForOff(call, effects);
+                    CheckForOff(call, effects);
                     break;
                 case SessionWatch watch:
                     Invariant.That(call.IsSession);
-                    (call.Watched, _lookedIn) = (watch.Nodes, ViewId.None);
+                    (call.Watched, _checkedIn) = (watch.Nodes, ViewId.None);
                     break;
             }
         }
@@ -97,18 +97,18 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         Invariant.That(!off.Contains(self), off, self);
         _off = off;
         if (_calls.Count == 0) return;
-        foreach (var call in _calls.Values) LookForOff(call, effects);
+        foreach (var call in _calls.Values) CheckForOff(call, effects);
     }
 
     /// <summary>
     /// Reports the watched nodes that have left the view. A node that the session has never seen may still be booting.
     /// A report counts only in its view, because a node may be back in the next one.
     /// </summary>
-    public void LookForLost(View view, Effects effects)
+    public void CheckForLost(View view, Effects effects)
     {
-        if (_calls.Count == 0 || _lookedIn == view.Id) return;
+        if (_calls.Count == 0 || _checkedIn == view.Id) return;
         Invariant.That(view.Contains(self), view, self);
-        _lookedIn = view.Id;
+        _checkedIn = view.Id;
         foreach (var call in _calls.Values)
         {
             call.Seen |= call.Watched & view.Nodes;
@@ -157,7 +157,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         StateCommand.Of(new StateAction(StateActionKind.Call, key, Data: call.Pack()));
 
     /// <summary>Each node counts once it was off: the first one may be back before the last one is off.</summary>
-    private void LookForOff(OpenCall session, Effects effects)
+    private void CheckForOff(OpenCall session, Effects effects)
     {
         if (session.UntilOff.IsEmpty) return;
         Invariant.That(session is { IsSession: true, Timer: > 0 }, session.IsSession, session.Timer);

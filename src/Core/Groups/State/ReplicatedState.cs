@@ -196,7 +196,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 (_requests.Incarnation, _level) = (started.Incarnation, started.Level);
                 _identity.Restore(_member.Now, started);
                 _member.Restore(started, effects);
-                StateNews.TellAll(_machine, isCurrent: false, effects);
+                StateNews.ReportAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
                 _member.OnViewInstalled(installed.View, effects);
@@ -237,7 +237,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _mayHoldForLost |= happened is Reconfigured;
                 break;
             case WatchesDue:
-                _readers.TellThoseBehind(effects);
+                _readers.NotifyThoseBehind(effects);
                 break;
             case DecisionsWanted wanted:
                 _decisions.OnWanted(wanted);
@@ -299,7 +299,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _identity.Keep(_machine.Cluster, effects);
         if (!_member.HasBacklog) _catchUp.Report(view, effects);
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
-            _sessions.LookForLost(current, effects);
+            _sessions.CheckForLost(current, effects);
 
         foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);
         if (_mayHoldForLost && _member is { Leading: { IsOpen: true } leading, View: { } led })
@@ -308,7 +308,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             _holds.EndLost(leading, led, effects);
         }
 
-        _decisions.Tell(view, effects);
+        _decisions.Report(view, effects);
         if (_log.IsOutgrown && _machine.At.Position > _log.Snapshot.At.Position)
             _log.Fold(_machine.Snapshot(), effects);
     }
@@ -319,7 +319,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         if (entry.Caller is { } again && again == _machine.LastOf(again.Node))
             effects.Dispute(_member.Leader ?? _self, new CommandGiven(_followedIn, again.Number, entry.Command, 0));
         var result = _machine.Apply(entry, _editor);
-        StateNews.TellChanges(_machine, effects);
+        StateNews.ReportChanges(_machine, effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Incarnation)
         {
             _requests.OnApplied(caller.Number, result, effects);
@@ -327,7 +327,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         _holds.OnApplied(entry, result, effects);
-        _sessions.Tell(_editor.Notices, effects);
+        _sessions.Send(_editor.Notices, effects);
         _readers.OnApplied(effects);
         _catchUp.OnApplied(entry);
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
@@ -345,7 +345,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _holds.OnReplaced(effects);
         _sessions.Lose("this node has fallen too far behind the others", effects);
         _readers.OnReplaced(effects);
-        StateNews.TellAll(_machine, _catchUp.WasCurrent, effects);
+        StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects);
         _catchUp.OnReplaced();
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
     }

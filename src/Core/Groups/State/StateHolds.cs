@@ -84,11 +84,11 @@ internal sealed class StateHolds(
     public void OnApplied(LogEntry entry, StateResult result, Effects effects)
     {
         if (_holds.Count == 0) return;
-        if (entry.Caller is { } caller) Look(caller, result.Outcome, effects);
+        if (entry.Caller is { } caller) Check(caller, result.Outcome, effects);
         foreach (var change in machine.Changes)
         {
-            Look(change.Before, effects);
-            Look(change.After, effects);
+            Check(change.Before, effects);
+            Check(change.After, effects);
         }
     }
 
@@ -97,7 +97,7 @@ internal sealed class StateHolds(
     {
         foreach (var (number, hold) in _holds.ToArray())
             if (!requests.IsUnderWay(number))
-                Look(number, hold, StateOutcome.Done, effects);
+                Check(number, hold, StateOutcome.Done, effects);
         Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
     }
 
@@ -135,24 +135,24 @@ internal sealed class StateHolds(
         foreach (var hold in deferred) Begin(hold, effects);
     }
 
-    private void Look(StateEntry? entry, Effects effects)
+    private void Check(StateEntry? entry, Effects effects)
     {
         if (entry?.Holder is not { } holder) return;
         Invariant.That(holder.Life > 0, holder.Life);
-        Look(holder, StateOutcome.Done, effects);
-        foreach (var (caller, _) in entry.Waiting) Look(caller, StateOutcome.Done, effects);
+        Check(holder, StateOutcome.Done, effects);
+        foreach (var (caller, _) in entry.Waiting) Check(caller, StateOutcome.Done, effects);
     }
 
-    private void Look(ProgramCall caller, StateOutcome outcome, Effects effects)
+    private void Check(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
         Invariant.That(caller.Number > 0, caller.Number);
         if (caller.Node == self && caller.Life == requests.Incarnation && _holds.TryGetValue(caller.Number, out var hold))
-            Look(caller.Number, hold, outcome, effects);
+            Check(caller.Number, hold, outcome, effects);
     }
 
     /// <summary>Tells a program how it stands with its hold, if it does not know yet.</summary>
     /// <param name="outcome">Why it does not hold the entry, if it neither does nor waits.</param>
-    private void Look(ulong number, Hold hold, StateOutcome outcome, Effects effects)
+    private void Check(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
         var caller = new ProgramCall(self, requests.Incarnation, number);
         var entry = machine.Find(hold.Key);

@@ -11,7 +11,7 @@ public sealed record MirroredEntriesChanged(
 internal static class StateNews
 {
     /// <summary>Tells what the last command has changed.</summary>
-    public static void TellChanges(StateMachine machine, Effects effects)
+    public static void ReportChanges(StateMachine machine, Effects effects)
     {
         var (changes, others) = (machine.Changes, machine.Changes.Count);
         // The events that tell of a change come behind it.
@@ -33,7 +33,7 @@ internal static class StateNews
         if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
     }
 
-    public static void TellAll(StateMachine machine, bool isCurrent, Effects effects)
+    public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects)
     {
         var (entries, mirrored) = (new List<ClusterEntry>(), new List<StateEntry>());
         foreach (var entry in machine.Select("", isPrefix: true))

@@ -30,9 +30,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (read.IsWatch) _watches.Add(read.Call, read);
         if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position;
         if (read is { IsWatch: true, After: > 0 } && read.After >= _recentAfter && read.After <= machine.At.Position)
-            TellSince(read, effects);
+            ReportSince(read, effects);
         else
-            TellAll(read, effects);
+            ReportAll(read, effects);
     }
 
     public void End(ClientCall call)
@@ -51,7 +51,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
         Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
-        foreach (var (_, watch) in _watches) Tell(watch, change, effects);
+        foreach (var (_, watch) in _watches) Send(watch, change, effects);
     }
 
     /// <summary>The state has been replaced by that of another member, and what led to it is not known.</summary>
@@ -62,55 +62,55 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         Invariant.That(_recentAfter > 0, _recentAfter);
         foreach (var (call, watch) in _watches) _behind.Add(call, watch);
         _watches.Clear();
-        TellThoseBehind(effects);
+        NotifyThoseBehind(effects);
     }
 
-    public void TellThoseBehind(Effects effects)
+    public void NotifyThoseBehind(Effects effects)
     {
         foreach (var (call, watch) in _behind.Take(MaxToldAtOnce).ToArray())
         {
             Invariant.That(watch.IsWatch);
             _behind.Remove(call);
             _watches.Add(call, watch);
-            TellAll(watch, effects);
+            ReportAll(watch, effects);
         }
 
         if (_behind.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
     }
 
-    private void TellAll(ReadState read, Effects effects)
+    private void ReportAll(ReadState read, Effects effects)
     {
         Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key, read.Key.Length);
         var entries = machine.Select(read.Key, read.IsPrefix).Where(entry => IsMeant(read, entry.Key));
-        Tell(read, machine.At.Position, isWhole: true, entries, [], effects);
+        Send(read, machine.At.Position, isWhole: true, entries, [], effects);
     }
 
-    private void TellSince(ReadState watch, Effects effects)
+    private void ReportSince(ReadState watch, Effects effects)
     {
         Invariant.That(watch.After >= _recentAfter, watch.After, _recentAfter); // Else the program would miss a change.
         Invariant.That(watch.IsWatch);
         foreach (var change in _recent)
             if (change.Revision > watch.After)
-                Tell(watch, change, effects);
+                Send(watch, change, effects);
         // The program learns that it has everything, even if nothing was changed.
-        Tell(watch, machine.At.Position, isWhole: false, [], [], effects);
+        Send(watch, machine.At.Position, isWhole: false, [], [], effects);
     }
 
     /// <summary>Tells what one command has done to the entries that the program watches.</summary>
-    private void Tell(ReadState watch, Change change, Effects effects)
+    private void Send(ReadState watch, Change change, Effects effects)
     {
         Invariant.That(change.Parts.Length > 0, change.Parts.Length);
         var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
         if (parts.Length == 0) return;
         // An entry that the command changed twice is told as the command has left it.
         if (parts.Length > 1) parts = [.. Enumerable.Reverse(parts).DistinctBy(part => part.Key).Reverse()];
-        Tell(
+        Send(
             watch, change.Revision, isWhole: false, parts.Select(part => part.After).OfType<StateEntry>(),
             parts.Where(part => part.After is null).Select(part => new EntryGone(part.Key, part.Reason)), effects);
     }
 
     /// <summary>Tells it in as many answers as it needs.</summary>
-    private void Tell(
+    private void Send(
         ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> gone,
         Effects effects)
     {

@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 internal static class Subordinates
 {
     /// <summary>Looks at the state, so that the request can be answered.</summary>
-    public static ComponentCommand Look(ClientRequest asked) =>
+    public static ComponentCommand Check(ClientRequest asked) =>
         new(StateCommand.Nothing, asked, TransactionEntries.Prefix);
 
     /// <summary>The names of the transactions whose decision is suspended.</summary>
@@ -64,7 +64,7 @@ internal static class Subordinates
             ? new StateAction(StateActionKind.Set, key, kept.Value)
             : new StateAction(StateActionKind.Remove, key);
         StateAction[] actions = [own, .. isPrepared && !asked.IsCommit ? Revoke(known.Name, done.Seen) : []];
-        effects.Raise(Look(asked) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
+        effects.Raise(Check(asked) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
     }
 
     private static IEnumerable<StateAction> Revoke(string name, IReadOnlyList<StateEntry> entries)

@@ -82,11 +82,11 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         {
             case StateOutcome.Done when _superior is not null:
                 (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Prepared);
-                Tell(null, effects);
+                Send(null, effects);
                 break;
             case StateOutcome.Done:
                 (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Committed);
-                Tell(BranchAction.Commit, effects);
+                Send(BranchAction.Commit, effects);
                 break;
             case StateOutcome.Unknown:
                 End(TransactionOutcome.Unknown, effects);
@@ -111,11 +111,11 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         else if (Phase == TransactionPhase.Deciding)
         {
             _outcome = TransactionOutcome.Unknown;
-            Tell(null, effects);
+            Send(null, effects);
         }
         else if (_outcome == TransactionOutcome.Mixed)
         {
-            Tell(null, effects);
+            Send(null, effects);
         }
     }
 
@@ -123,7 +123,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     public void OnContradictionKept(Effects effects)
     {
         Invariant.That(_outcome == TransactionOutcome.Mixed);
-        Tell(null, effects);
+        Send(null, effects);
     }
 
     /// <summary>A request of the program has ended, and perhaps the program with it.</summary>
@@ -171,7 +171,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         // Only a decision in the log is ordered with the changes of a group.
         var isSingle = _branches.Count == 1 && _superior is null && begun.QuorumOf == "";
         Phase = isSingle ? TransactionPhase.Single : TransactionPhase.Preparing;
-        Tell(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
+        Send(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
 
     private void Decide(Effects effects)
@@ -214,7 +214,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         GiveUp(effects);
         _outcome = outcome;
         _branches = [.. _branches.Where(each => each.State is not (BranchState.ReadOnly or BranchState.Refused))];
-        Tell(BranchAction.Rollback, effects);
+        Send(BranchAction.Rollback, effects);
     }
 
     private void End(TransactionOutcome outcome, Effects effects)
@@ -222,7 +222,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Invariant.That(outcome != TransactionOutcome.Committed || _branches.Count <= 1);
         GiveUp(effects);
         _outcome = outcome;
-        Tell(null, effects);
+        Send(null, effects);
     }
 
     /// <summary>Nothing can be decided any more.</summary>
@@ -249,7 +249,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
             or TransactionOutcome.NoGroupQuorum;
         _branches = [.. branches.Where(each => each.State is BranchState.Worked or BranchState.Prepared)];
-        Tell(isLost ? BranchAction.Rollback : null, effects);
+        Send(isLost ? BranchAction.Rollback : null, effects);
     }
 
     /// <summary>
@@ -266,7 +266,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     }
 
     /// <param name="action">What the program has to do with each branch; null for nothing.</param>
-    private void Tell(BranchAction? action, Effects effects)
+    private void Send(BranchAction? action, Effects effects)
     {
         Invariant.That(action != BranchAction.Commit || _superior is null); // The superior decides.
         Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));

@@ -74,10 +74,10 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
                 break;
             case DecideSubordinate decide when Admit(decide, decide.Participant, effects):
-                effects.Raise(Subordinates.Look(decide));
+                effects.Raise(Subordinates.Check(decide));
                 break;
             case ListSubordinates list when Admit(list, list.Participant, effects):
-                effects.Raise(Subordinates.Look(list));
+                effects.Raise(Subordinates.Check(list));
                 break;
             case ComponentCommandDone done:
                 OnDone(done, effects);

@@ -50,7 +50,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var (admission, applies) = ((first ?? voter).Admission, first?.Admission is not null);
         var member = Add(voter with { Quorum = null, Admission = admission, IsApplicant = applies });
         Invariant.That(!Electorate.Contains(member));
-        if (!applies) TellVoters(member.Data.Weight > 0 ? Admitted : new[] { member });
+        if (!applies) NotifyVoters(member.Data.Weight > 0 ? Admitted : new[] { member });
     }
 
     protected override void OnAct(VoterSession member, Payload data)
@@ -73,7 +73,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         while (Head.Proposal is { } proposal && !Electorate.Any(IsAwaited)) Tally(proposal);
         var gone = Members.FindAll(member => !member.IsOpen && !Electorate.Contains(member));
         foreach (var member in gone) Remove(member);
-        if (gone.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) TellVoters(Admitted);
+        if (gone.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) NotifyVoters(Admitted);
         while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } next) Consider(next);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
         // Voters that join during a vote do not count in it, so they must not raise its quorum either.
@@ -108,7 +108,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     {
         Invariant.That(applicant.Data.IsApplicant && Head.Proposal is null);
         applicant.Data = applicant.Data with { IsApplicant = false };
-        TellVoters(Admitted);
+        NotifyVoters(Admitted);
     }
 
     private VoterSession? ApplicantOf(Proposal proposal) =>
@@ -161,7 +161,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         if (ballot.Vote != Vote.Reject) proposal = proposal with { State = ballot.State ?? proposal.State };
         if (ballot.ApprovesByDefault is { } approves) proposal = proposal with { ApprovesByDefault = approves };
         Head = Head with { Proposal = proposal };
-        Tell(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
+        Send(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
     }
 
     private void BeginPhase(Proposal proposal, CountedVote[] before)
@@ -174,7 +174,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         {
             voter.Data = voter.Data with { Vote = null, Message = "", IsTardy = false };
             if (!voter.IsOpen) continue;
-            Tell(voter.Call, asked);
+            Send(voter.Call, asked);
             SetTimer(voter, proposal.Limit);
         }
     }
@@ -209,8 +209,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(!lacksQuorum || (!isApproved && Quorum is not null));
         var value = isApproved ? proposal.State ?? Head.State : Head.State;
         var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value, lacksQuorum);
-        foreach (var member in Admitted) Tell(member.Call, decided);
-        if (proposal.Admit == 0) Tell(Head.Proposer, decided, isLast: true);
+        foreach (var member in Admitted) Send(member.Call, decided);
+        if (proposal.Admit == 0) Send(Head.Proposer, decided, isLast: true);
         Head = new VotingHead(value, Head.Number);
         if (ApplicantOf(proposal) is { } applicant)
         {
@@ -220,7 +220,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
         if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
         Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this client"));
-        TellVoters(Admitted);
+        NotifyVoters(Admitted);
     }
 
     /// <summary>An applicant that only lost voters have rejected can apply again.</summary>
@@ -238,10 +238,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         return new ProgramRefused(source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, why);
     }
 
-    private void TellVoters(IEnumerable<VoterSession> members)
+    private void NotifyVoters(IEnumerable<VoterSession> members)
     {
         Voter[] voters = [.. Voters.Select(Told)];
-        foreach (var member in members) Tell(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
+        foreach (var member in members) Send(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
     }
 
     private Voter Told(VoterSession voter) =>

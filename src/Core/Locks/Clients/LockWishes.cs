@@ -70,7 +70,7 @@ internal sealed class LockWishes(
         if (own is { IsSpace: true, Mode: not null }) effects.Raise(new LockspaceUsed(own.Taken.Name, false));
         var parent = own.Parent;
         locks.Remove(own);
-        SayFarewell(own, isClean, effects);
+        SendFarewell(own, isClean, effects);
         DropIfUnneeded(parent, effects);
     }
 
@@ -233,7 +233,7 @@ internal sealed class LockWishes(
     /// Tells the master that the lock is gone. A master that is not open may never hear of the lock otherwise, and
     /// would take the value for stale.
     /// </summary>
-    private void SayFarewell(OwnLock own, bool isClean, Effects effects)
+    private void SendFarewell(OwnLock own, bool isClean, Effects effects)
     {
         Invariant.That(own.IsOver);
         var leavesValue = own is { IsSpace: false, Wish.ChangesValue: true };

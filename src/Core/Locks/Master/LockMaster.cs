@@ -65,7 +65,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
             claim.Grant(known.Mode, known.Token);
             (claim.IsWitness, claim.Flags) = (known.IsWitness, (LockFlags)known.Flags & LockFlags.NotifyOfEach);
             foreach (var lost in NameOf(known.Name).Restore(claim, known.Value))
-                _notices.Tell(lost, LockOutcome.Lost, effects);
+                _notices.Send(lost, LockOutcome.Lost, effects);
         }
     }
 
@@ -195,7 +195,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         (claim.Flags, claim.Signal, claim.Asked) = ((LockFlags)order.Flags, order.Signal, NextToken());
         if (LockKey.IsSpace(name.Name) && name.Admit(order, claim.Asked) is { } refusal)
         {
-            _notices.Tell(claim, refusal, effects);
+            _notices.Send(claim, refusal, effects);
             return;
         }
 
@@ -205,21 +205,21 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
             case LockVerdict.Granted when IsForOneNode(name, claim):
                 _names.Remove(name.Name);
                 _delegations.Begin(name.Name, claim.Id.Node, claim.Token);
-                _notices.TellGranted(name, claim, effects, isDelegated: true);
+                _notices.ReportGranted(name, claim, effects, isDelegated: true);
                 break;
             case LockVerdict.Granted:
-                _notices.TellGranted(name, claim, effects);
+                _notices.ReportGranted(name, claim, effects);
                 break;
             case LockVerdict.Demoted:
-                _notices.Tell(claim, LockOutcome.Demoted, effects);
+                _notices.Send(claim, LockOutcome.Demoted, effects);
                 break;
             case LockVerdict.Busy:
                 if (claim.Flags.HasAny(LockFlags.NotifyHolders))
                     _notices.NotifyOfTry(name.Queue, claim, order.Mode, effects);
-                _notices.Tell(claim, LockOutcome.Busy, effects);
+                _notices.Send(claim, LockOutcome.Busy, effects);
                 break;
             case LockVerdict.Deadlock:
-                _notices.Tell(claim, LockOutcome.Deadlock, effects);
+                _notices.Send(claim, LockOutcome.Deadlock, effects);
                 break;
         }
     }
@@ -230,14 +230,14 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         if (kind == LockOrderKind.Abandon) name.Abandon(claim);
         else if (kind == LockOrderKind.Release) name.Queue.Release(claim);
         else if (kind == LockOrderKind.Resign) claim.IsWitness = false;
-        else if (name.Queue.Cancel(claim)) _notices.Tell(claim, LockOutcome.Cancelled, effects);
+        else if (name.Queue.Cancel(claim)) _notices.Send(claim, LockOutcome.Cancelled, effects);
     }
 
     /// <summary>Grants what can be granted by now, and tells those in the way of the rest.</summary>
     private void GoOn(MasteredLock name, Effects effects)
     {
         Invariant.That(Decides(name.Name));
-        while (name.Queue.GrantNext(NextToken()) is { } granted) _notices.TellGranted(name, granted, effects);
+        while (name.Queue.GrantNext(NextToken()) is { } granted) _notices.ReportGranted(name, granted, effects);
         Invariant.That(!name.Queue.HasWaiter || name.Queue.Granted.Count > 0);
         _notices.NotifyOfWaiters(name.Queue, effects);
         var held = name.TakeHeld();

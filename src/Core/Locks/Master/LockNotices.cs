@@ -5,14 +5,14 @@ namespace Ocf.Locks;
 /// <summary>What a master tells the nodes of programs: decisions, and that others wait (paper 4.5).</summary>
 internal sealed class LockNotices(LockPost post)
 {
-    public void Tell(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)
+    public void Send(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)
     {
         Invariant.That(outcome is not (LockOutcome.Granted or LockOutcome.Wanted));
         post.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, LockMode.Null, claim.Token, value), effects);
     }
 
     /// <param name="isDelegated">The node of the claim decides about the name from now on.</param>
-    public void TellGranted(MasteredLock name, LockClaim claim, Effects effects, bool isDelegated = false)
+    public void ReportGranted(MasteredLock name, LockClaim claim, Effects effects, bool isDelegated = false)
     {
         Invariant.That(claim is { Mode: not null, Wanted: null });
         var isWitness = claim.IsBystander && name.Rest == NameRest.Calm;

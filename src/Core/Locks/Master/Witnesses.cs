@@ -29,7 +29,7 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
             name.Rest = NameRest.Stirred;
             if (!name.HasWitness) return false;
             foreach (var claim in name.Queue.Granted.Where(each => each.IsWitness))
-                notices.Tell(claim, LockOutcome.Dismissed, effects);
+                notices.Send(claim, LockOutcome.Dismissed, effects);
             name.Held = [];
         }
 
@@ -64,7 +64,7 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
         foreach (var claim in name.Queue.Granted.Where(each => each.IsBystander && !each.IsWitness))
         {
             claim.IsWitness = true;
-            notices.Tell(claim, LockOutcome.Appointed, effects, name.Value);
+            notices.Send(claim, LockOutcome.Appointed, effects, name.Value);
         }
     }
 }

@@ -63,20 +63,20 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         IsFast && (this[peer].IsClosed || this[peer].IsCutOff) ? Shortest : UsualLimitOf(peer);
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
-    public bool Hear(Instant now, NodeId from, Heartbeat heartbeat)
+    public bool Receive(Instant now, NodeId from, Heartbeat heartbeat)
     {
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
         var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
         Invariant.That(wasHeard || peer.Detector is null); // Each life of a peer is learnt anew.
-        if (!peer.Hear(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
+        if (!peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
         if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);
         else peer.Detector = detectors?.Invoke(from);
         return true;
     }
 
-    public void Hear(Instant now, NodeId from, KeepAlive sign)
+    public void Receive(Instant now, NodeId from, KeepAlive sign)
     {
         if (!Hears.Contains(from) || this[from].Incarnation != sign.Incarnation) return;
 

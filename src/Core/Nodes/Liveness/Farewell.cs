@@ -32,7 +32,7 @@ internal sealed class Farewell(TimingOptions timing)
         _unaware = peers - Fenced;
         _until = now + timing.Token;
         effects.Send(others - Fenced, GoodbyeOf(incarnation));
-        Look(now, effects);
+        Check(now, effects);
     }
 
     /// <summary>That peer does not hear this node any more, or has ended itself.</summary>
@@ -40,7 +40,7 @@ internal sealed class Farewell(TimingOptions timing)
     {
         Invariant.That(HasBegun);
         _unaware -= peer;
-        Look(now, effects);
+        Check(now, effects);
     }
 
     public void Repeat(Instant now, ulong incarnation, Effects effects)
@@ -48,13 +48,13 @@ internal sealed class Farewell(TimingOptions timing)
         Invariant.That(HasBegun);
         effects.Send(_unaware, GoodbyeOf(incarnation));
         effects.After(timing.Heartbeat, BeatDue.Instance);
-        Look(now, effects);
+        Check(now, effects);
     }
 
     private Message GoodbyeOf(ulong incarnation) =>
         Detaches ? new DetachGoodbye(incarnation) : new Goodbye(incarnation);
 
-    private void Look(Instant now, Effects effects)
+    private void Check(Instant now, Effects effects)
     {
         if (_hasEnded || (!_unaware.IsEmpty && now < _until)) return;
         _hasEnded = true;

@@ -65,7 +65,7 @@ public sealed class HeartbeatLiveness(
                 OnBeatDue(input.Now, effects);
                 break;
             case KeepAlive sign:
-                _peers.Hear(input.Now, input.From, sign);
+                _peers.Receive(input.Now, input.From, sign);
                 if (sign.WantsAnswer && Hears.Contains(input.From) && !_farewell.HasBegun)
                     effects.Send(input.From, new KeepAlive(_incarnation));
                 break;
@@ -73,7 +73,7 @@ public sealed class HeartbeatLiveness(
                 KeepAlives.Send(due, Hears, _heard, _incarnation, effects);
                 break;
             case NetworkBeat beat:
-                Reports.Hear(input.Now, input.From, beat);
+                Reports.Receive(input.Now, input.From, beat);
                 break;
             case DeliveryStalled or ProbesAsked or SizeProbe when _beacon.Level >= FeatureLevel.SizeProbes:
                 if (input.Event is not Message || _others.Contains(input.From)) _probes.Step(input, effects);
@@ -171,7 +171,7 @@ public sealed class HeartbeatLiveness(
         _farewell.Take(next.Timing);
         (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
         Beat(now, effects);
-        if (_others != before && !_farewell.HasBegun) Tell(effects);
+        if (_others != before && !_farewell.HasBegun) Report(effects);
     }
 
     private void OnHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
@@ -200,15 +200,15 @@ public sealed class HeartbeatLiveness(
             if (heartbeat.Level < FeatureLevel.SizeProbes) _probes.Forget(from);
         }
 
-        if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
-        if (peer.HasDeparted || !_peers.Hear(now, from, heartbeat)) return;
+        if (heartbeat.Echo is { } echo) _trips.Receive(now, from, heartbeat.Round, echo);
+        if (peer.HasDeparted || !_peers.Receive(now, from, heartbeat)) return;
 
         var known = _heard[from.Index].SaysTheSameAs(heartbeat);
         var missed = (_heard[from.Index].Hears - heartbeat.Hears) & Hears;
         if (!known) _heard[from.Index] = heartbeat;
         effects.Send(missed, _heard[self.Index]); // The machine of a node that has ended says so.
         if (!Hears.Contains(from)) OnReturn(now, from, effects);
-        else if (!known) Tell(effects);
+        else if (!known) Report(effects);
     }
 
     /// <summary>A link that came and went is on trial first; the layers above know that it may soon count.</summary>
@@ -228,7 +228,7 @@ public sealed class HeartbeatLiveness(
             Beat(now, effects);
         }
 
-        Tell(effects);
+        Report(effects);
     }
 
     private void OnBeatDue(Instant now, Effects effects)
@@ -257,13 +257,13 @@ public sealed class HeartbeatLiveness(
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
-        if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
+        if (!said.JudgesAs(_heard[self.Index])) Report(effects);
         _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, _trips, _peers.Pace.Heartbeat, effects);
         if (_beacon.Level >= FeatureLevel.NetworkBeats) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
         if (_fitness.Speaks.Contains(FeatureLevel.KeepAlives))
             KeepAlives.Ask(_peers.FindToAsk(now), _heard, _incarnation, effects);
         _peers.ArmSilence(now, effects);
-        Reports.TellChanges(now, effects);
+        Reports.ReportChanges(now, effects);
     }
 
     /// <summary>True if some peer has just fallen silent, and the others were told.</summary>
@@ -275,8 +275,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_others.Contains(Hears));
         Beat(now, effects);
         Reports.HasNews = true;
-        Reports.TellChanges(now, effects); // The log names the reason before its consequences.
-        Tell(effects);
+        Reports.ReportChanges(now, effects); // The log names the reason before its consequences.
+        Report(effects);
         return true;
     }
 
@@ -322,7 +322,7 @@ public sealed class HeartbeatLiveness(
         if (!Hears.Contains(from)) return;
         _peers.Hears -= from;
         Beat(now, effects);
-        Tell(effects);
+        Report(effects);
     }
 
     private void ArmBeat(Instant now, Effects effects)
@@ -353,7 +353,7 @@ public sealed class HeartbeatLiveness(
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
     }
 
-    private void Tell(Effects effects)
+    private void Report(Effects effects)
     {
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_heard[self.Index].Hears == Hears);

@@ -25,11 +25,11 @@ internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
             effects.Send(peers, new NetworkBeat(network, incarnation, number, impaired));
     }
 
-    /// <inheritdoc cref="PeerNetworks.Hear"/>
-    public bool Hear(Instant now, NodeId from, NetworkBeat beat, TimeSpan heartbeat)
+    /// <inheritdoc cref="PeerNetworks.Receive"/>
+    public bool Receive(Instant now, NodeId from, NetworkBeat beat, TimeSpan heartbeat)
     {
         Invariant.That(from != self);
-        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Hear(now, beat, heartbeat);
+        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Receive(now, beat, heartbeat);
     }
 
     /// <summary>The number of a removed node may be given to another machine.</summary>

@@ -25,7 +25,7 @@ internal sealed class PeerNetworks(NodeId self, int count)
     /// <summary>A beat that the next one has overtaken is late, and counts as lost.</summary>
     /// <param name="heartbeat">The time between two beats.</param>
     /// <returns>True if a network is judged otherwise now, at either end.</returns>
-    public bool Hear(Instant now, NetworkBeat beat, TimeSpan heartbeat)
+    public bool Receive(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
         var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
         // Lives begin with one. And the peer may have taken up a further network before this node.

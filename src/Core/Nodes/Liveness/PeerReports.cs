@@ -50,10 +50,10 @@ internal sealed class PeerReports(
         (Networks, HasNews, _withOtherNetworks) = (next.Count > 1 ? new(self, next) : null, true, detector.Hears);
     }
 
-    public void Hear(Instant now, NodeId from, NetworkBeat beat)
+    public void Receive(Instant now, NodeId from, NetworkBeat beat)
     {
         Invariant.That(others.Contains(detector.Hears));
-        if (detector.Hears.Contains(from) && Networks?.Hear(now, from, beat, detector.Pace.Heartbeat) == true)
+        if (detector.Hears.Contains(from) && Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true)
             (HasNews, _withOtherNetworks) = (true, _withOtherNetworks + from);
     }
 
@@ -61,7 +61,7 @@ internal sealed class PeerReports(
     /// Reports what has changed. Once in a heartbeat is often enough, and spares the log the moment in which only one
     /// of two nodes that meet hears the other.
     /// </summary>
-    public void TellChanges(Instant now, Effects effects)
+    public void ReportChanges(Instant now, Effects effects)
     {
         if (!HasNews && _sets == (detector.Suspects, detector.Returning)) return;
         Invariant.That(others.Contains(detector.Suspects | detector.Returning));

@@ -70,7 +70,7 @@ internal struct PeerState
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
     /// <param name="forgivesOutage">The heartbeats that one long silence has taken do not make the link lossy.</param>
-    public bool Hear(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
+    public bool Receive(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
         if (forgivesOutage && IsHeard && IsLate(now, token)) Forgive(now, token);

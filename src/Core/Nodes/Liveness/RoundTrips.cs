@@ -50,7 +50,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         return new Echo(peer, asked, (int)Math.Min((now - at).Ticks / TimeSpan.TicksPerMicrosecond, int.MaxValue));
     }
 
-    public void Hear(Instant now, NodeId from, ulong round, Echo echo)
+    public void Receive(Instant now, NodeId from, ulong round, Echo echo)
     {
         Invariant.That(nodes.Contains(from) && echo.Round < KeptRounds);
         _questions[from.Index] = ((int)(round % KeptRounds), now);

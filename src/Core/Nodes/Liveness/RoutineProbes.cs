@@ -13,7 +13,7 @@ internal sealed class RoutineProbes(NodeId self)
     private NodeSet _small;
     private NodeSet _large;
 
-    public void Hear(NodeId from, SizeProbe probe)
+    public void Receive(NodeId from, SizeProbe probe)
     {
         Invariant.That(probe.IsRoutine && from != self);
         if (probe.Padding.Bytes.IsEmpty) _small += from;

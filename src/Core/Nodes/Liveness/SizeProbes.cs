@@ -64,10 +64,10 @@ internal sealed class SizeProbes(NodeId self)
                 effects.Send(input.From, Small);
                 break;
             case SizeProbe { IsRoutine: true } probe:
-                _routine.Hear(input.From, probe);
+                _routine.Receive(input.From, probe);
                 break;
             case SizeProbe probe:
-                Hear(input.From, probe, effects);
+                Receive(input.From, probe, effects);
                 break;
         }
 
@@ -131,7 +131,7 @@ internal sealed class SizeProbes(NodeId self)
         (_tested, _stalled) = (_tested | (peers - _proven), _stalled | peers);
     }
 
-    private void Hear(NodeId from, SizeProbe probe, Effects effects)
+    private void Receive(NodeId from, SizeProbe probe, Effects effects)
     {
         ref var missed = ref MissedOf(from);
         if (probe.Padding.Bytes.IsEmpty) (missed, _awaited) = (Math.Min(missed + 1, MissedToDoubt), _awaited - from);

@@ -48,7 +48,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.IncarnationsWith(members), level, votes));
         _promised = members;
         GivePromise(Proposal.Propose, state.Self, effects);
-        state.Tell(promise.Level, effects);
+        state.Report(promise.Level, effects);
         SendAccept(NodeSet.Of(state.Self), effects);
         effects.Send(members - state.Self, Proposal.Propose);
         effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
@@ -123,7 +123,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         // One of the two is about to take up a change; the proposer asks again soon.
         if (!state.Votes.Knows(propose) || !state.Admitted.Contains(propose.Named())) return;
         Invariant.That(from != state.Self, from, state.Self);
-        promise.Hear(propose.Epoch);
+        promise.Note(propose.Epoch);
         if (promise.IsFor(propose, from) && state.Phase == MembershipPhase.Promised)
         {
             SendAccept(NodeSet.Of(from), effects);
@@ -148,7 +148,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         GivePromise(propose, from, effects);
         // Else a repetition of it would be rejected.
         Invariant.That(promise.IsFor(propose, from), propose.Epoch, from, promise.Epoch, promise.Founder);
-        state.Tell(promise.Level, effects);
+        state.Report(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
         (_promised, _promisedAt, _viewDueFrom) = (propose.Members, now, now);
         _timeout = state.Deadline(propose.Members) + state.Timing.Heartbeat;
@@ -185,7 +185,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (accept.Level > proposal.Propose.Level)
         {
             // It promised that to a proposer that is gone. All members must have promised what a view is to speak.
-            if (state.Speaks.Contains(accept.Level)) promise.HearLevel(accept.Level);
+            if (state.Speaks.Contains(accept.Level)) promise.NoteLevel(accept.Level);
             GiveUp(effects);
             return true;
         }
@@ -232,7 +232,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (Proposal is not { } proposal || reject.Epoch != proposal.Epoch) return false;
         if (!proposal.Propose.Members.Contains(from)) return false;
         Invariant.That(state.Phase == MembershipPhase.Stable, state.Phase);
-        promise.Hear(reject.Promised);
+        promise.Note(reject.Promised);
         GiveUp(effects);
         if (_rejections++ == 0) return true;
         _proposeFrom = now + state.Timing.Heartbeat;
@@ -275,7 +275,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             effects.Raise(new VotesChanged(votes));
         }
 
-        state.Tell(promise.Level, effects);
+        state.Report(promise.Level, effects);
         effects.Raise(new ViewInstalled(view));
         return true;
     }
@@ -309,7 +309,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (view.Level < state.Speaks.Newest && state.CommonLevel(view.Nodes, StrangersTo(view)) is var level
             && level > view.Level)
         {
-            promise.HearLevel(level);
+            promise.NoteLevel(level);
             GiveUp(effects);
             return false;
         }

@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 internal sealed class Grace(MembershipState state)
 {
     private Instant? _since;
-    private Instant? _looksAt;
+    private Instant? _checksAt;
     private bool _wasLeftOver;
 
     /// <summary>No view is due any more.</summary>
@@ -25,8 +25,8 @@ internal sealed class Grace(MembershipState state)
         _wasLeftOver = isLeftOver;
         var rest = Of(group, isLeftOver) - (now - _since.Value);
         if (rest <= TimeSpan.Zero) return true;
-        if (_looksAt is { } next && next > now && next <= now + rest) return false;
-        _looksAt = now + rest;
+        if (_checksAt is { } next && next > now && next <= now + rest) return false;
+        _checksAt = now + rest;
         effects.After(rest, LookDue.Instance);
         return false;
     }

@@ -142,7 +142,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 _state.Take(changed.Next);
                 return true;
             case TakeoverBegun takeover:
-                _promise.Hear(takeover.Epoch);
+                _promise.Note(takeover.Epoch);
                 return _state.IsSpent = true;
             case LookDue:
                 return true;
@@ -256,7 +256,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         _state.See(changed.Connectivity);
         foreach (var peer in changed.Connectivity.Reachable - _state.Self)
-            _promise.Hear(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
+            _promise.Note(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
         return true;
     }
 
@@ -289,7 +289,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (_agreement.MustProposeAgain(now)) _agreement.GiveUp(effects);
         Refuse(_agreement.Overdue(now), now, effects);
         var group = _state.Group(now, effects, out var isLeftOver);
-        _state.Tell(_promise.Level, effects);
+        _state.Report(_promise.Level, effects);
         if (_agreement.Proposal is { } proposal)
         {
             // A node less, or another life of one: it will never be completed. A node more joins the next.

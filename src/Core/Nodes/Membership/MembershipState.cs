@@ -217,13 +217,13 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Refusals.Expire(now);
         _needsBarred = false;
-        var group = Look(now, effects, out isLeftOver);
+        var group = Check(now, effects, out isLeftOver);
         // This node may reach a member that the others have lost (a-kept-out-node-joins-to-save-the-quorum).
         _needsBarred = !KeptOut.IsEmpty && !Contacts.HasMajority;
-        return _needsBarred ? Look(now, effects, out isLeftOver) : group;
+        return _needsBarred ? Check(now, effects, out isLeftOver) : group;
     }
 
-    private NodeSet Look(Instant now, Effects effects, out bool isLeftOver)
+    private NodeSet Check(Instant now, Effects effects, out bool isLeftOver)
     {
         if (Connectivity is { } picture)
         {
@@ -328,7 +328,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>
     /// Has heartbeats tell the others the view, whether it is spent, the level, and which nodes are refused.
     /// </summary>
-    public void Tell(int level, Effects effects)
+    public void Report(int level, Effects effects)
     {
         Invariant.That(Speaks.Contains(level), Speaks, level);
         Invariant.That((Beacon & ViewId.Spent) == 0, Beacon); // No founder has that bit.

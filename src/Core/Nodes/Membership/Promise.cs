@@ -74,7 +74,7 @@ internal sealed class Promise(NodeSet configured)
             IncarnationList.Merge(_lastSeen, promise.LastSeen);
         }
 
-        Hear(EpochGaps.FirstEpochOf(started.Generation));
+        Note(EpochGaps.FirstEpochOf(started.Generation));
         IsNew &= started.Recovering() is null;
     }
 
@@ -89,13 +89,13 @@ internal sealed class Promise(NodeSet configured)
     public bool IsFor(Propose propose, NodeId founder) =>
         propose.Epoch == Epoch && founder == Founder && propose.LifeOf(founder) == FounderIncarnation;
 
-    public void Hear(ulong epoch) => Highest = Math.Max(Highest, epoch);
+    public void Note(ulong epoch) => Highest = Math.Max(Highest, epoch);
 
-    public void HearLevel(int level) => HighestLevel = Math.Max(HighestLevel, level);
+    public void NoteLevel(int level) => HighestLevel = Math.Max(HighestLevel, level);
 
     public void RaiseLevel(int level, Effects effects)
     {
-        HearLevel(level);
+        NoteLevel(level);
         if (level > Level) effects.Write(new LevelRecord(Level = level));
     }
 

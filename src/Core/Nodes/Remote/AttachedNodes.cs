@@ -64,7 +64,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         }
 
         if (_picture is { } picture && !(configuration.RemoteNodes | _told.Nodes).IsEmpty)
-            Look(input.Now, picture, effects);
+            Check(input.Now, picture, effects);
     }
 
     public void Describe(StateText state)
@@ -97,7 +97,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         effects.After(configuration.Timing.Join, due);
     }
 
-    private void Look(Instant now, Connectivity picture, Effects effects)
+    private void Check(Instant now, Connectivity picture, Effects effects)
     {
         Invariant.That(picture.Self == self && !configuration.RemoteNodes.Contains(self));
         _refusals.Expire(now);

@@ -70,21 +70,21 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 break;
             case ConnectivityChanged changed:
                 _picture = changed.Connectivity;
-                Look(isStuck: false, effects);
+                Check(isStuck: false, effects);
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;
                 break;
             case PeerStuck stuck when stuck.Node == View?.Coordinator:
-                Look(isStuck: true, effects);
+                Check(isStuck: true, effects);
                 break;
             case Reconfigured changed:
                 configuration = changed.Next;
-                Look(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
+                Check(isStuck: View?.Level < FeatureLevel.ChangesInView, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:
                 View = null;
-                Tell(isSpent: true, effects);
+                Report(isSpent: true, effects);
                 effects.Raise(new QuorumDecided(view, false));
                 break;
             case DiskAsked:
@@ -120,18 +120,18 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         (View, Last, _isOver, _level) = (view, view.Id, false, Math.Max(_level, view.Level));
         // Written for each view: a node whose disk stalls could not report, and must be given up instead of awaited.
         effects.Write(new AttachedRecord(_level));
-        Tell(isSpent: false, effects);
+        Report(isSpent: false, effects);
         effects.Raise(new ViewInstalled(view.WithRemotes()));
         effects.Raise(new QuorumDecided(view, true));
-        Look(isStuck: false, effects);
+        Check(isStuck: false, effects);
     }
 
     /// <summary>The attachment is over when messages to the coordinator were lost, or that node has moved on.</summary>
-    private void Look(bool isStuck, Effects effects)
+    private void Check(bool isStuck, Effects effects)
     {
         if (View is not { } view) return;
         Invariant.That(view.Id == Last);
-        if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true)) Tell(true, effects);
+        if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true)) Report(true, effects);
         var said = _picture?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasMovedOn = said.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
@@ -140,7 +140,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         effects.After(Timeout, new DetachedTooLong(view.Id));
     }
 
-    private void Tell(bool isSpent, Effects effects)
+    private void Report(bool isSpent, Effects effects)
     {
         Invariant.That(Last != ViewId.None && (isSpent || View?.Id == Last));
         _isSpent = isSpent;

@@ -52,7 +52,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
                 {
                     var before = router.Condition;
                     router.OnReply(input.Now, reply);
-                    if (router.Condition != before) Tell(router.EvidenceAt(input.Now), effects);
+                    if (router.Condition != before) Report(router.EvidenceAt(input.Now), effects);
                 }
 
                 break;
@@ -93,7 +93,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         {
             var before = router.Condition;
             router.OnAsked(now, ++_lastCall);
-            if (router.Condition != before) Tell(router.EvidenceAt(now), effects);
+            if (router.Condition != before) Report(router.EvidenceAt(now), effects);
             effects.Ask(new PingCall(_lastCall, router.Address, Interval));
         }
 
@@ -103,7 +103,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
             effects.Raise(new RoutersCounted(_isArmed ? _routers.Count(router => router.IsReached) : null));
     }
 
-    private void Tell(PeerEvidence evidence, Effects effects)
+    private void Report(PeerEvidence evidence, Effects effects)
     {
         Invariant.That(evidence.Condition != PeerCondition.Unknown);
         effects.Raise(new RouterJudged(evidence));

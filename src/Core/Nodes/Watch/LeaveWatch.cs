@@ -76,10 +76,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 Remove((node.Self, ended.Call), effects);
                 break;
             case LeaveWatched watched:
-                Hear(input.From, watched.View, watched, effects);
+                Receive(input.From, watched.View, watched, effects);
                 break;
             case LeaveProgress progress:
-                Hear(input.From, progress.View, progress, effects);
+                Receive(input.From, progress.View, progress, effects);
                 break;
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _timeout is not null:
                 foreach (var late in _awaited.Take(MaxWarnings))
@@ -95,7 +95,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 if (_lacksQuorum && _timeout is not null && _current.Step == LeaveStep.Start) Decide("", effects);
                 break;
             case Departing:
-                Tell(LeaveStep.Completed, effects);
+                Send(LeaveStep.Completed, effects);
                 break;
         }
 
@@ -128,11 +128,11 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         foreach (var peer in gone) Remove((peer, default), effects);
         foreach (var peer in next.Nodes - node.Self)
             if (_watchers.ContainsKey((peer, default)))
-                Tell((peer, default), effects);
-        foreach (var ((from, _), (view, said)) in early ?? []) Hear(from, view, said, effects);
+                Send((peer, default), effects);
+        foreach (var ((from, _), (view, said)) in early ?? []) Receive(from, view, said, effects);
     }
 
-    private void Hear(NodeId from, ViewId view, Message said, Effects effects)
+    private void Receive(NodeId from, ViewId view, Message said, Effects effects)
     {
         Invariant.That(from != node.Self);
         if (view.CompareTo(_view?.Id ?? ViewId.None) > 0) (_early ??= [])[(from, said.Tag)] = (view, said);
@@ -159,7 +159,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         _watchers[watcher] = client;
         if (isKnown) return;
         if (_timeout is not null) _awaited.Add(watcher);
-        Tell(watcher, effects);
+        Send(watcher, effects);
     }
 
     private void Remove(Watcher watcher, Effects effects)
@@ -178,7 +178,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             return;
         }
 
-        Tell(LeaveStep.Aborted, effects);
+        Send(LeaveStep.Aborted, effects);
         _current = _current with { Step = LeaveStep.Staying };
         Decide(OneLine($"{NameOf(watcher)} objects: {veto}"), effects);
     }
@@ -186,7 +186,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void Begin(LeaveStep step, Effects effects)
     {
         Invariant.That(step > _current.Step);
-        Tell(step, effects);
+        Send(step, effects);
         _awaited.Clear();
         if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.UnionWith(_watchers.Keys);
         foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
@@ -217,15 +217,15 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         effects.Raise(new LeaveDecided(veto));
     }
 
-    private void Tell(LeaveStep step, Effects effects)
+    private void Send(LeaveStep step, Effects effects)
     {
         Invariant.That(_current.Step != LeaveStep.Completed);
         _current = new LeaveStepTold(step, _current.Number + 1);
-        foreach (var watcher in _watchers.Keys) Tell(watcher, effects);
+        foreach (var watcher in _watchers.Keys) Send(watcher, effects);
     }
 
     /// <summary>For another member the leave is completed by the view without this node.</summary>
-    private void Tell(Watcher watcher, Effects effects)
+    private void Send(Watcher watcher, Effects effects)
     {
         Invariant.That(_watchers.ContainsKey(watcher));
         if (watcher.Node == node.Self) effects.Answer(watcher.Call, _current, isLast: false);

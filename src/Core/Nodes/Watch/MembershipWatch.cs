@@ -48,26 +48,26 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
             case QuorumDecided decided when !_hasLeft:
                 Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _current.View);
                 _decided = decided;
-                Tell(effects);
+                Report(effects);
                 break;
             case VotesChanged changed:
                 configuration = changed.Configuration;
                 break;
             case NodesKnownOff:
-                Tell(effects);
+                Report(effects);
                 break;
             case Departing:
                 // A program must not act for a cluster that its node has left.
                 _hasLeft = true;
                 _decided = null;
-                Tell(effects);
+                Report(effects);
                 break;
         }
     }
 
     public void Describe(StateText state) => state.Add("programs that watch", Watchers);
 
-    private void Tell(Effects effects)
+    private void Report(Effects effects)
     {
         var told = _decided is { View: var view }
             ? new MembershipTold(_current.Node, view.Id.Packed, _mandate.IsHeld, MembersOf(view))

@@ -69,9 +69,9 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         var last = _open.GetValueOrDefault(from);
         if (_clients.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
         _open.Remove(from);
-        if (last is not null && progress.Step != LeaveStep.Start) Tell(LeaveStep.Aborted, last.Told.Node, effects);
+        if (last is not null && progress.Step != LeaveStep.Start) Send(LeaveStep.Aborted, last.Told.Node, effects);
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
-        var told = Tell(progress.Step, node.Configuration.NameOf(from), effects);
+        var told = Send(progress.Step, node.Configuration.NameOf(from), effects);
         _open.Add(from, new OpenStep(told, progress.Number, [.. _clients.Keys]));
         Report(NodeSet.Of(from), effects);
     }
@@ -82,7 +82,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         view = next;
         foreach (var peer in gone)
             if (_open.Remove(peer, out var step) && step.Told is var last)
-                Tell(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
+                Send(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
         Invariant.That(_open.Keys.All(next.Contains));
         Report(Peers, effects);
     }
@@ -94,7 +94,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         if (step.Awaited.Remove(watch) && step.Awaited.Count < ReportedReplies) Report(NodeSet.Of(peer), effects);
     }
 
-    private LeaveStepTold Tell(LeaveStep step, string peer, Effects effects)
+    private LeaveStepTold Send(LeaveStep step, string peer, Effects effects)
     {
         Invariant.That(peer != "" && step != LeaveStep.Staying);
         var told = new LeaveStepTold(step, ++_lastNumber, peer);

@@ -68,7 +68,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// with its power (a-node-is-not-taken-in-while-its-power-switch-is-at-work). Only the coordinator keeps a node
     /// out, because its successor would miss that node and fence it (a-former-coordinator-keeps-no-node-out).
     /// </summary>
-    public void TellBarred(Effects effects)
+    public void ReportBarred(Effects effects)
     {
         var barred = NodeSet.Empty;
         foreach (var attempt in _attempts)
@@ -114,7 +114,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             if (_attempts[target.Index] is null && IsToGo(target)) Begin(now, target, effects);
         }
 
-        Tell(effects);
+        Report(effects);
     }
 
     public void OnDue(Instant now, FenceDue due, Effects effects)
@@ -156,7 +156,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     }
 
     /// <summary>Tells the other components what has changed.</summary>
-    public void Tell(Effects effects)
+    public void Report(Effects effects)
     {
         if (off.View is null) return;
         var pending = NodeSet.Empty;
@@ -215,7 +215,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         if (off.View is not { } view || !IsToGo(attempt.Target))
         {
             _attempts[attempt.Target.Index] = null;
-            Tell(effects);
+            Report(effects);
             return;
         }
 
@@ -263,7 +263,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var entry = new FenceEntry(
             attempt.Target, off.Self, attempt.Executor, level, attempt.Number, outcome, now - attempt.Since, text,
             attempt.Reason, at, attempt.Id);
-        FenceNews.Tell(entry, off.View, off.Self, effects);
+        FenceNews.Report(entry, off.View, off.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;

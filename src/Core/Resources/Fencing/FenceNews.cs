@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 internal static class FenceNews
 {
     /// <summary>Gives the entry to the <see cref="FenceBacklog"/> of the node that is to enter it.</summary>
-    public static void Tell(FenceEntry entry, View view, NodeId self, Effects effects)
+    public static void Report(FenceEntry entry, View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Contains(self));
         // Level 1 cannot carry the id, and all members must later enter the same.

@@ -186,7 +186,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
             case SteadyDue due when _rate.HasPassed(input.Now, due.Node):
                 _rate.Forgive(due.Node);
-                _attempts.Tell(effects);
+                _attempts.Report(effects);
                 break;
             case OrdersDue:
                 _orders.OnDue(effects);
@@ -205,9 +205,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
         }
 
-        if (_off is { IsQuorate: true, View: { } view }) _reboots.Look(input.Now, view, _off.Fenced);
+        if (_off is { IsQuorate: true, View: { } view }) _reboots.Check(input.Now, view, _off.Fenced);
         _orders.Settle(effects);
-        _attempts.TellBarred(effects);
+        _attempts.ReportBarred(effects);
         _backlog.Offer(_configuration, effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The manager recovers nothing before it was told about its own view.
@@ -266,7 +266,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _absences.Take(next);
         _execution.Take(next);
         _orders.Take(next);
-        _attempts.Tell(effects);
+        _attempts.Report(effects);
     }
 
     private void Forgive(NodeId node)
@@ -281,7 +281,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         if (_off.View is not { } view || !_rate.Note(now, node, view.LastLifeOf(node))) return;
         Invariant.That(_rate.Unsteady.Contains(node));
         effects.After(FenceRate.Window, new SteadyDue(node));
-        _attempts.Tell(effects);
+        _attempts.Report(effects);
     }
 
     /// <summary>Every member counts the fencings, because it may be the next coordinator.</summary>
@@ -371,12 +371,12 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                     order.Target, order.Target, _self, order.Device, order.Attempt, result.Outcome, result.Took,
                     result.Text, order.Why, result.At, order.Id),
                 effects);
-        _attempts.Tell(effects);
+        _attempts.Report(effects);
     }
 
     private void Announce(FenceEntry entry, Effects effects)
     {
         Invariant.That(_off.View is not null);
-        FenceNews.Tell(entry, _off.View, _self, effects);
+        FenceNews.Report(entry, _off.View, _self, effects);
     }
 }

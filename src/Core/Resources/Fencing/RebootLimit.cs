@@ -34,7 +34,7 @@ internal sealed class RebootLimit
     }
 
     /// <param name="view">It has quorum.</param>
-    public void Look(Instant now, View view, NodeSet fenced)
+    public void Check(Instant now, View view, NodeSet fenced)
     {
         Invariant.That(!fenced.Overlaps(view.Nodes), fenced, view.Nodes);
         var returned = _fenced & view.Nodes;

@@ -55,7 +55,7 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <summary>Whatever is known of the resource may be wrong: only its agent can say.</summary>
-    public void LookAgain(LocalResource resource, Effects effects)
+    public void CheckAgain(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
         // What was here, or on its way, when discovery ended is probed until it is known to be stopped.
@@ -121,7 +121,7 @@ internal sealed class AgentCalls(LocalResources resources)
             case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
                 // An agent that rejects the definition says nothing of what its stop has left running.
                 if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
-                    LookAgain(resource, effects);
+                    CheckAgain(resource, effects);
                 else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
@@ -295,7 +295,7 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.State == ResourceState.Stopped);
         if (AgentVerdict.IsAbsent(reply) || reply.Outcome == AgentOutcome.CouldNotRun)
             resource.Monitors.Repeat(effects);
-        else LookAgain(resource, effects);
+        else CheckAgain(resource, effects);
     }
 
     private void CallChange(LocalResource resource, Effects effects)

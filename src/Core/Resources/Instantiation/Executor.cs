@@ -281,7 +281,7 @@ public sealed class Executor : IInstantiation, IDescribed
         var hasEnded = last.IsUnderMaintenance && !care.IsUnderMaintenance;
         foreach (var resource in _resources.All)
             if (hasEnded && resource is { CallId: 0, State: not (ResourceState.Unknown or ResourceState.Expected) })
-                _calls.LookAgain(resource, effects);
+                _calls.CheckAgain(resource, effects);
             else if (resource.IsOutdated) _resources.Report(resource, effects);
         _alone.OnCareChanged(effects);
         _reconciler.ReloadOutdated(effects);
@@ -305,7 +305,7 @@ public sealed class Executor : IInstantiation, IDescribed
         if (resource.CallId == 0 && (isDown || (forget.LooksAlways && resource.State.IsRunning())))
         {
             // The operator may have put it right by hand, or not: only the agent can say.
-            _calls.LookAgain(resource, effects);
+            _calls.CheckAgain(resource, effects);
         }
         else
         {

@@ -26,7 +26,7 @@ internal sealed class LiveMoves(LocalResources resources, AgentCalls calls)
                 calls.BeginStart(resource, order, effects);
                 return true;
             case AgentAction.Monitor when resource.State == ResourceState.Expected:
-                calls.LookAgain(resource, effects);
+                calls.CheckAgain(resource, effects);
                 return true;
             default:
                 return false;

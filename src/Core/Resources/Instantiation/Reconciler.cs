@@ -51,7 +51,7 @@ internal sealed class Reconciler(LocalResources resources, AgentCalls calls)
     {
         if (resources.FindOrphan(order.Resource) is not { IsReleased: false } orphan
             || order.Action != StopOrphan.NextIn(orphan.State)) return;
-        if (order.Action == AgentAction.Monitor) calls.LookAgain(orphan, effects);
+        if (order.Action == AgentAction.Monitor) calls.CheckAgain(orphan, effects);
         else calls.StepDown(orphan, effects);
     }
 

@@ -44,7 +44,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects), instance));
                 break;
             case TraceResource trace when resources.Find(trace.Resource) is { } resource:
-                Traces.Tell(resource.Number, trace, effects);
+                Traces.Report(resource.Number, trace, effects);
                 break;
             case TraceResource trace:
                 effects.Answer(trace.Call, new ResourceTraced(false, []));

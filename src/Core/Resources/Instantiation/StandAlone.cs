@@ -94,8 +94,8 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         if (StopsAlone || IsFenced) StopAll(again: false, effects);
         else StopOrphans(effects);
-        TellStopped(effects);
-        TellUnused(effects);
+        ReportStopped(effects);
+        ReportUnused(effects);
     }
 
     /// <summary>What has lost its storage is of no use, and keeps this node from getting it back.</summary>
@@ -104,7 +104,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         Invariant.That(!_toldUnused || IsFenced);
         if (!IsFenced) return;
         StopAll(again: true, effects);
-        TellUnused(effects);
+        ReportUnused(effects);
         if (!_checksLeftovers) ArmLeftoverCheck(effects);
     }
 
@@ -119,7 +119,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
             if (resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false }
                 && resource.Definition is { RequiresUnfencing: true, Index: var index }
                 && resources.IsWatched(index) && !resources.IsManaged(resource))
-                calls.LookAgain(resource, effects);
+                calls.CheckAgain(resource, effects);
         ArmLeftoverCheck(effects);
     }
 
@@ -170,7 +170,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         StopsEverything = true;
         _toldStopped = false;
         StopAll(again: true, effects);
-        TellStopped(effects);
+        ReportStopped(effects);
     }
 
     /// <param name="again">Also try once more what could not be stopped before.</param>
@@ -226,14 +226,14 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool IsKeptByZone(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
         && ZoneQuorum.Of(resources.Configuration).Admits(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 
-    private void TellUnused(Effects effects)
+    private void ReportUnused(Effects effects)
     {
         if (!IsFenced || _toldUnused || !resources.AreAllStopped(member => member.RequiresUnfencing)) return;
         _toldUnused = true;
         effects.Raise(new StorageUnused());
     }
 
-    private void TellStopped(Effects effects)
+    private void ReportStopped(Effects effects)
     {
         if (!StopsEverything || _toldStopped || !resources.AreAllStopped(_ => true)) return;
         Invariant.That(resources.Stopping == 0);

@@ -78,7 +78,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         for (var i = 0; i < report.Statuses.Count; i++)
             if (_own.ResourceAt(report, i) is >= 0 and var resource)
                 _own.Table.Set(from, resource, report.Statuses[i].Status);
-        if (_own.TakePart(from, report)) TellOnceWhole(effects);
+        if (_own.TakePart(from, report)) ReportOnceWhole(effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
@@ -86,7 +86,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         Invariant.That(!view.IsHead);
         if (!IsGathering || !view.IsFromMember(from, report.View)) return;
         _own.TakeMember(from, report);
-        TellOnceWhole(effects);
+        ReportOnceWhole(effects);
     }
 
     public Obstacle ObstacleOf(ResourceGroup group)
@@ -136,7 +136,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         return null;
     }
 
-    private void TellOnceWhole(Effects effects)
+    private void ReportOnceWhole(Effects effects)
     {
         Invariant.That(IsGathering);
         if (!_own.AreComplete) return;

@@ -189,7 +189,7 @@ internal sealed class Coordinator
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
         if (!_view.IsReportFor(from, report.View)) return;
-        _decisions.Hear(from, report.Operator, effects);
+        _decisions.Receive(from, report.Operator, effects);
         var hadAll = Reports.AreComplete;
         Reports.TakeMember(from, report);
         if (Reports.AreComplete && !hadAll) Spread(effects);
@@ -238,7 +238,7 @@ internal sealed class Coordinator
     {
         if (!_view.IsReportFor(from, wanted.View)) return;
         Requests.OnSettledWanted(from);
-        if (IsStable) Requests.TellSettled(effects);
+        if (IsStable) Requests.ReportSettled(effects);
     }
 
     /// <summary>What agents and operators say of the nodes may decide where resources run.</summary>
@@ -310,7 +310,7 @@ internal sealed class Coordinator
 
         Confined.Update(Reports, effects);
         Grants.GoOn(effects);
-        if (IsStable) Requests.TellSettled(effects);
+        if (IsStable) Requests.ReportSettled(effects);
     }
 
     /// <summary>Orders what is due for orphans, and takes the steps that wait for them out of the plan.</summary>

@@ -18,7 +18,7 @@ internal sealed class ReportIntake(
                 break;
             case MemberReport report when !view.IsHead:
                 if (view.IsFromCoordinator(input.From, report.View))
-                    decisions.HearCoordinator(report.Operator, effects);
+                    decisions.ReceiveFromCoordinator(report.Operator, effects);
                 picture.OnMemberReport(input.From, report, effects);
                 break;
             case NodeReport report:

@@ -10,12 +10,12 @@ namespace Ocf.Resources;
 /// <param name="number">Names the resource in alarms.</param>
 internal sealed class InstanceHealth(Resource resource, int number)
 {
-    private const int LooksInLimit = 4;
+    private const int ChecksInLimit = 4;
 
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
     private string? _reported;
     private long _grace;
-    private int _silentLooks;
+    private int _silentChecks;
 
     /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>
     public ulong? Number { get; set; }
@@ -30,15 +30,15 @@ internal sealed class InstanceHealth(Resource resource, int number)
         ? "its heartbeat is late"
         : _reported ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
 
-    private TimeSpan LookInterval => new(resource.Watch.HeartbeatLimit.Ticks / LooksInLimit);
+    private TimeSpan CheckInterval => new(resource.Watch.HeartbeatLimit.Ticks / ChecksInLimit);
 
     /// <summary>The instance runs in a new role.</summary>
     public void Begin(long generation, bool hasStarted, Effects effects)
     {
         Invariant.That(generation > _grace);
         Array.Clear(_monitors);
-        _silentLooks = 0;
-        if (LookInterval > TimeSpan.Zero) effects.After(LookInterval, new NoReportDue(number, generation));
+        _silentChecks = 0;
+        if (CheckInterval > TimeSpan.Zero) effects.After(CheckInterval, new NoReportDue(number, generation));
         if (!hasStarted || resource.Watch.StartGrace == TimeSpan.Zero) return;
         _grace = generation;
         effects.After(resource.Watch.StartGrace, new StartGraceOver(number, generation));
@@ -48,7 +48,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
     public void Take(Resource next)
     {
         Invariant.That(next.Id == resource.Id);
-        (resource, _monitors, _silentLooks) = (next, new (uint, string?)[next.Watch.Monitors.Count + 1], 0);
+        (resource, _monitors, _silentChecks) = (next, new (uint, string?)[next.Watch.Monitors.Count + 1], 0);
         if (!next.Watch.TakesReports) _reported = null;
     }
 
@@ -70,7 +70,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
         return counts && BitOperations.PopCount(bad) >= resource.Watch.Failures;
     }
 
-    public void NoteHeartbeat(string? concern) => (_silentLooks, _reported) = (0, concern);
+    public void NoteHeartbeat(string? concern) => (_silentChecks, _reported) = (0, concern);
 
     /// <summary>
     /// True once, when the silence has become a failure. Looks are counted and not time, because a node that stood
@@ -79,13 +79,13 @@ internal sealed class InstanceHealth(Resource resource, int number)
     public bool NoteSilence(NoReportDue due, bool isExcused, Effects effects)
     {
         Invariant.That(resource.Watch.TakesReports);
-        effects.After(LookInterval, due);
+        effects.After(CheckInterval, due);
         if (IsSilentFor(resource.Watch.HeartbeatTimeout)) return false;
-        _silentLooks = isExcused || IsInGrace ? 0 : _silentLooks + 1;
+        _silentChecks = isExcused || IsInGrace ? 0 : _silentChecks + 1;
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
     // The first look may have come right after a heartbeat.
     private bool IsSilentFor(TimeSpan span) =>
-        span > TimeSpan.Zero && (_silentLooks - 1) * LookInterval.Ticks >= span.Ticks;
+        span > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= span.Ticks;
 }

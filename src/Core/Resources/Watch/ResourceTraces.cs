@@ -26,7 +26,7 @@ internal sealed class ResourceTraces
         failures.Add(entry);
     }
 
-    public void Tell(int resource, TraceResource request, Effects effects)
+    public void Report(int resource, TraceResource request, Effects effects)
     {
         Invariant.That(resource >= 0);
         TraceEntry[] failures = _failures.TryGetValue(resource, out var kept) ? [.. kept] : [];

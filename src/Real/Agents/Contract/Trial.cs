@@ -7,9 +7,9 @@ namespace Ocf.Real;
 internal sealed record TestedInstance(string Name, IReadOnlyList<KeyValuePair<string, string>> Parameters);
 
 /// <summary>A test of an agent while it runs: it carries out steps, and tells what came of each rule.</summary>
-/// <param name="tell">Hears of each rule as soon as it is decided.</param>
+/// <param name="report">Hears of each rule as soon as it is decided.</param>
 internal sealed class Trial(
-    AgentBench bench, DescribedAgent agent, TestedResource resource, Action<RuleResult> tell, CancellationToken stop)
+    AgentBench bench, DescribedAgent agent, TestedResource resource, Action<RuleResult> report, CancellationToken stop)
 {
     private readonly List<RuleResult> _results = [];
     private readonly List<TestedInstance> _touched = [];
@@ -36,17 +36,17 @@ internal sealed class Trial(
             var run = await RunAsync(instance, step);
             if (run.HasExited(step.Codes)) continue;
             var detail = $"{step.Action}: {run}, expected {InWords(step.Codes)}";
-            Tell(new RuleResult(id, text, RuleVerdict.Failed, detail, Stopwatch.GetElapsedTime(began)));
+            Report(new RuleResult(id, text, RuleVerdict.Failed, detail, Stopwatch.GetElapsedTime(began)));
             return false;
         }
 
-        Tell(new RuleResult(id, text, RuleVerdict.Held, "", Stopwatch.GetElapsedTime(began)));
+        Report(new RuleResult(id, text, RuleVerdict.Held, "", Stopwatch.GetElapsedTime(began)));
         return true;
     }
 
     /// <summary>Notes a rule that was decided without a step of its own.</summary>
     public void Note(string id, string text, RuleVerdict verdict, string detail) =>
-        Tell(new RuleResult(id, text, verdict, detail, TimeSpan.Zero));
+        Report(new RuleResult(id, text, verdict, detail, TimeSpan.Zero));
 
     /// <summary>How long an action has taken at most, where it succeeded.</summary>
     public TimeSpan LongestOf(string action) => _longest.GetValueOrDefault(action);
@@ -91,10 +91,10 @@ internal sealed class Trial(
         };
     }
 
-    private void Tell(RuleResult result)
+    private void Report(RuleResult result)
     {
         _results.Add(result);
-        tell(result);
+        report(result);
     }
 
     private static string InWords(int[] codes) => string.Join(" or ", codes);

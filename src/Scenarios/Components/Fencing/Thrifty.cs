@@ -37,14 +37,14 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        _causes.Look();
+        _causes.Check();
         var entries = truth.Fencing.Entries;
         var fresh = (int)Math.Min(entries.Count, truth.Fencing.Count - _seen);
         _seen = truth.Fencing.Count;
         for (var i = entries.Count - fresh; i < entries.Count; i++)
             if (Judge(entries[i]) is { } offence)
                 return offence;
-        return Stops.Look() ?? Kept.Look();
+        return Stops.Check() ?? Kept.Check();
     }
 
     private string? Judge(FencingEntry entry) => entry.Kind switch

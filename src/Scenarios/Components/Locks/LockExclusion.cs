@@ -13,5 +13,5 @@ internal sealed class LockExclusion(IProgramTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Operators;
 
-    public string? Look() => (truth as IExactTruth)?.Locks.Look() ?? _entries.Look();
+    public string? Look() => (truth as IExactTruth)?.Locks.Check() ?? _entries.Check();
 }

@@ -46,7 +46,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     break;
                 case ItemDelivered told:
                     IsExercised = true;
-                    if (Hear(_names[node.Index], told.Item) is { } again) return again;
+                    if (Receive(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
                     var words = WordsFor(told.Item);
                     _judge.Add(new GroupDeliveredEntry(_names[node.Index], words.Name, words.Content));
@@ -57,7 +57,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
         return _judge.Offences is [var offence, ..] ? $"{offence.Sentence} ({offence.Rule})" : null;
     }
 
-    private string? Hear(string hearer, GroupItem item)
+    private string? Receive(string hearer, GroupItem item)
     {
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
         var key = (hearer, item.From.Node, item.From.Life);

@@ -16,7 +16,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private NodeSet _newcomers;
 
     /// <returns>True if a view or a primary is new.</returns>
-    public bool Look()
+    public bool Check()
     {
         var hasChanged = truth.NewlyInstalled.Count > 0;
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)

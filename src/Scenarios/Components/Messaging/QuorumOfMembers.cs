@@ -35,7 +35,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        var hasChanged = _primaries.Look();
+        var hasChanged = _primaries.Check();
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, ProgramTalked talked))
                 hasChanged |= Take(node, talked);

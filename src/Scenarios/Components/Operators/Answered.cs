@@ -26,7 +26,7 @@ internal sealed class Answered(ITruth truth) : IChecker
 
     public string? Look()
     {
-        _entries?.Look();
+        _entries?.Check();
         return truth.WrongAnswer ?? (truth is IExactTruth exact ? FindRepeated(exact) : null);
     }
 

@@ -13,7 +13,7 @@ internal sealed class VacantEntries(IExactTruth truth)
 
     public bool IsExercised { get; private set; }
 
-    public void Look()
+    public void Check()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {

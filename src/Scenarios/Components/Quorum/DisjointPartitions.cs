@@ -18,7 +18,7 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
 
     public string? Look()
     {
-        if (_succession.Look() is { } offence) return offence;
+        if (_succession.Check() is { } offence) return offence;
         foreach (var left in truth.Cluster.AllNodes)
         {
             if (!truth.Quorate(left) || truth.ViewOf(left) is not { } one) continue;

@@ -43,8 +43,8 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         if (truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasRules)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
-        if (_scoped?.Look() is { } start) return start;
-        return FindStartWithoutQuorum() ?? _histories?.Look() ?? _partitions.Look();
+        if (_scoped?.Check() is { } start) return start;
+        return FindStartWithoutQuorum() ?? _histories?.Check() ?? _partitions.Look();
     }
 
     /// <summary>A disk may hold a start back for a token, and quorum may be lost meanwhile.</summary>

@@ -28,7 +28,7 @@ internal sealed class QuorumSuccession(ITruth truth)
     private QuorumHistory History => truth.Exemptions.Quorums;
 
     /// <summary>Only the simulator sees every view, so elsewhere the views are merely recorded.</summary>
-    public string? Look()
+    public string? Check()
     {
         foreach (var node in truth.Cluster.MemberNodes)
         {

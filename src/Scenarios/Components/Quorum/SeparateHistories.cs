@@ -12,7 +12,7 @@ internal sealed class SeparateHistories(IServiceTruth truth)
     private readonly (ulong Cluster, int Incarnation, long Since)[] _stores =
         new (ulong, int, long)[truth.Cluster.Nodes.Count];
 
-    public string? Look()
+    public string? Check()
     {
         var known = NodeSet.Empty;
         foreach (var node in truth.Cluster.MemberNodes)

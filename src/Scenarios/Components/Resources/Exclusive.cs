@@ -20,10 +20,10 @@ internal sealed class Exclusive(ITruth truth) : IChecker
             var resource = truth.Cluster.Resources[index];
             var active = truth.ActiveOn(resource.Index);
             IsExercised |= !active.IsEmpty;
-            if (active.Count > resource.MaxActive) return Say(resource.Id, "active", active);
+            if (active.Count > resource.MaxActive) return Describe(resource.Id, "active", active);
             var promoted = truth.PromotedOn(resource.Index);
             if (promoted.Count > resource.MaxPromoted && !Switchovers.Exempt(truth, resource, promoted))
-                return Say(resource.Id, "promoted", promoted);
+                return Describe(resource.Id, "promoted", promoted);
             if (resource.Instance is { Owner: var clone, Number: var number }
                 && Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number]) is { } offence)
                 return offence;
@@ -50,5 +50,5 @@ internal sealed class Exclusive(ITruth truth) : IChecker
         return promoted > clone.PromotedMax ? $"{clone.Id} has {promoted} promoted instances" : null;
     }
 
-    private string Say(string id, string what, NodeSet nodes) => $"{id} is {what} on {truth.Cluster.NamesOf(nodes)}";
+    private string Describe(string id, string what, NodeSet nodes) => $"{id} is {what} on {truth.Cluster.NamesOf(nodes)}";
 }

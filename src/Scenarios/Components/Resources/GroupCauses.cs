@@ -44,7 +44,7 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
     /// <summary>A rule asks for a part of the date that the checker does not evaluate.</summary>
     public bool HasUnknownDate { get; private set; }
 
-    public void Look(NodeCauses nodes)
+    public void Check(NodeCauses nodes)
     {
         var group = truth.Cluster.Groups[index];
         var (places, disturbances, isBroken, banned) = (NodeSet.Empty, 0, false, NodeSet.Empty);
@@ -70,7 +70,7 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
         _places.Set(places);
         _bannedPrimaries.Set(banned);
         _outOfScope.Set(group.IsScoped ? FindOutOfScope(group, places) : NodeSet.Empty);
-        LookAtDates(group);
+        CheckDates(group);
     }
 
     private static TimeSpan LongestInterval(Resource resource) =>
@@ -80,7 +80,7 @@ internal sealed class GroupCauses(IExactTruth truth, int index)
         truth.ViewOf(node) is { } view
         && !ZoneVotes.Admitted(group, view.Nodes, truth.Quorate(node), truth.FileOn(node)).Contains(node));
 
-    private void LookAtDates(ResourceGroup group)
+    private void CheckDates(ResourceGroup group)
     {
         if (!ReferenceEquals(_file, truth.Cluster)) (_file, _dates) = (truth.Cluster, DatesOf(group, truth.Cluster));
         var answers = 0;

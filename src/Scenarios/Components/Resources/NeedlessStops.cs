@@ -31,7 +31,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     // Nodes that had a reason to stop everything.
     private readonly RecentNodes _troubled = new(truth.Exemptions.Settling);
 
-    public string? Look()
+    public string? Check()
     {
         foreach (var node in truth.Cluster.MemberNodes)
             if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))

@@ -42,7 +42,7 @@ internal sealed class NodeCauses(IExactTruth truth)
     /// <summary>A node has come or gone. One that has long been absent is no news.</summary>
     public bool HasChanged => !(Arrived | (Lost & Present) | (truth.Exemptions.Commands.Emptied & Present)).IsEmpty;
 
-    public void Look()
+    public void Check()
     {
         var (present, unhealthy, unsteady) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
         foreach (var node in truth.Cluster.AllNodes)

@@ -36,10 +36,10 @@ internal sealed class StopCauses(IExactTruth truth)
 
     public GroupCauses Of(ResourceGroup group) => _groups[group.Index];
 
-    public void Look()
+    public void Check()
     {
-        Nodes.Look();
-        foreach (var group in _groups) group.Look(Nodes);
+        Nodes.Check();
+        foreach (var group in _groups) group.Check(Nodes);
         var stuck = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
             for (var i = 0; i < truth.ResourceCount && truth.HasFailedStop(node); i++)

@@ -29,7 +29,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 
     public string? Look()
     {
-        _causes.Look();
+        _causes.Check();
         var isolated = FindIsolated();
         foreach (var raised in truth.NewlyRaised)
             if (raised.Raised is LeavingWithQuorum) // NeedlessStops judges whether its quorum had to end.

@@ -9,7 +9,7 @@ internal sealed class OneHolder(IProgramTruth truth)
 {
     private readonly Dictionary<string, ulong> _tokens = [];
 
-    public string? Look()
+    public string? Check()
     {
         foreach (var (key, all) in truth.Holders)
         {

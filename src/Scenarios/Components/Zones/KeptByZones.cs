@@ -9,7 +9,7 @@ internal sealed class KeptByZones(IExactTruth truth, NeedlessStops stops)
     // By node: its last incarnation with quorum. A later one may have stood down after a recovery.
     private readonly int[] _quorateIn = new int[truth.Cluster.Nodes.Count];
 
-    public string? Look()
+    public string? Check()
     {
         var groups = truth.Cluster.Groups;
         for (var i = 0; i < groups.Count; i++)

@@ -9,7 +9,7 @@ internal sealed class ScopedStarts(IServiceTruth truth)
 {
     private readonly Dictionary<ViewId, NodeSet> _members = [];
 
-    public string? Look()
+    public string? Check()
     {
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)
             if (truth.NewlyInstalled[i] is var (installer, _, view) && installer == view.Coordinator)

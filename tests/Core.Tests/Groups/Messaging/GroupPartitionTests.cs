@@ -15,11 +15,11 @@ public sealed class GroupPartitionTests
         var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
         var c = Join(cluster.Nodes[2], "c", cluster);
         cluster.Isolate(2);
-        var early = Say(cluster.Nodes[2], "early");
+        var early = Send(cluster.Nodes[2], "early");
         cluster.RunSeconds(3);
         Assert.Equal(GroupOutcome.Busy, Outcome(cluster.Nodes[2], early, cluster));
-        Assert.Equal(GroupOutcome.NoQuorum, Outcome(cluster.Nodes[2], Say(cluster.Nodes[2], "late"), cluster));
-        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "primary"), cluster));
+        Assert.Equal(GroupOutcome.NoQuorum, Outcome(cluster.Nodes[2], Send(cluster.Nodes[2], "late"), cluster));
+        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[0], Send(cluster.Nodes[0], "primary"), cluster));
         Assert.Equal(["+a", "+c", "-NodeGone", "primary"], Heard(cluster.Nodes[0], a));
         Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[2], c));
     }
@@ -33,7 +33,7 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
         Join(cluster.Nodes[2], "c", cluster);
-        var said = Say(cluster.Nodes[2], "last", isSafe);
+        var said = Send(cluster.Nodes[2], "last", isSafe);
         cluster.Run(TimeSpan.FromMicroseconds(1500));
         cluster.Isolate(2);
         cluster.RunSeconds(3);
@@ -51,7 +51,7 @@ public sealed class GroupPartitionTests
         bool isClosed, bool isPrimaryOnly, bool needsQuorum, GroupOutcome outcome)
     {
         var cluster = Formed(3);
-        Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "begins the order"), cluster);
+        Outcome(cluster.Nodes[0], Send(cluster.Nodes[0], "begins the order"), cluster);
         var rules = new GroupRules(isClosed, false, GroupQuorumRule.Majority, IsPrimaryOnly: isPrimaryOnly);
         var a = StateClients.Ask(cluster.Nodes[0], call => new JoinGroup("g", "a", true, rules) { Call = call });
         var say = new SayInGroup("g", 0, [new Payload("early"u8.ToArray())], false, false, needsQuorum);
@@ -69,7 +69,7 @@ public sealed class GroupPartitionTests
         var b = Join(cluster.Nodes[1], "b", cluster);
         var listener = new TestClient(cluster, 1).Ask(new JoinGroup("g", "", IsMember: false));
         cluster.Isolate(2);
-        Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
+        Send(cluster.Nodes[0], "holds up the rest", isSafe: true);
         cluster.Nodes[0].Raise(new CallEnded(a));
         cluster.Nodes[1].Raise(new CallEnded(b));
         cluster.RunSeconds(3);
@@ -85,7 +85,7 @@ public sealed class GroupPartitionTests
         var (cluster, rules) = (Formed(3), new GroupRules(false, false, GroupQuorumRule.Majority));
         var a = Join(cluster.Nodes[0], "a", cluster, rules);
         cluster.Isolate(2);
-        Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
+        Send(cluster.Nodes[0], "holds up the rest", isSafe: true);
         cluster.Nodes[1].Raise(new CallEnded(Join(cluster.Nodes[1], "b")));
         cluster.Run(TimeSpan.FromMilliseconds(10));
         cluster.Nodes[0].Raise(new CallEnded(a));
@@ -220,10 +220,10 @@ public sealed class GroupPartitionTests
     {
         var cluster = Formed(3);
         var (a, _) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
-        Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "before", isSafe: true), cluster);
+        Outcome(cluster.Nodes[0], Send(cluster.Nodes[0], "before", isSafe: true), cluster);
         var view = cluster.Nodes[0].View?.Id.Packed ?? 0;
         cluster.Isolate(2);
-        Say(cluster.Nodes[0], "after", isSafe: true);
+        Send(cluster.Nodes[0], "after", isSafe: true);
         cluster.RunSeconds(3);
         Assert.Equal(["+a", "+c", "before", "after", "-NodeGone"], Heard(cluster.Nodes[0], a));
         ClientAnswer[] told = [.. cluster.Nodes[0].Told<ClientAnswer>(a)];

@@ -35,7 +35,7 @@ internal static class GroupSteps
         return node.Told<ClientAnswer>(call).OfType<SaidInGroup>().Single().Outcome;
     }
 
-    public static ClientCall Say(MiniNode node, string text, bool isSafe = false) => StateClients.Ask(
+    public static ClientCall Send(MiniNode node, string text, bool isSafe = false) => StateClients.Ask(
         node, call => new SayInGroup("g", 0, [new Payload(Encoding.UTF8.GetBytes(text))], isSafe, false)
         {
             Call = call,

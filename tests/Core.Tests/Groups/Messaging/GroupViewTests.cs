@@ -20,7 +20,7 @@ public sealed class GroupViewTests
     {
         var calls = ((int[])[0, 2, 1])[..members].Select(node => JoinWith(rule, node)).ToArray();
         _cluster.Isolate(2);
-        Say(First, "last", isSafe: true);
+        Send(First, "last", isSafe: true);
         _cluster.RunSeconds(3);
         Assert.Equal(told, SinceTheEnd(calls[0]));
     }
@@ -37,7 +37,7 @@ public sealed class GroupViewTests
         StateClients.Ask(First, call => new SayInGroup("other", 0, [default], IsSafe: true, false) { Call = call });
         _cluster.Nodes[1].Raise(new CallEnded(leaving));
         _cluster.Run(TimeSpan.FromMilliseconds(50));
-        Say(First, "last");
+        Send(First, "last");
         if (isExpelled) Act(First, staying, GroupItemKind.Expelled, own);
         _cluster.RunSeconds(3);
         Assert.Equal(told, SinceTheEnd(staying));

@@ -24,7 +24,7 @@ public sealed class StateTransfersTests
             StateClients.NextCall(), Joiner, new JoinGroup("g", "", true),
             new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);
-        seat.TellAll(view, table.MembersOf("g"), new Effects());
+        seat.ReportAll(view, table.MembersOf("g"), new Effects());
         seats.Add(seat);
         _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));
     }

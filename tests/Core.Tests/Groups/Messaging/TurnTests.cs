@@ -21,10 +21,10 @@ public sealed class TurnTests
     [MemberData(nameof(Cuts))]
     public void Partitions_hear_beginnings_of_one_order_and_no_message_in_two_views(int cut, int hops)
     {
-        foreach (var node in _cluster.Nodes.Reverse()) Say(node, $"first of {node.Id.Index}");
+        foreach (var node in _cluster.Nodes.Reverse()) Send(node, $"first of {node.Id.Index}");
         _cluster.Run(Hop * hops + Hop / 2);
         _cluster.Isolate(cut);
-        foreach (var node in _cluster.Nodes) Say(node, $"second of {node.Id.Index}");
+        foreach (var node in _cluster.Nodes) Send(node, $"second of {node.Id.Index}");
         var view = _cluster.Nodes[0].View?.Id.Packed;
         _cluster.RunSeconds(3);
         _cluster.Heal();
@@ -45,9 +45,9 @@ public sealed class TurnTests
     public void A_batch_that_passes_an_earlier_turn_waits_for_it()
     {
         _cluster.Cut = (from, to) => (from.Index, to.Index) == (1, 2);
-        Say(_cluster.Nodes[1], "first");
+        Send(_cluster.Nodes[1], "first");
         _cluster.Run(Hop * 10);
-        Say(_cluster.Nodes[0], "second");
+        Send(_cluster.Nodes[0], "second");
         _cluster.Run(Hop * 10);
         Assert.Equal(["first", "second"], TextsAt(0));
         Assert.Empty(TextsAt(2));
@@ -63,7 +63,7 @@ public sealed class TurnTests
         _cluster.Cut = (_, to) => to.Index == 2;
         for (var i = 0; i < 400; i++)
         {
-            Say(_cluster.Nodes[0], "more");
+            Send(_cluster.Nodes[0], "more");
             _cluster.Run(Hop / 2);
         }
 
@@ -77,8 +77,8 @@ public sealed class TurnTests
     [Fact]
     public void A_node_with_much_to_send_leaves_turns_to_the_others()
     {
-        for (var i = 0; i < 200; i++) Say(_cluster.Nodes[1], new string('x', GroupItem.MaxContent));
-        Say(_cluster.Nodes[2], "short");
+        for (var i = 0; i < 200; i++) Send(_cluster.Nodes[1], new string('x', GroupItem.MaxContent));
+        Send(_cluster.Nodes[2], "short");
         _cluster.RunSeconds(1);
         Assert.Equal((201, 32), (TextsAt(0).Length, Array.IndexOf(TextsAt(0), "short")));
     }

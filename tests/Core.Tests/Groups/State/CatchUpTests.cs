@@ -21,7 +21,7 @@ public sealed class CatchUpTests
     public void A_member_on_a_new_disk_counts_once_a_log_reaches_the_term_of_its_join(ulong joinedIn, bool isLed)
     {
         var node = Coordinator(new BehindRecord(true, joinedIn));
-        node.Tell(Peer, new LogReport(Both.Id, new LogPoint(5, 7), default, IsBehind: false));
+        node.Deliver(Peer, new LogReport(Both.Id, new LogPoint(5, 7), default, IsBehind: false));
         Assert.Equal(isLed, node.Take<LogLed>().Length > 0);
     }
 
@@ -30,11 +30,11 @@ public sealed class CatchUpTests
     {
         var node = Coordinator();
         LogPoint[] log = [new(Both.Id.Packed, 1), new(Both.Id.Packed, 2)];
-        node.Tell(Peer, new EntriesGiven(Both.Id, default, [new(log[0], null, StateCommand.Nothing)], Agreed: 2, 0));
+        node.Deliver(Peer, new EntriesGiven(Both.Id, default, [new(log[0], null, StateCommand.Nothing)], Agreed: 2, 0));
         Assert.Empty(node.Take<StateCurrent>());
 
         // Later commits do not move the goal.
-        node.Tell(Peer, new EntriesGiven(Both.Id, log[0], [new(log[1], null, StateCommand.Nothing)], Agreed: 3, 0));
+        node.Deliver(Peer, new EntriesGiven(Both.Id, log[0], [new(log[1], null, StateCommand.Nothing)], Agreed: 3, 0));
         Assert.Single(node.Take<StateCurrent>());
     }
 
@@ -45,14 +45,14 @@ public sealed class CatchUpTests
         LogPoint[] log = [new(5, 1), new(Both.Id.Packed, 2), new(Both.Id.Packed, 3)];
         var write = new StateCommand([], [new StateAction(StateActionKind.Set, "a", "1")], "");
         LogEntry[] first = [new(log[0], new ProgramCall(Peer, 1, 1), write), new(log[1], null, StateCommand.Nothing)];
-        node.Tell(Peer, new EntriesGiven(Both.Id, default, first, Agreed: 0, 0));
-        node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [], Agreed: 3, 0));
+        node.Deliver(Peer, new EntriesGiven(Both.Id, default, first, Agreed: 0, 0));
+        node.Deliver(Peer, new EntriesGiven(Both.Id, log[1], [], Agreed: 3, 0));
         Assert.Empty(node.Take<StateCurrent>());
-        node.Tell(Peer, new EntriesGiven(Both.Id, log[1], [new(log[2], null, StateCommand.Nothing)], Agreed: 3, 0));
+        node.Deliver(Peer, new EntriesGiven(Both.Id, log[1], [new(log[2], null, StateCommand.Nothing)], Agreed: 3, 0));
         Assert.Single(node.Take<StateCurrent>());
     }
 
     private static ComponentBench Coordinator(params Ocf.Kernel.Record[] records) =>
         new ComponentBench(new ReplicatedState(Self, TestConfiguration.Of(3, new QuorumOptions()), []), Self)
-            .Tell(new Started(1, records)).Tell(new ViewInstalled(Both)).Tell(new QuorumDecided(Both, true));
+            .Deliver(new Started(1, records)).Deliver(new ViewInstalled(Both)).Deliver(new QuorumDecided(Both, true));
 }

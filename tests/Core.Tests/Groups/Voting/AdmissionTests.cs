@@ -31,18 +31,18 @@ public sealed class AdmissionTests
     [Fact]
     public void Admitted_voters_hear_the_same_messages_in_one_order()
     {
-        _first.Ask(Say("before"));
+        _first.Ask(Send("before"));
         var second = Join(1);
-        Assert.Equal(RefusalReason.NotAsked, second.Ask(Say("early")).Refusal);
+        Assert.Equal(RefusalReason.NotAsked, second.Ask(Send("early")).Refusal);
         Cast(_first, Continue);
         Cast(_first, Approve);
         var known = _first.Told.Length;
-        second.Ask(Say("one"));
-        _first.Ask(Say("two"));
+        second.Ask(Send("one"));
+        _first.Ask(Send("two"));
         Assert.Equal(["one", "two"], Heard(second.Told));
         Assert.Equal(["one", "two"], Heard(_first.Told[known..]));
 
-        static ProposeVote Say(string text) => new(1, new Proposal(text, Limit: null));
+        static ProposeVote Send(string text) => new(1, new Proposal(text, Limit: null));
 
         // A proposer is also answered with the result.
         static IEnumerable<string> Heard(IEnumerable<Ocf.Kernel.ClientAnswer> told) =>

@@ -45,9 +45,9 @@ public sealed class PeerNetworksTests
     public void A_beat_is_late_by_its_time_behind_the_quickest_network_and_lost_once_it_is_overtaken()
     {
         Beats("-");
-        _networks.Hear(Now + TimeSpan.FromMilliseconds(30), new NetworkBeat(1, 1, 1, []), Heartbeat);
+        _networks.Receive(Now + TimeSpan.FromMilliseconds(30), new NetworkBeat(1, 1, 1, []), Heartbeat);
         Beats("--");
-        Hear(new NetworkBeat(1, 1, 2, []));
+        Receive(new NetworkBeat(1, 1, 2, []));
         Assert.Equal((1, TimeSpan.FromMilliseconds(30)), (Second.Missed, Second.Lag));
     }
 
@@ -55,8 +55,8 @@ public sealed class PeerNetworksTests
     public void A_reboot_of_the_peer_mends_no_network_and_its_earlier_incarnation_is_not_heard()
     {
         Beats("--------");
-        Hear(new NetworkBeat(0, 2, 1, []));
-        Hear(new NetworkBeat(1, 1, 9, []));
+        Receive(new NetworkBeat(0, 2, 1, []));
+        Receive(new NetworkBeat(1, 1, 9, []));
         Assert.Equal((Down, null), (Second.Condition, Second.Silence));
     }
 
@@ -67,14 +67,14 @@ public sealed class PeerNetworksTests
         _number += 10;
         foreach (var network in (int[])[0, 1])
             for (var number = 3UL; number <= _number; number++)
-                Hear(new NetworkBeat(network, 1, number, []));
+                Receive(new NetworkBeat(network, 1, number, []));
         Beats("++");
         Assert.Equal(0, Second.Missed);
     }
 
     [Fact]
     public void A_beat_of_an_unknown_network_is_ignored() =>
-        Assert.False(Hear(new NetworkBeat(2, 1, 1, [NodeSet.FirstNodes(1)])));
+        Assert.False(Receive(new NetworkBeat(2, 1, 1, [NodeSet.FirstNodes(1)])));
 
     [Fact]
     public void Both_ends_report_a_network_that_fails_in_one_direction()
@@ -95,7 +95,7 @@ public sealed class PeerNetworksTests
             Assert.Single(cluster.Nodes[1].Stack!.StatusOf("liveness")!.Warnings));
     }
 
-    private bool Hear(NetworkBeat beat) => _networks.Hear(Now, beat, Heartbeat);
+    private bool Receive(NetworkBeat beat) => _networks.Receive(Now, beat, Heartbeat);
 
     /// <param name="second">For each beat, whether it comes on the second network too.</param>
     private void Beats(string second)
@@ -103,8 +103,8 @@ public sealed class PeerNetworksTests
         foreach (var comes in second)
         {
             _number++;
-            if (Hear(new NetworkBeat(0, 1, _number, []))) _told.Add(Second.Condition);
-            if (comes == '+') Hear(new NetworkBeat(1, 1, _number, []));
+            if (Receive(new NetworkBeat(0, 1, _number, []))) _told.Add(Second.Condition);
+            if (comes == '+') Receive(new NetworkBeat(1, 1, _number, []));
         }
     }
 }

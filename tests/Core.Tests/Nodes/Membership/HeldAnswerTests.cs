@@ -16,17 +16,17 @@ public sealed class HeldAnswerTests
         var self = new NodeId(2);
         var bench = new ComponentBench(new Membership(self, TestResources.Cluster(3)), self);
         var picture = Of(2, "12", "02", "01");
-        bench.Tell(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Tell(ListenDue.Instance);
-        bench.Tell(new ConnectivityChanged(picture));
-        bench.Tell(new NodeId(0), new Propose(1, Set("012"), [1, 1, 1]));
+        bench.Deliver(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Deliver(ListenDue.Instance);
+        bench.Deliver(new ConnectivityChanged(picture));
+        bench.Deliver(new NodeId(0), new Propose(1, Set("012"), [1, 1, 1]));
         var view = new ViewId(1, new NodeId(0)).Packed;
-        bench.Tell(new ConnectivityChanged(
+        bench.Deliver(new ConnectivityChanged(
             picture.With((said, node) => node == self.Index ? said : said with { Beacon = view })));
         bench.Forget();
-        var answer = Assert.Single(bench.Tell(new RepeatDue(1)).All, effect => effect.Event is Accept);
+        var answer = Assert.Single(bench.Deliver(new RepeatDue(1)).All, effect => effect.Event is Accept);
         Assert.Equal(Set("01"), answer.To);
         bench.Forget();
-        bench.Tell(new HeldTooLong(answer.Event, answer.To));
+        bench.Deliver(new HeldTooLong(answer.Event, answer.To));
         Assert.Equal(Set("01"), Assert.Single(bench.All, effect => effect.Event is Accept).To);
     }
 }

@@ -39,9 +39,9 @@ public sealed class LateNewsTests
     public void A_node_that_the_promised_view_leaves_out_must_wait_for_a_heartbeat()
     {
         var (bench, rival) = (Promised(), new Propose(2, Set("123"), [0, 1, 1, 1]));
-        Assert.Empty(bench.Tell(LeftOut, rival).All);
+        Assert.Empty(bench.Deliver(LeftOut, rival).All);
         bench.Now += TimeSpan.FromMilliseconds(200);
-        Assert.Contains(bench.Tell(LeftOut, rival).All, effect => effect.Event is Accept { Epoch: 2 });
+        Assert.Contains(bench.Deliver(LeftOut, rival).All, effect => effect.Event is Accept { Epoch: 2 });
     }
 
     [Fact]
@@ -49,11 +49,11 @@ public sealed class LateNewsTests
     {
         var (bench, view) = (Promised(), new ViewId(1, Founder).Packed);
         bench.Now += TimeSpan.FromMilliseconds(300);
-        bench.Tell(new RepeatDue(1)).Tell(new ConnectivityChanged(
+        bench.Deliver(new RepeatDue(1)).Deliver(new ConnectivityChanged(
             Picture.With((said, node) => node == Founder.Index ? said with { Beacon = view } : said)));
-        Assert.DoesNotContain(bench.Tell(new RepeatDue(1)).All, effect => effect.Event is DeliveryStalled);
+        Assert.DoesNotContain(bench.Deliver(new RepeatDue(1)).All, effect => effect.Event is DeliveryStalled);
         bench.Now += TimeSpan.FromMilliseconds(200);
-        Assert.Contains(bench.Tell(new RepeatDue(1)).All, effect => effect.Event is DeliveryStalled);
+        Assert.Contains(bench.Deliver(new RepeatDue(1)).All, effect => effect.Event is DeliveryStalled);
     }
 
     /// <summary>n2 has asked for another view long ago, and n0 has not heard that. Then a member dies.</summary>
@@ -61,15 +61,15 @@ public sealed class LateNewsTests
     public void A_leader_has_its_time_from_the_moment_at_which_a_view_becomes_urgent()
     {
         var (bench, view) = (Promised(), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4] });
-        bench.Tell(Founder, new Install(view));
-        See(Of(2, "23", "", "03", "02")).Tell(new PeerStuck(new NodeId(3)));
+        bench.Deliver(Founder, new Install(view));
+        See(Of(2, "23", "", "03", "02")).Deliver(new PeerStuck(new NodeId(3)));
         bench.Now += TimeSpan.FromSeconds(2);
         Assert.All(See(Of(2, "2", "", "0", "")).Take<BeaconSet>(), each => Assert.True(each.Refuses.IsEmpty));
         bench.Now += TimeSpan.FromSeconds(2);
-        Assert.Equal(Set("0"), bench.Tell(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
+        Assert.Equal(Set("0"), bench.Deliver(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
 
         ComponentBench See(Connectivity picture) =>
-            bench.Tell(new ConnectivityChanged(picture.With((said, _) => said with { Beacon = view.Id.Packed })));
+            bench.Deliver(new ConnectivityChanged(picture.With((said, _) => said with { Beacon = view.Id.Packed })));
     }
 
     /// <summary>A member dies. Then the disks of the others become slow, and nothing else happens.</summary>
@@ -78,22 +78,22 @@ public sealed class LateNewsTests
     {
         var (bench, view) = (Promised(2), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4], Level = 2 });
         var picture = Of(2, "2", "", "0", "").With((said, _) => said with { Beacon = view.Id.Packed });
-        bench.Tell(Founder, new Install(view)).Tell(new ConnectivityChanged(picture));
-        bench.Tell(new ConnectivityChanged(picture.With((said, node) => said with { Doubts = Set($"{node}") })));
+        bench.Deliver(Founder, new Install(view)).Deliver(new ConnectivityChanged(picture));
+        bench.Deliver(new ConnectivityChanged(picture.With((said, node) => said with { Doubts = Set($"{node}") })));
         bench.Now += TimeSpan.FromSeconds(2);
         bench.Forget();
 
-        bench.Now += Assert.Single(bench.Tell(LookDue.Instance).All, effect => effect.Event is LookDue).Delay;
+        bench.Now += Assert.Single(bench.Deliver(LookDue.Instance).All, effect => effect.Event is LookDue).Delay;
 
         Assert.Empty(bench.Take<BeaconSet>());
-        Assert.Equal(Set("0"), bench.Tell(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
+        Assert.Equal(Set("0"), bench.Deliver(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
     }
 
     private static ComponentBench Promised(int level = 1)
     {
         var bench = new ComponentBench(new Membership(Self, TestResources.Cluster(4)), Self);
-        bench.Tell(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Tell(ListenDue.Instance);
-        bench.Tell(new ConnectivityChanged(Picture)).Tell(Founder, new Propose(1, Set("023"), [1, 0, 1, 1], level));
+        bench.Deliver(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Deliver(ListenDue.Instance);
+        bench.Deliver(new ConnectivityChanged(Picture)).Deliver(Founder, new Propose(1, Set("023"), [1, 0, 1, 1], level));
         bench.Forget();
         return bench;
     }

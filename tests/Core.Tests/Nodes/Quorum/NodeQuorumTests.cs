@@ -87,7 +87,7 @@ public sealed class NodeQuorumTests
         view = view with { Members = [.. view.Members.Select((each, i) => each with { IsNew = i < newcomers })] };
         var all = TestViews.Set(0, 1, 2, 3, 4);
         var bench = new ComponentBench(new NodeQuorum(all, new Majority(5), false), new NodeId(0));
-        bench.Tell(new ViewInstalled(view));
+        bench.Deliver(new ViewInstalled(view));
         Assert.Equal(quorate, Assert.Single(bench.Take<QuorumDecided>()).Quorate);
         Assert.Equal(quorate, bench.Take<PastIsKnown>() is [var known] && known.View == view.Id);
     }
@@ -98,11 +98,11 @@ public sealed class NodeQuorumTests
     {
         var all = TestViews.Set(0, 1, 2);
         var bench = new ComponentBench(new NodeQuorum(all, new Majority(3), waitForAll: true), new NodeId(0));
-        bench.Tell(new ViewInstalled(TestViews.View(1, 0)));
-        bench.Tell(new NodesKnownOff(TestViews.Set(2), TestViews.Set(2)));
-        bench.Tell(new ViewInstalled(TestViews.View(2, 0, 1)));
+        bench.Deliver(new ViewInstalled(TestViews.View(1, 0)));
+        bench.Deliver(new NodesKnownOff(TestViews.Set(2), TestViews.Set(2)));
+        bench.Deliver(new ViewInstalled(TestViews.View(2, 0, 1)));
         Assert.DoesNotContain(bench.Take<QuorumDecided>(), decided => decided.Quorate);
-        bench.Tell(new NodesKnownOff(TestViews.Set(2), TestViews.Set(2)));
+        bench.Deliver(new NodesKnownOff(TestViews.Set(2), TestViews.Set(2)));
         Assert.True(Assert.Single(bench.Take<QuorumDecided>()).Quorate);
     }
 
@@ -112,9 +112,9 @@ public sealed class NodeQuorumTests
     {
         var quorum = new NodeQuorum(TestViews.Set(0, 1, 2), new Majority(3), waitForAll: true);
         var bench = new ComponentBench(quorum, new NodeId(0));
-        bench.Tell(new ViewInstalled(TestViews.View(1, 0)));
-        bench.Tell(new NodesKnownOff(TestViews.Set(1, 2), TestViews.Set(1, 2)));
-        bench.Tell(new ViewInstalled(TestViews.View(2, 0, 1)));
+        bench.Deliver(new ViewInstalled(TestViews.View(1, 0)));
+        bench.Deliver(new NodesKnownOff(TestViews.Set(1, 2), TestViews.Set(1, 2)));
+        bench.Deliver(new ViewInstalled(TestViews.View(2, 0, 1)));
         Assert.DoesNotContain(bench.Take<QuorumDecided>(), decided => decided.Quorate);
     }
 
@@ -140,10 +140,10 @@ public sealed class NodeQuorumTests
     {
         var quorum = new NodeQuorum(TestViews.Set(0, 1, 2), new Majority(3), waitForAll: false);
         var bench = new ComponentBench(quorum, new NodeId(0));
-        bench.Tell(new Reconfigured(TestConfiguration.Of(3, new QuorumOptions(WaitForAll: true)), 0));
-        bench.Tell(new ViewInstalled(TestViews.View(1, 0, 1)));
+        bench.Deliver(new Reconfigured(TestConfiguration.Of(3, new QuorumOptions(WaitForAll: true)), 0));
+        bench.Deliver(new ViewInstalled(TestViews.View(1, 0, 1)));
         Assert.False(quorum.IsQuorate);
-        bench.Tell(new ViewInstalled(TestViews.View(2, 0, 1, 2)));
+        bench.Deliver(new ViewInstalled(TestViews.View(2, 0, 1, 2)));
         Assert.True(quorum.IsQuorate);
     }
 

@@ -11,7 +11,7 @@ public sealed class RouterWatchTests
     private readonly RouterWatch _watch = new(With("192.0.2.1"));
     private readonly ComponentBench _bench;
 
-    public RouterWatchTests() => _bench = new ComponentBench(_watch, default).Tell(new Started(1, []));
+    public RouterWatchTests() => _bench = new ComponentBench(_watch, default).Deliver(new Started(1, []));
 
     /// <param name="pings">Answered (+), refused (-), or without a reply in time (?).</param>
     [Theory]
@@ -36,16 +36,16 @@ public sealed class RouterWatchTests
     [Fact]
     public void The_count_and_the_pings_end_with_the_last_router()
     {
-        _bench.Tell(new Reconfigured(With(), 0)).Forget();
-        Assert.Equal(new RoutersCounted(null), Assert.Single(_bench.Tell(new PingsDue()).All).Event);
-        Assert.Single(_bench.Tell(new Reconfigured(With("::1"), 0)).Take<PingCall>());
+        _bench.Deliver(new Reconfigured(With(), 0)).Forget();
+        Assert.Equal(new RoutersCounted(null), Assert.Single(_bench.Deliver(new PingsDue()).All).Event);
+        Assert.Single(_bench.Deliver(new Reconfigured(With("::1"), 0)).Take<PingCall>());
     }
 
     private void Ping(char outcome)
     {
         var call = Assert.Single(_bench.Take<PingCall>());
-        if (outcome != '?') _bench.Tell(new PingReply(call.Id, outcome == '+', outcome == '+' ? "" : "no route"));
-        _bench.Tell(new PingsDue());
+        if (outcome != '?') _bench.Deliver(new PingReply(call.Id, outcome == '+', outcome == '+' ? "" : "no route"));
+        _bench.Deliver(new PingsDue());
     }
 
     private static ClusterConfiguration With(params string[] routers)

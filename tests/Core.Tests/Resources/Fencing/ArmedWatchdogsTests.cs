@@ -48,8 +48,8 @@ public sealed class ArmedWatchdogsTests
     [Fact]
     public void An_incarnation_with_another_file_is_doubted_also_after_a_restart()
     {
-        var before = Node().Tell(new Started(1, []) { Level = FeatureLevel.ArmedWatchdogs });
-        var records = before.Tell(new PeerDiffers(Lost, 5, false)).Take<WatchdogRecord>();
+        var before = Node().Deliver(new Started(1, []) { Level = FeatureLevel.ArmedWatchdogs });
+        var records = before.Deliver(new PeerDiffers(Lost, 5, false)).Take<WatchdogRecord>();
         Assert.Contains(NotReported, Assert.Single(Warnings(Silent, records)));
     }
 
@@ -66,8 +66,8 @@ public sealed class ArmedWatchdogsTests
     {
         var fencer = NewFencer();
         var view = TestViews.View(1, 0, 1) with { Level = FeatureLevel.ArmedWatchdogs, LastSeen = [1, 1, 5] };
-        new ComponentBench(fencer, default).Tell(new Started(1, stored)).Tell(new QuorumDecided(view, true))
-            .Tell(Peer, new WatchdogNotice(view.Id, [ofPeer])).Tell(Peer, new OffNotice(view.Id, []));
+        new ComponentBench(fencer, default).Deliver(new Started(1, stored)).Deliver(new QuorumDecided(view, true))
+            .Deliver(Peer, new WatchdogNotice(view.Id, [ofPeer])).Deliver(Peer, new OffNotice(view.Id, []));
         return [.. ((IReported)fencer).Warnings];
     }
 }

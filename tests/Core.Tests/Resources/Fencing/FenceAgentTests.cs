@@ -74,9 +74,9 @@ public sealed class FenceAgentTests
         var level = new FencingLevel(new NodeId(1), devices);
         var cluster = TestConfiguration.Of(3, new QuorumOptions()) with { Fencing = devices, Topology = [level] };
         var view = TestViews.View(1, 0, 2);
-        var node = new ComponentBench(new Fencer(default, cluster), default).Tell(new Started(1, []))
-            .Tell(new Ocf.Nodes.QuorumDecided(view, true))
-            .Tell(new FenceExecute(view.Id, 1, level.Target, 1, level.Id, 1));
+        var node = new ComponentBench(new Fencer(default, cluster), default).Deliver(new Started(1, []))
+            .Deliver(new Ocf.Nodes.QuorumDecided(view, true))
+            .Deliver(new FenceExecute(view.Id, 1, level.Target, 1, level.Id, 1));
         var abilities = new FenceAbilities(actions.Split(' ', StringSplitOptions.RemoveEmptyEntries), []);
         var sent = new List<string>();
         while (node.Take<PowerCall>() is { Length: > 0 } calls)
@@ -86,7 +86,7 @@ public sealed class FenceAgentTests
                 if (refusal is not null) return "refused";
                 sent.Add(action);
                 var reply = new PowerReply(call.Id, PowerOutcome.Off, "");
-                node.Tell(reply with { IsStateless = isStateless, ForbidsOn = forbidsOn });
+                node.Deliver(reply with { IsStateless = isStateless, ForbidsOn = forbidsOn });
             }
 
         Assert.Equal(FenceOutcome.Confirmed, Assert.Single(node.Take<FenceExecuted>()).Outcome);

@@ -19,13 +19,13 @@ public sealed class SelfFencingTests
     public void A_node_that_has_left_does_not_feed_its_watchdog_again()
     {
         var node = new ComponentBench(new SelfFencing(Self, Cluster()), Self)
-            .Tell(new Started(1, [])).Tell(new QuorumDecided(View(1, 0, 1, 2), true));
+            .Deliver(new Started(1, [])).Deliver(new QuorumDecided(View(1, 0, 1, 2), true));
         var due = node.Take<LeaseDue>()[^1];
         Assert.Equal(PowerAction.KeepOn, node.Take<PowerCall>()[^1].Action);
-        node.Tell(new LeftCluster());
+        node.Deliver(new LeftCluster());
         Assert.Equal(PowerAction.On, Assert.Single(node.Take<PowerCall>()).Action);
-        node.Tell(new NodeId(1), new LeaseGranted(View(1, 0, 1, 2).Id, due.Number)).Tell(due);
-        node.Tell(new QuorumDecided(View(2, 0), true));
+        node.Deliver(new NodeId(1), new LeaseGranted(View(1, 0, 1, 2).Id, due.Number)).Deliver(due);
+        node.Deliver(new QuorumDecided(View(2, 0), true));
         Assert.Empty(node.Take<PowerCall>());
     }
 
@@ -37,14 +37,14 @@ public sealed class SelfFencingTests
     [InlineData("the next boot", PowerAction.KeepOn)]
     public void A_poison_pill_holds_until_the_machine_has_booted(string boot, PowerAction then)
     {
-        var before = Poisoned().Tell(new Started(5, []) { Boot = "the same boot" });
+        var before = Poisoned().Deliver(new Started(5, []) { Boot = "the same boot" });
         var view = View(1, 0, 1, 2) with { Level = FeatureLevel.WatchdogLeases };
-        var kept = Assert.Single(before.Tell(new QuorumDecided(view, true)).Take<WatchedBoot>());
+        var kept = Assert.Single(before.Deliver(new QuorumDecided(view, true)).Take<WatchedBoot>());
 
-        var after = Poisoned().Tell(new Started(6, [kept]) { Boot = boot });
-        after.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
+        var after = Poisoned().Deliver(new Started(6, [kept]) { Boot = boot });
+        after.Deliver(new QuorumDecided(View(2, 0, 1, 2), true));
         var question = after.Take<PowerCall>().Last(call => call.Action == PowerAction.ReadSentence);
-        after.Tell(new PowerReply(question.Id, PowerOutcome.On, "") { Life = 5 });
+        after.Deliver(new PowerReply(question.Id, PowerOutcome.On, "") { Life = 5 });
         Assert.Equal(then, Assert.Single(after.Take<PowerCall>()).Action);
     }
 

@@ -19,7 +19,7 @@ public sealed class UnfencingTests
         Answer(node, PowerOutcome.Off);
         Assert.Equal(StorageAccess.Cut, Assert.Single(node.Take<StorageChanged>()).Access);
         Assert.Empty(node.Take<PowerCall>());
-        node.Tell(new StorageUnused());
+        node.Deliver(new StorageUnused());
         Answer(node, PowerOutcome.On, PowerAction.On);
         Assert.Single(node.Take<StorageLifeOver>());
         Assert.Empty(node.Take<StorageChanged>());
@@ -35,10 +35,10 @@ public sealed class UnfencingTests
     {
         var node = Start();
         Answer(node, PowerOutcome.On);
-        node.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
+        node.Deliver(new QuorumDecided(View(2, 0, 1, 2), true));
         Answer(node, PowerOutcome.Unknown);
         Assert.Empty(node.Take<StorageLifeOver>());
-        node.Tell(new QuorumDecided(View(3, 0, 1), true));
+        node.Deliver(new QuorumDecided(View(3, 0, 1), true));
         Answer(node, PowerOutcome.Off);
         Assert.Single(node.Take<StorageLifeOver>());
     }
@@ -49,7 +49,7 @@ public sealed class UnfencingTests
         var node = Start();
         Answer(node, PowerOutcome.Unknown);
         Assert.Equal(StorageAccess.Unclear, Assert.Single(node.Take<StorageChanged>()).Access);
-        node.Tell(Assert.Single(node.Take<AccessDue>()));
+        node.Deliver(Assert.Single(node.Take<AccessDue>()));
         Answer(node, PowerOutcome.On);
         Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
     }
@@ -61,8 +61,8 @@ public sealed class UnfencingTests
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         var device = cluster.Fencing[0] with { Cuts = FencingScope.Storage };
         cluster = cluster with { Fencing = [device, device with { Index = 1, Id = "other" }] };
-        var node = new ComponentBench(new Unfencing(Self, cluster), Self).Tell(new Started(1, []));
-        foreach (var call in node.Take<PowerCall>()) node.Tell(new PowerReply(call.Id, PowerOutcome.Off, ""));
+        var node = new ComponentBench(new Unfencing(Self, cluster), Self).Deliver(new Started(1, []));
+        foreach (var call in node.Take<PowerCall>()) node.Deliver(new PowerReply(call.Id, PowerOutcome.Off, ""));
         Assert.Equal([0, 2], node.Take<StorageChanged>().Select(changed => changed.CutBy.Count));
     }
 
@@ -72,7 +72,7 @@ public sealed class UnfencingTests
     {
         var node = Start(joins: false);
         Answer(node, PowerOutcome.On);
-        node.Tell(new QuorumDecided(View(1, 0, 1, 2), true));
+        node.Deliver(new QuorumDecided(View(1, 0, 1, 2), true));
         Assert.Empty(node.Take<StorageChanged>());
         Answer(node, PowerOutcome.On);
         Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
@@ -84,14 +84,14 @@ public sealed class UnfencingTests
     {
         var node = Start(joins: false);
         Answer(node, PowerOutcome.Off);
-        node.Tell(new StorageUnused());
+        node.Deliver(new StorageUnused());
         var view = View(1, 0, 1, 2);
-        node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, FeatureLevel.StorageRestarts)));
-        Assert.Empty(node.Tell(new QuorumDecided(view, false)).Take<PowerCall>());
+        node.Deliver(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, FeatureLevel.StorageRestarts)));
+        Assert.Empty(node.Deliver(new QuorumDecided(view, false)).Take<PowerCall>());
 
-        Answer(node.Tell(new QuorumDecided(view, true)), PowerOutcome.On, PowerAction.On);
+        Answer(node.Deliver(new QuorumDecided(view, true)), PowerOutcome.On, PowerAction.On);
         Assert.Single(node.Take<StorageRestart>());
-        Assert.Single(node.Tell(new RestartDue()).Take<StorageLifeOver>());
+        Assert.Single(node.Deliver(new RestartDue()).Take<StorageLifeOver>());
     }
 
     /// <summary>It may need the fenced network to join.</summary>
@@ -100,8 +100,8 @@ public sealed class UnfencingTests
     {
         var node = Start(joins: false);
         Answer(node, PowerOutcome.Off);
-        node.Tell(new StorageUnused());
-        Answer(node.Tell(Assert.Single(node.Take<JoinOverdue>())), PowerOutcome.On, PowerAction.On);
+        node.Deliver(new StorageUnused());
+        Answer(node.Deliver(Assert.Single(node.Take<JoinOverdue>())), PowerOutcome.On, PowerAction.On);
         Assert.Single(node.Take<StorageLifeOver>());
     }
 
@@ -111,9 +111,9 @@ public sealed class UnfencingTests
         var cluster = TestConfiguration.Of(2, new QuorumOptions(true, true));
         var (device, view) = (cluster.Fencing[0] with { Cuts = FencingScope.Storage }, View(1, 0));
         var node = new ComponentBench(new Fencer(Self, cluster with { Fencing = [device] }), Self)
-            .Tell(new Started(1, [])).Tell(new QuorumDecided(view, true))
-            .Tell(new StorageChanged(StorageAccess.Cut, [device]))
-            .Tell(new FenceExecute(view.Id, 1, new NodeId(1), 1, device.Id, 1));
+            .Deliver(new Started(1, [])).Deliver(new QuorumDecided(view, true))
+            .Deliver(new StorageChanged(StorageAccess.Cut, [device]))
+            .Deliver(new FenceExecute(view.Id, 1, new NodeId(1), 1, device.Id, 1));
         Answer(node, PowerOutcome.On);
         Assert.Contains("itself fenced", Assert.Single(node.Take<FenceExecuted>()).Text);
         Assert.Empty(node.Take<PowerCall>());
@@ -124,11 +124,11 @@ public sealed class UnfencingTests
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         cluster = cluster with { Fencing = [cluster.Fencing[0] with { Cuts = FencingScope.Storage }] };
         var node = new ComponentBench(new Unfencing(Self, cluster), Self)
-            .Tell(new Started(1, []) { Level = FeatureLevel.StorageRestarts });
+            .Deliver(new Started(1, []) { Level = FeatureLevel.StorageRestarts });
         Assert.Equal(StorageAccess.Asked, Assert.Single(node.Take<StorageChanged>()).Access);
         if (!joins) return node;
         node.Take<PowerCall>();
-        return node.Tell(new QuorumDecided(View(1, 0, 1, 2), true));
+        return node.Deliver(new QuorumDecided(View(1, 0, 1, 2), true));
     }
 
     private static void Answer(
@@ -136,6 +136,6 @@ public sealed class UnfencingTests
     {
         var call = Assert.Single(node.Take<PowerCall>());
         Assert.Equal((expected, Self), (call.Action, call.Target));
-        node.Tell(new PowerReply(call.Id, outcome, ""));
+        node.Deliver(new PowerReply(call.Id, outcome, ""));
     }
 }

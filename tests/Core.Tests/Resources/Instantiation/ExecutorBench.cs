@@ -29,11 +29,11 @@ internal sealed class ExecutorBench
     public static ExecutorBench Ready(ClusterConfiguration configuration)
     {
         var bench = new ExecutorBench(configuration);
-        bench.Tell(new Started(1, []));
+        bench.Deliver(new Started(1, []));
         while (bench.Calls() is { Length: > 0 } probes)
             foreach (var probe in probes)
                 bench.Exit(probe, 7);
-        bench.Tell(new QuorumDecided(First, true));
+        bench.Deliver(new QuorumDecided(First, true));
         bench.Forget();
         return bench;
     }
@@ -55,9 +55,9 @@ internal sealed class ExecutorBench
 
     public MonitorDue[] Timers { get; private set; } = [];
 
-    public void Tell(Event happened) => _bench.Tell(happened);
+    public void Deliver(Event happened) => _bench.Deliver(happened);
 
-    public void Tell(NodeId from, Event happened) => _bench.Tell(from, happened);
+    public void Deliver(NodeId from, Event happened) => _bench.Deliver(from, happened);
 
     public void Forget() => _bench.Forget();
 
@@ -68,16 +68,16 @@ internal sealed class ExecutorBench
 
     public AgentCall Call() => Assert.Single(Calls());
 
-    public void Exit(AgentCall call, int code) => Tell(new AgentReply(call.Id, AgentOutcome.Exited, code, ""));
+    public void Exit(AgentCall call, int code) => Deliver(new AgentReply(call.Id, AgentOutcome.Exited, code, ""));
 
-    public void TimeOut(AgentCall call) => Tell(new AgentReply(call.Id, AgentOutcome.TimedOut, 0, ""));
+    public void TimeOut(AgentCall call) => Deliver(new AgentReply(call.Id, AgentOutcome.TimedOut, 0, ""));
 
-    public void Answer(AgentCall call, AgentOutcome outcome) => Tell(new AgentReply(call.Id, outcome, 0, ""));
+    public void Answer(AgentCall call, AgentOutcome outcome) => Deliver(new AgentReply(call.Id, outcome, 0, ""));
 
     public RunAction Order(int resource, AgentAction action)
     {
         var order = new RunAction(First.Id, ++_lastAction, $"r{resource}", action);
-        Tell(Coordinator, order);
+        Deliver(Coordinator, order);
         return order;
     }
 

@@ -31,9 +31,9 @@ public sealed class ExecutorChangeTests
         var bench = ExecutorBench.Running(Two);
         Change(bench, Only(1));
         Assert.Equal(AgentAction.Stop, bench.Call().Action); // At this protocol level no coordinator orders it.
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         Assert.Empty(bench.Calls());
-        bench.Tell(bench.Timers[^1]);
+        bench.Deliver(bench.Timers[^1]);
         Assert.Equal("r1", bench.Call().Definition.Id);
     }
 
@@ -58,11 +58,11 @@ public sealed class ExecutorChangeTests
     {
         var bench = ExecutorBench.Ready(Only(0));
         var start = new RunAction(ExecutorBench.First.Id, 1, "r0", AgentAction.Start);
-        bench.Tell(ExecutorBench.Coordinator, new RevokeActions(start.View, UpTo: 1));
-        bench.Tell(ExecutorBench.Coordinator, start);
-        bench.Tell(ExecutorBench.Coordinator, start with { ActionId = 2, Settings = SettingList.Of(Two).Hash });
+        bench.Deliver(ExecutorBench.Coordinator, new RevokeActions(start.View, UpTo: 1));
+        bench.Deliver(ExecutorBench.Coordinator, start);
+        bench.Deliver(ExecutorBench.Coordinator, start with { ActionId = 2, Settings = SettingList.Of(Two).Hash });
         Assert.Empty(bench.Calls());
-        bench.Tell(ExecutorBench.Coordinator, start with { ActionId = 3, Settings = SettingList.Of(Only(0)).Hash });
+        bench.Deliver(ExecutorBench.Coordinator, start with { ActionId = 3, Settings = SettingList.Of(Only(0)).Hash });
         Assert.Equal(AgentAction.Start, bench.Call().Action);
     }
 
@@ -73,7 +73,7 @@ public sealed class ExecutorChangeTests
         Change(bench, Two);
         bench.Exit(bench.Call(), 7);
         bench.Order(0, AgentAction.Start);
-        bench.Tell(ExecutorBench.Coordinator, new NodeReportWanted(ExecutorBench.First.Id));
+        bench.Deliver(ExecutorBench.Coordinator, new NodeReportWanted(ExecutorBench.First.Id));
         Assert.Empty(bench.Calls());
         Assert.Empty(bench.Take<Message>());
         Assert.Equal(SettingList.Of(Two).Hash, ReportInNextView(bench).Settings);
@@ -83,11 +83,11 @@ public sealed class ExecutorChangeTests
     public void Another_interval_counts_once_the_monitor_under_way_has_ended()
     {
         var bench = ExecutorBench.Running(Only(0));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         var monitor = bench.Call();
         Change(bench, Only(0, resource => resource with { Monitor = TimeSpan.FromSeconds(1) }));
         bench.Exit(monitor, 0);
-        foreach (var due in bench.Take<MonitorDue>()) bench.Tell(due);
+        foreach (var due in bench.Take<MonitorDue>()) bench.Deliver(due);
         var next = bench.Call();
         Assert.Equal(TimeSpan.FromSeconds(1), next.Interval);
         bench.Exit(next, 0);
@@ -119,11 +119,11 @@ public sealed class ExecutorChangeTests
     public void A_failure_that_was_to_count_for_ever_expires_by_a_new_timeout()
     {
         var bench = ExecutorBench.Running(Only(0));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Exit(bench.Call(), 7);
         Assert.Equal(1, bench.Executor.FailCountOf(0));
         Change(bench, Only(0, resource => resource with { FailureTimeout = TimeSpan.FromMinutes(1) }));
-        bench.Tell(Assert.Single(bench.Take<FailureExpired>()));
+        bench.Deliver(Assert.Single(bench.Take<FailureExpired>()));
         Assert.Equal(0, bench.Executor.FailCountOf(0));
     }
 
@@ -131,9 +131,9 @@ public sealed class ExecutorChangeTests
     public void What_an_operator_left_alone_is_not_stopped_at_its_new_index()
     {
         var bench = ExecutorBench.Running(Two);
-        bench.Tell(new CareChanged([true, false], false));
+        bench.Deliver(new CareChanged([true, false], false));
         Change(bench, Only(1));
-        bench.Tell(new QuorumDecided(View(2, 1), false));
+        bench.Deliver(new QuorumDecided(View(2, 1), false));
         Assert.Equal("r0", bench.Call().Definition.Id);
     }
 
@@ -149,7 +149,7 @@ public sealed class ExecutorChangeTests
         var monitor = bench.Call();
         bench.Exit(monitor, 0);
         Assert.Equal(seconds, bench.Take<MonitorDue>().Length);
-        bench.Tell(new ResourceProcessEnded("r0", monitor.Id));
+        bench.Deliver(new ResourceProcessEnded("r0", monitor.Id));
         Assert.Equal(ResourceState.Failed, bench.State());
     }
 
@@ -177,7 +177,7 @@ public sealed class ExecutorChangeTests
         });
         var view = ReportInNextView(bench).View;
         Assert.Equal(ResourceState.Expected, bench.State());
-        bench.Tell(ExecutorBench.Coordinator, new RunAction(view, 1, "r0", AgentAction.Monitor));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(view, 1, "r0", AgentAction.Monitor));
         bench.Exit(bench.Call(), 7);
         Assert.Equal(ResourceState.Stopped, bench.State());
     }
@@ -191,11 +191,11 @@ public sealed class ExecutorChangeTests
         };
     }
 
-    private static void Change(ExecutorBench bench, ClusterConfiguration next) => bench.Tell(new Reconfigured(next, 0));
+    private static void Change(ExecutorBench bench, ClusterConfiguration next) => bench.Deliver(new Reconfigured(next, 0));
 
     private static NodeReport ReportInNextView(ExecutorBench bench)
     {
-        bench.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
+        bench.Deliver(new QuorumDecided(View(2, 0, 1, 2), true));
         return Assert.Single(bench.Take<NodeReport>());
     }
 }

@@ -19,7 +19,7 @@ public sealed class ExecutorMonitorTests
         var due = Assert.Single(bench.Timers);
         for (var i = 0; i < 3; i++)
         {
-            bench.Tell(due);
+            bench.Deliver(due);
             var monitor = bench.Call();
             Assert.Equal((AgentAction.Monitor, TimeSpan.FromSeconds(10)), (monitor.Action, monitor.Interval));
             bench.Exit(monitor, code);
@@ -33,7 +33,7 @@ public sealed class ExecutorMonitorTests
     public void The_next_check_waits_for_the_last_one_to_end()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Call();
         Assert.Empty(bench.Take<MonitorDue>());
     }
@@ -47,8 +47,8 @@ public sealed class ExecutorMonitorTests
     public void A_failed_check_is_a_failure_and_never_a_stop(AgentOutcome outcome, int code, ResourceBan ban)
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Timers[0]);
-        bench.Tell(new AgentReply(bench.Call().Id, outcome, code, ""));
+        bench.Deliver(bench.Timers[0]);
+        bench.Deliver(new AgentReply(bench.Call().Id, outcome, code, ""));
         var status = bench.LastReport().Status;
         Assert.Equal((ResourceState.Failed, 1, ban), (status.State, status.FailCount, status.Ban));
         Assert.Empty(bench.Take<MonitorDue>());
@@ -60,11 +60,11 @@ public sealed class ExecutorMonitorTests
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         Assert.Empty(bench.Calls());
         bench.Order(0, AgentAction.Start);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         Assert.Empty(bench.Calls());
     }
 
@@ -72,7 +72,7 @@ public sealed class ExecutorMonitorTests
     public void A_stop_waits_for_the_check_under_way_and_not_for_what_it_finds()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         var monitor = bench.Call();
         bench.Order(0, AgentAction.Stop);
         Assert.Empty(bench.Calls());
@@ -103,10 +103,10 @@ public sealed class ExecutorMonitorTests
         var first = FailAndRestart(bench, bench.Timers[0]);
         var second = FailAndRestart(bench, Assert.Single(bench.Take<MonitorDue>()));
         Assert.Equal(2, bench.Executor.FailCountOf(0));
-        bench.Tell(first);
+        bench.Deliver(first);
         Assert.Equal(2, bench.Executor.FailCountOf(0));
         bench.Forget();
-        bench.Tell(second);
+        bench.Deliver(second);
         Assert.Equal(0, bench.LastReport().Status.FailCount);
     }
 
@@ -118,9 +118,9 @@ public sealed class ExecutorMonitorTests
         bench.Exit(bench.Call(), 5);
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 1);
-        bench.Tell(new NodeId(2), new ForgetFailures(ExecutorBench.First.Id, "r0"));
+        bench.Deliver(new NodeId(2), new ForgetFailures(ExecutorBench.First.Id, "r0"));
         Assert.Equal(ResourceState.StopFailed, bench.State());
-        bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
+        bench.Deliver(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
         var status = bench.LastReport().Status;
         Assert.Equal(ResourceStatus.Unknown, status with { ActionId = 0 });
         bench.Exit(bench.Call(), 7);
@@ -131,14 +131,14 @@ public sealed class ExecutorMonitorTests
     public void Cleanup_leaves_a_running_resource_alone()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
+        bench.Deliver(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
         Assert.Equal(ResourceState.Started, bench.State());
         Assert.Empty(bench.Calls());
     }
 
     private static FailureExpired FailAndRestart(ExecutorBench bench, MonitorDue due)
     {
-        bench.Tell(due);
+        bench.Deliver(due);
         bench.Exit(bench.Call(), 7);
         var expiry = Assert.Single(bench.Take<FailureExpired>());
         bench.Order(0, AgentAction.Stop);

@@ -11,7 +11,7 @@ public sealed class ExecutorOnFailTests
     public void A_failure_that_is_ignored_is_none()
     {
         var bench = ExecutorBench.Running(One(new FailurePolicy(Monitor: OnFail.Ignore)));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Exit(bench.Call(), 1);
         Assert.Equal((ResourceState.Started, 0), (bench.State(), bench.Executor.FailCountOf(0)));
         Assert.Single(bench.Take<MonitorDue>());
@@ -25,7 +25,7 @@ public sealed class ExecutorOnFailTests
     public void The_coordinator_is_told_what_a_failure_asks_for(OnFail onFail, OnFail demand)
     {
         var bench = ExecutorBench.Running(One(new FailurePolicy(Monitor: onFail)));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Exit(bench.Call(), 1);
         var status = bench.LastReport().Status;
         Assert.Equal((ResourceState.Failed, demand), (status.State, status.Demands));
@@ -35,7 +35,7 @@ public sealed class ExecutorOnFailTests
     public void A_stop_in_place_of_a_fencing_settles_the_matter()
     {
         var bench = ExecutorBench.Running(One(new FailurePolicy(Monitor: OnFail.Fence)));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Exit(bench.Call(), 1);
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 0);
@@ -46,9 +46,9 @@ public sealed class ExecutorOnFailTests
     public void What_is_blocked_outlives_its_failure_timeout()
     {
         var bench = ExecutorBench.Running(One(new FailurePolicy(Monitor: OnFail.Block)));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Exit(bench.Call(), 1);
-        bench.Tell(Assert.Single(bench.Take<FailureExpired>()));
+        bench.Deliver(Assert.Single(bench.Take<FailureExpired>()));
         Assert.Equal(1, bench.Executor.FailCountOf(0));
     }
 

@@ -31,10 +31,10 @@ public sealed class ExecutorOrderTests
     public void Orders_of_another_view_or_of_another_node_are_void()
     {
         var bench = ExecutorBench.Ready(One);
-        bench.Tell(ExecutorBench.Coordinator, new RunAction(View(2, 0, 1).Id, 1, "r0", AgentAction.Start));
-        bench.Tell(ExecutorBench.Coordinator, new RunAction(ViewId.None, 1, "r0", AgentAction.Start));
-        bench.Tell(new NodeId(2), new RunAction(ExecutorBench.First.Id, 1, "r0", AgentAction.Start));
-        bench.Tell(ExecutorBench.Coordinator, new RunAction(ExecutorBench.First.Id, 1, "r99", AgentAction.Start));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(View(2, 0, 1).Id, 1, "r0", AgentAction.Start));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(ViewId.None, 1, "r0", AgentAction.Start));
+        bench.Deliver(new NodeId(2), new RunAction(ExecutorBench.First.Id, 1, "r0", AgentAction.Start));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(ExecutorBench.First.Id, 1, "r99", AgentAction.Start));
         Assert.Empty(bench.Calls());
         Assert.Empty(bench.Take<ResourceReport>());
     }
@@ -43,7 +43,7 @@ public sealed class ExecutorOrderTests
     public void RI9_An_order_that_arrives_after_the_next_view_is_void()
     {
         var bench = ExecutorBench.Ready(One);
-        bench.Tell(new QuorumDecided(View(2, 0, 1), true));
+        bench.Deliver(new QuorumDecided(View(2, 0, 1), true));
         bench.Forget();
         bench.Order(0, AgentAction.Start);
         Assert.Empty(bench.Calls());
@@ -57,7 +57,7 @@ public sealed class ExecutorOrderTests
     {
         var properties = ClusterProperties.Default with { NoQuorumPolicy = policy };
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, properties, 1));
-        bench.Tell(new QuorumDecided(ExecutorBench.First, false));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, false));
         bench.Order(0, AgentAction.Start);
         Assert.Empty(bench.Calls());
         Assert.True(bench.LastReport().Refused);
@@ -68,7 +68,7 @@ public sealed class ExecutorOrderTests
     {
         var properties = ClusterProperties.Default with { NoQuorumPolicy = NoQuorumPolicy.Ignore };
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, properties, 1));
-        bench.Tell(new QuorumDecided(ExecutorBench.First, false));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, false));
         bench.Order(0, AgentAction.Start);
         Assert.Equal(AgentAction.Start, bench.Call().Action);
     }
@@ -78,11 +78,11 @@ public sealed class ExecutorOrderTests
     {
         var bench = ExecutorBench.Ready(One);
         var order = bench.Order(0, AgentAction.Start);
-        bench.Tell(ExecutorBench.Coordinator, order);
+        bench.Deliver(ExecutorBench.Coordinator, order);
         var start = bench.Call();
         bench.Exit(start, 0);
         bench.Forget();
-        bench.Tell(ExecutorBench.Coordinator, order);
+        bench.Deliver(ExecutorBench.Coordinator, order);
         Assert.Empty(bench.Calls());
         Assert.Equal(ResourceState.Started, bench.LastReport().Status.State);
     }
@@ -107,7 +107,7 @@ public sealed class ExecutorOrderTests
     public void A_node_that_leaves_starts_nothing_more()
     {
         var bench = ExecutorBench.Ready(One);
-        bench.Tell(new NodeLeaving(StopNow: false));
+        bench.Deliver(new NodeLeaving(StopNow: false));
         bench.Order(0, AgentAction.Start);
         Assert.Empty(bench.Calls());
         Assert.True(bench.LastReport().Refused);
@@ -125,7 +125,7 @@ public sealed class ExecutorOrderTests
     {
         var bench = ExecutorBench.Ready(One);
         bench.Order(0, AgentAction.Start);
-        bench.Tell(new AgentReply(bench.Call().Id, outcome, code, "no such file"));
+        bench.Deliver(new AgentReply(bench.Call().Id, outcome, code, "no such file"));
         var status = bench.LastReport().Status;
         Assert.Equal((ResourceState.Failed, 1, ban), (status.State, status.FailCount, status.Ban));
         Assert.EndsWith(": no such file", status.Reason, StringComparison.Ordinal);
@@ -140,7 +140,7 @@ public sealed class ExecutorOrderTests
     {
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);
-        bench.Tell(new AgentReply(bench.Call().Id, outcome, code, ""));
+        bench.Deliver(new AgentReply(bench.Call().Id, outcome, code, ""));
         Assert.Equal(ResourceState.StopFailed, bench.State());
     }
 
@@ -150,8 +150,8 @@ public sealed class ExecutorOrderTests
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
         var view = ExecutorBench.First.Id;
         var news = new PeerNews(true, AgentAction.Start, default, default, default);
-        bench.Tell(ExecutorBench.Coordinator, new ReloadWanted(view, "r0"));
-        bench.Tell(ExecutorBench.Coordinator, new RunAction(view, 9, "r0", AgentAction.Notify, news));
+        bench.Deliver(ExecutorBench.Coordinator, new ReloadWanted(view, "r0"));
+        bench.Deliver(ExecutorBench.Coordinator, new RunAction(view, 9, "r0", AgentAction.Notify, news));
         bench.Exit(bench.Call(), 1);
         Assert.Equal((AgentAction.Notify, OnFail.Restart), (bench.Call().Action, bench.LastReport().Status.Demands));
     }
@@ -162,8 +162,8 @@ public sealed class ExecutorOrderTests
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
         var view = ExecutorBench.First.Id;
-        bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(view, "r0", Number: 1));
-        bench.Tell(ExecutorBench.Coordinator, new RestartWanted(view, "r0", Number: 3));
+        bench.Deliver(ExecutorBench.Coordinator, new ForgetFailures(view, "r0", Number: 1));
+        bench.Deliver(ExecutorBench.Coordinator, new RestartWanted(view, "r0", Number: 3));
         var report = bench.LastReport();
         Assert.Equal((1UL, OnFail.Ignore), (report.Heard, report.Status.Demands));
     }

@@ -27,12 +27,12 @@ public sealed class ExecutorProbeTests
     public void A_probe_means_what_its_exit_code_says(int code, ResourceState state, ResourceBan ban)
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, 1));
-        bench.Tell(new Started(1, []));
+        bench.Deliver(new Started(1, []));
         var probe = bench.Call();
         Assert.Equal((AgentAction.Monitor, TimeSpan.Zero), (probe.Action, probe.Interval));
         Assert.Equal(ResourceState.Unknown, bench.State());
         bench.Exit(probe, code);
-        bench.Tell(new QuorumDecided(ExecutorBench.First, true));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, true));
         var status = Assert.Single(bench.Take<NodeReport>()[^1].Statuses).Status;
         Assert.Equal((state, ban), (status.State, status.Ban));
     }
@@ -41,12 +41,12 @@ public sealed class ExecutorProbeTests
     public void A_node_that_cannot_run_the_probe_knows_nothing_takes_nothing_and_asks_again()
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, 1));
-        bench.Tell(new Started(1, []));
-        bench.Tell(new QuorumDecided(ExecutorBench.First, true));
+        bench.Deliver(new Started(1, []));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, true));
         bench.Answer(bench.Call(), AgentOutcome.CouldNotRun);
         var status = bench.Take<ResourceReport>()[^1].Status;
         Assert.Equal((ResourceState.Unknown, ResourceBan.Here), (status.State, status.Ban));
-        bench.Tell(Assert.Single(bench.Take<ProbeAgainDue>()));
+        bench.Deliver(Assert.Single(bench.Take<ProbeAgainDue>()));
         bench.Exit(bench.Call(), 7);
         Assert.Equal(ResourceState.Stopped, bench.State());
     }
@@ -65,7 +65,7 @@ public sealed class ExecutorProbeTests
     public void A_monitor_that_could_not_be_run_is_no_failure_of_the_resource()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
-        bench.Tell(bench.Timers[0]);
+        bench.Deliver(bench.Timers[0]);
         bench.Answer(bench.Call(), AgentOutcome.CouldNotRun);
         Assert.Equal(ResourceState.Started, bench.State());
         Assert.Single(bench.Take<MonitorDue>());
@@ -77,8 +77,8 @@ public sealed class ExecutorProbeTests
     public void A_probe_that_did_not_end_by_itself_never_means_stopped(AgentOutcome outcome)
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, 1));
-        bench.Tell(new Started(1, []));
-        bench.Tell(new AgentReply(bench.Call().Id, outcome, 7, ""));
+        bench.Deliver(new Started(1, []));
+        bench.Deliver(new AgentReply(bench.Call().Id, outcome, 7, ""));
         Assert.Equal(ResourceState.Failed, bench.State());
     }
 
@@ -86,7 +86,7 @@ public sealed class ExecutorProbeTests
     public void A_thousand_resources_are_probed_a_few_at_a_time()
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 1000)]));
-        bench.Tell(new Started(1, []));
+        bench.Deliver(new Started(1, []));
         var underWay = new Queue<AgentCall>(bench.Calls());
         var probed = 0;
         while (underWay.TryDequeue(out var probe))
@@ -105,7 +105,7 @@ public sealed class ExecutorProbeTests
     public void A_new_view_hears_of_everything_in_parts_that_fit()
     {
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 300)]));
-        bench.Tell(new QuorumDecided(View(2, 2, 1), true));
+        bench.Deliver(new QuorumDecided(View(2, 2, 1), true));
         var reports = bench.Take<NodeReport>();
         Assert.Equal([0, 120, 240], reports.Select(report => report.First));
         Assert.Equal([120, 120, 60], reports.Select(report => report.Statuses.Count));
@@ -118,7 +118,7 @@ public sealed class ExecutorProbeTests
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, 1));
         bench.Order(0, AgentAction.Start);
         var start = bench.Call();
-        bench.Tell(new QuorumDecided(View(2, 2, 1), true));
+        bench.Deliver(new QuorumDecided(View(2, 2, 1), true));
         var status = Assert.Single(bench.Take<NodeReport>()).Statuses[0].Status;
         Assert.Equal((ResourceState.Starting, 0L), (status.State, status.ActionId));
         bench.Forget();
@@ -130,7 +130,7 @@ public sealed class ExecutorProbeTests
     public void The_same_view_with_another_quorum_is_no_reason_to_report_again()
     {
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, 1));
-        bench.Tell(new QuorumDecided(ExecutorBench.First, false));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, false));
         Assert.Empty(bench.Take<NodeReport>());
     }
 
@@ -138,12 +138,12 @@ public sealed class ExecutorProbeTests
     public void A_report_is_repeated_for_members_of_the_same_view_alone()
     {
         var bench = ExecutorBench.Ready(TestResources.Cluster(4, 1));
-        bench.Tell(new NodeId(3), new NodeReportWanted(ExecutorBench.First.Id));
-        bench.Tell(ExecutorBench.Coordinator, new NodeReportWanted(View(9, 0, 1).Id));
+        bench.Deliver(new NodeId(3), new NodeReportWanted(ExecutorBench.First.Id));
+        bench.Deliver(ExecutorBench.Coordinator, new NodeReportWanted(View(9, 0, 1).Id));
         Assert.Empty(bench.Take<NodeReport>());
         foreach (var member in ExecutorBench.First.Nodes)
         {
-            bench.Tell(member, new NodeReportWanted(ExecutorBench.First.Id));
+            bench.Deliver(member, new NodeReportWanted(ExecutorBench.First.Id));
             Assert.Single(bench.Take<NodeReport>());
         }
     }

@@ -37,7 +37,7 @@ public sealed class ExecutorRoleTests
     public void Nothing_is_promoted_without_quorum()
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(new QuorumDecided(ExecutorBench.First, false));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, false));
         bench.Forget();
         bench.Order(0, AgentAction.Promote);
         Assert.Empty(bench.Calls());
@@ -59,7 +59,7 @@ public sealed class ExecutorRoleTests
         var bench = Promoted();
         bench.Order(0, AgentAction.Stop);
         Assert.True(bench.LastReport().Refused);
-        bench.Tell(new QuorumDecided(ExecutorBench.First, false));
+        bench.Deliver(new QuorumDecided(ExecutorBench.First, false));
         Assert.Equal(AgentAction.Demote, Next(bench));
         Assert.Equal(AgentAction.Stop, Next(bench));
         Assert.Equal(ResourceState.Stopped, bench.State());
@@ -72,7 +72,7 @@ public sealed class ExecutorRoleTests
     public void A_monitor_tells_the_role(int code, ResourceState state)
     {
         var bench = ExecutorBench.Running(One);
-        bench.Tell(Assert.Single(bench.Timers));
+        bench.Deliver(Assert.Single(bench.Timers));
         bench.Exit(bench.Call(), code);
         Assert.Equal(state, bench.State());
     }

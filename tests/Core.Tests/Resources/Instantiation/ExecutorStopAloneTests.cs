@@ -16,7 +16,7 @@ public sealed class ExecutorStopAloneTests
     public void Groups_stop_side_by_side_their_members_one_after_the_other_in_reverse()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 3, 1));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         var calls = bench.Calls();
         Assert.Equal(
             [(2, AgentAction.Stop), (3, AgentAction.Stop)],
@@ -37,7 +37,7 @@ public sealed class ExecutorStopAloneTests
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, 1));
         bench.Order(0, AgentAction.Start);
         var start = bench.Call();
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         Assert.Empty(bench.Calls());
         bench.Exit(start, 0);
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
@@ -53,7 +53,7 @@ public sealed class ExecutorStopAloneTests
             group => group, 1, 1));
         bench.Order(0, AgentAction.Promote);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         var calls = bench.Calls();
         Assert.Equal(
             [(0, AgentAction.Demote), (1, AgentAction.Stop)], calls.Select(call => (call.Resource, call.Action)));
@@ -66,9 +66,9 @@ public sealed class ExecutorStopAloneTests
     public void Quorum_that_returns_ends_it()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 2));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         var stop = bench.Call();
-        bench.Tell(Regained);
+        bench.Deliver(Regained);
         bench.Exit(stop, 0);
         Assert.Empty(bench.Calls());
         Assert.Equal((ResourceState.Started, ResourceState.Stopped), (bench.State(0), bench.State(1)));
@@ -78,12 +78,12 @@ public sealed class ExecutorStopAloneTests
     public void A_process_that_starts_beside_running_resources_has_a_moment_to_find_the_others()
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, 1));
-        bench.Tell(new Started(2, []));
+        bench.Deliver(new Started(2, []));
         var alone = Assert.Single(bench.Take<AloneTooLong>());
         bench.Exit(bench.Call(), 0);
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         Assert.Empty(bench.Calls());
-        bench.Tell(alone);
+        bench.Deliver(alone);
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
     }
 
@@ -91,9 +91,9 @@ public sealed class ExecutorStopAloneTests
     public void That_moment_ends_with_the_first_quorum()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
-        bench.Tell(new AloneTooLong());
+        bench.Deliver(new AloneTooLong());
         Assert.Empty(bench.Calls());
     }
 
@@ -102,10 +102,10 @@ public sealed class ExecutorStopAloneTests
     public void A_node_that_is_to_start_again_with_another_configuration_waits_for_that()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
-        bench.Tell(new RestartAnnounced());
-        bench.Tell(Lost);
+        bench.Deliver(new RestartAnnounced());
+        bench.Deliver(Lost);
         Assert.Empty(bench.Calls());
-        bench.Tell(Assert.Single(bench.Take<NotStartedAgain>()));
+        bench.Deliver(Assert.Single(bench.Take<NotStartedAgain>()));
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
     }
 
@@ -113,14 +113,14 @@ public sealed class ExecutorStopAloneTests
     public void A_stop_that_failed_is_tried_again_at_a_pace_and_holds_the_members_before_it()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 2));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         bench.Exit(bench.Call(), 1);
         Assert.Empty(bench.Calls());
         var again = Assert.Single(bench.Take<StopAgainDue>());
-        bench.Tell(again);
+        bench.Deliver(again);
         var stop = bench.Call();
         Assert.Equal(1, stop.Resource);
-        bench.Tell(again);
+        bench.Deliver(again);
         Assert.Empty(bench.Calls());
         bench.Exit(stop, 0);
         Assert.Equal(0, bench.Call().Resource);
@@ -132,7 +132,7 @@ public sealed class ExecutorStopAloneTests
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 1);
-        bench.Tell(Assert.Single(bench.Take<StopAgainDue>()));
+        bench.Deliver(Assert.Single(bench.Take<StopAgainDue>()));
         Assert.Empty(bench.Calls());
     }
 
@@ -143,7 +143,7 @@ public sealed class ExecutorStopAloneTests
     {
         var properties = ClusterProperties.Default with { NoQuorumPolicy = policy };
         var bench = ExecutorBench.Running(TestResources.Cluster(3, properties, 2));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         Assert.Empty(bench.Calls());
     }
 
@@ -151,7 +151,7 @@ public sealed class ExecutorStopAloneTests
     public void A_node_that_leaves_alone_says_when_everything_is_stopped()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 2));
-        bench.Tell(new NodeLeaving(StopNow: true));
+        bench.Deliver(new NodeLeaving(StopNow: true));
         bench.Exit(bench.Call(), 0);
         Assert.Empty(bench.Take<EverythingStopped>());
         bench.Exit(bench.Call(), 0);
@@ -162,7 +162,7 @@ public sealed class ExecutorStopAloneTests
     public void A_node_that_runs_nothing_may_leave_at_once()
     {
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, 2));
-        bench.Tell(new NodeLeaving(StopNow: true));
+        bench.Deliver(new NodeLeaving(StopNow: true));
         Assert.Single(bench.Take<EverythingStopped>());
     }
 
@@ -170,12 +170,12 @@ public sealed class ExecutorStopAloneTests
     public void A_node_that_has_just_started_gives_the_others_a_moment_before_it_leaves()
     {
         var bench = new ExecutorBench(TestResources.Cluster(3, 1));
-        bench.Tell(new Started(2, []));
+        bench.Deliver(new Started(2, []));
         var alone = Assert.Single(bench.Take<AloneTooLong>());
         bench.Exit(bench.Call(), AgentVerdict.NotRunning);
-        bench.Tell(new NodeLeaving(StopNow: true));
+        bench.Deliver(new NodeLeaving(StopNow: true));
         Assert.Empty(bench.Take<EverythingStopped>());
-        bench.Tell(alone);
+        bench.Deliver(alone);
         Assert.Single(bench.Take<EverythingStopped>());
     }
 
@@ -183,7 +183,7 @@ public sealed class ExecutorStopAloneTests
     public void A_thousand_groups_are_stopped_a_few_at_a_time()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 200)]));
-        bench.Tell(Lost);
+        bench.Deliver(Lost);
         var underWay = new Queue<AgentCall>(bench.Calls());
         while (underWay.TryDequeue(out var stop))
         {

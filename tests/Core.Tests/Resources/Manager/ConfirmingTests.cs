@@ -21,7 +21,7 @@ public sealed class ConfirmingTests
     private readonly ResourceManager _manager = new(TestResources.Cluster(3, 1), new NodeId(0));
     private readonly ComponentBench _bench;
 
-    public ConfirmingTests() => _bench = new ComponentBench(_manager, new NodeId(0)).Tell(new Started(1, []));
+    public ConfirmingTests() => _bench = new ComponentBench(_manager, new NodeId(0)).Deliver(new Started(1, []));
 
     [Fact]
     public void It_says_done_when_all_others_have_kept_the_change()
@@ -43,9 +43,9 @@ public sealed class ConfirmingTests
         var state = Order(First, 1);
         foreach (var node in new[] { One, Two })
         {
-            _bench.Tell(node, new OperatorStateKept(Next.Id, state.Epoch, state.Change));
-            _bench.Tell(node, new OperatorStateKept(First.Id, state.Epoch, state.Change - 1));
-            _bench.Tell(node, new OperatorStateKept(First.Id, state.Epoch - 1, state.Change));
+            _bench.Deliver(node, new OperatorStateKept(Next.Id, state.Epoch, state.Change));
+            _bench.Deliver(node, new OperatorStateKept(First.Id, state.Epoch, state.Change - 1));
+            _bench.Deliver(node, new OperatorStateKept(First.Id, state.Epoch - 1, state.Change));
         }
 
         Assert.Empty(_bench.Take<OperatorRequestDone>());
@@ -90,14 +90,14 @@ public sealed class ConfirmingTests
     public void A_member_that_has_not_answered_is_told_again_at_a_pace()
     {
         Enter(First);
-        _bench.Tell(Assert.Single(_bench.Take<AskAgainDue>()));
+        _bench.Deliver(Assert.Single(_bench.Take<AskAgainDue>()));
         var state = Order(First, 1);
         Keep(One, state);
-        _bench.Tell(Assert.Single(_bench.Take<AskAgainDue>()));
+        _bench.Deliver(Assert.Single(_bench.Take<AskAgainDue>()));
         var told = Assert.Single(_bench.All, effect => effect.Event is OperatorStateChosen);
         Assert.Equal(Set(2), told.To);
         Keep(Two, state);
-        _bench.Tell(Assert.Single(_bench.Take<AskAgainDue>()));
+        _bench.Deliver(Assert.Single(_bench.Take<AskAgainDue>()));
         Assert.Empty(_bench.Take<AskAgainDue>());
     }
 
@@ -124,14 +124,14 @@ public sealed class ConfirmingTests
     [Fact]
     public void A_command_waits_for_the_one_before_it()
     {
-        _bench.Tell(new QuorumDecided(First, true));
+        _bench.Deliver(new QuorumDecided(First, true));
         Repeat(First, 1);
         Enter(First);
         _bench.Forget();
-        _bench.Tell(One, new OperatorRequest(First.Id, 2, OperatorAction.Unstandby, Two, "", After: 1));
+        _bench.Deliver(One, new OperatorRequest(First.Id, 2, OperatorAction.Unstandby, Two, "", After: 1));
         Assert.Empty(_bench.Take<OperatorStateChosen>());
         Order(First, 1);
-        _bench.Tell(One, new OperatorRequest(First.Id, 2, OperatorAction.Unstandby, Two, "", After: 1));
+        _bench.Deliver(One, new OperatorRequest(First.Id, 2, OperatorAction.Unstandby, Two, "", After: 1));
         Assert.Equal(NodeSet.Empty, Assert.Single(_bench.Take<OperatorStateChosen>()).State.Standby);
     }
 
@@ -141,7 +141,7 @@ public sealed class ConfirmingTests
         var alone = View(5, 0);
         Enter(alone);
         _bench.Forget();
-        _bench.Tell(new OperatorRequest(alone.Id, 1, OperatorAction.Standby, Two, ""));
+        _bench.Deliver(new OperatorRequest(alone.Id, 1, OperatorAction.Standby, Two, ""));
         var events = _bench.All.Select(effect => effect.Event).ToList();
         var written = events.FindIndex(each => each is OperatorRecord);
         var said = events.FindIndex(each => each is OperatorRequestDone);
@@ -154,10 +154,10 @@ public sealed class ConfirmingTests
     public void A_member_with_old_decisions_is_told_once_all_have_reported(bool membersFirst)
     {
         var newest = OperatorState.Initial.After(3, OperatorAction.Standby, Two, "");
-        _bench.Tell(new QuorumDecided(First, true));
+        _bench.Deliver(new QuorumDecided(First, true));
         if (!membersFirst) ReportResources(First);
         foreach (var node in First.Nodes)
-            _bench.Tell(node, Member(First, node == One ? newest : OperatorState.Initial));
+            _bench.Deliver(node, Member(First, node == One ? newest : OperatorState.Initial));
         if (membersFirst)
         {
             Assert.Empty(_bench.Take<OperatorStateChosen>());
@@ -182,10 +182,10 @@ public sealed class ConfirmingTests
     {
         var led = View(5, 1, 0, 2);
         var state = OperatorState.Initial.After(led.Id.Packed, OperatorAction.Standby, Two, "");
-        _bench.Tell(new QuorumDecided(led, true)).Forget();
+        _bench.Deliver(new QuorumDecided(led, true)).Forget();
         for (var i = 0; i < 2; i++)
         {
-            _bench.Tell(One, new OperatorStateChosen(led.Id, state));
+            _bench.Deliver(One, new OperatorStateChosen(led.Id, state));
             Assert.Equal(i == 0 ? 1 : 0, _bench.Take<OperatorRecord>().Length);
             var kept = Assert.Single(_bench.All, effect => effect.Event is OperatorStateKept);
             Assert.Equal(Set(1), kept.To);
@@ -199,10 +199,10 @@ public sealed class ConfirmingTests
     {
         var led = View(5, 1, 0, 2);
         var command = new OperatorCommand(OperatorAction.Standby, Two, 0) { IsToBeCarriedOut = false };
-        _bench.Tell(new QuorumDecided(led, true)).Tell(command);
-        _bench.Tell(One, new OperatorRequestDone(First.Id, 1));
+        _bench.Deliver(new QuorumDecided(led, true)).Deliver(command);
+        _bench.Deliver(One, new OperatorRequestDone(First.Id, 1));
         Assert.Equal(1, _manager.WaitingCommands);
-        _bench.Tell(One, new OperatorRequestDone(led.Id, 1)).Tell(One, new OperatorRequestDone(led.Id, 1));
+        _bench.Deliver(One, new OperatorRequestDone(led.Id, 1)).Deliver(One, new OperatorRequestDone(led.Id, 1));
         Assert.Equal(0, _manager.WaitingCommands);
         Assert.Same(command, Assert.Single(_bench.Take<OperatorAnswer>()).Command);
     }
@@ -211,14 +211,14 @@ public sealed class ConfirmingTests
 
     private void Enter(View view, OperatorState? state = null)
     {
-        _bench.Tell(new QuorumDecided(view, true));
-        foreach (var node in view.Nodes) _bench.Tell(node, Member(view, state ?? OperatorState.Initial));
+        _bench.Deliver(new QuorumDecided(view, true));
+        foreach (var node in view.Nodes) _bench.Deliver(node, Member(view, state ?? OperatorState.Initial));
         ReportResources(view);
     }
 
     private void ReportResources(View view)
     {
-        foreach (var node in view.Nodes) _bench.Tell(node, TestResources.Report(view.Id, 0, Stopped));
+        foreach (var node in view.Nodes) _bench.Deliver(node, TestResources.Report(view.Id, 0, Stopped));
     }
 
     private OperatorState Order(View view, long id, OperatorAction action = OperatorAction.Standby)
@@ -228,7 +228,7 @@ public sealed class ConfirmingTests
     }
 
     private void Repeat(View view, long id, OperatorAction action = OperatorAction.Standby) =>
-        _bench.Tell(One, new OperatorRequest(view.Id, id, action, Two, ""));
+        _bench.Deliver(One, new OperatorRequest(view.Id, id, action, Two, ""));
 
     private void KeepAll(OperatorState state, View? view = null)
     {
@@ -237,5 +237,5 @@ public sealed class ConfirmingTests
     }
 
     private void Keep(NodeId node, OperatorState state, View? view = null) =>
-        _bench.Tell(node, new OperatorStateKept((view ?? First).Id, state.Epoch, state.Change));
+        _bench.Deliver(node, new OperatorStateKept((view ?? First).Id, state.Epoch, state.Change));
 }

@@ -20,21 +20,21 @@ public abstract class CoordinatorBench
     protected CoordinatorBench()
     {
         Manager = new ResourceManager(TestResources.Cluster(3, 1), Self);
-        Bench = new ComponentBench(Manager, Self).Tell(new Started(1, []));
+        Bench = new ComponentBench(Manager, Self).Deliver(new Started(1, []));
     }
 
     protected static FencingChanged Off(View view, params int[] nodes) => new(view.Id, Set(nodes), NodeSet.Empty);
 
     protected static MemberReport Own(View view) => new(view.Id, view.Nodes, false, OperatorState.Initial);
 
-    protected void Enter(View view) => Bench.Tell(new QuorumDecided(view, true));
+    protected void Enter(View view) => Bench.Deliver(new QuorumDecided(view, true));
 
     protected void Report(View view, params int[] nodes)
     {
         foreach (var node in nodes)
         {
-            Bench.Tell(new NodeId((byte)node), Own(view));
-            Bench.Tell(new NodeId((byte)node), TestResources.Report(view.Id, 0, Stopped));
+            Bench.Deliver(new NodeId((byte)node), Own(view));
+            Bench.Deliver(new NodeId((byte)node), TestResources.Report(view.Id, 0, Stopped));
         }
     }
 }

@@ -16,12 +16,12 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         Enter(First);
         Enter(alone);
         Report(alone, 0, 1);
-        Bench.Tell(Off(alone));
-        Bench.Tell(new ViewLasted(alone.Id, false));
+        Bench.Deliver(Off(alone));
+        Bench.Deliver(new ViewLasted(alone.Id, false));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
         var whole = View(7, 0, 1, 2);
         Enter(whole);
-        Bench.Tell(Off(whole));
+        Bench.Deliver(Off(whole));
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 
@@ -29,11 +29,11 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     public void A_lost_node_that_is_still_heard_is_missed_later()
     {
         var two = View(5, 0, 1);
-        Bench.Tell(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0, 2), Set(0, 1))));
+        Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0, 2), Set(0, 1))));
         Enter(two);
-        Bench.Tell(Off(two)).Tell(new DeadtimeOver()).Tell(new ViewLasted(two.Id, false));
+        Bench.Deliver(Off(two)).Deliver(new DeadtimeOver()).Deliver(new ViewLasted(two.Id, false));
         Assert.Empty(Bench.Take<FenceWanted>());
-        Bench.Tell(new ViewLasted(two.Id, true));
+        Bench.Deliver(new ViewLasted(two.Id, true));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 
@@ -41,7 +41,7 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     public void A_coordinator_whose_heartbeats_most_nodes_lose_waits_longer_for_a_node_that_is_heard()
     {
         var picture = TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1));
-        Bench.Tell(new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
+        Bench.Deliver(new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
         Enter(View(5, 0, 1));
         var timer = Assert.Single(Bench.All, effect => effect.Event is ViewLasted { IsPatienceOver: true });
         Assert.Equal(4 * TimingOptions.Default.Patience, timer.Delay);
@@ -51,11 +51,11 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     public void A_lost_node_that_falls_silent_is_missed_at_once()
     {
         var two = View(5, 0, 1);
-        Bench.Tell(new ConnectivityChanged(TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1))));
+        Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1))));
         Enter(two);
-        Bench.Tell(Off(two)).Tell(new DeadtimeOver()).Tell(new ViewLasted(two.Id, false));
+        Bench.Deliver(Off(two)).Deliver(new DeadtimeOver()).Deliver(new ViewLasted(two.Id, false));
         Assert.Empty(Bench.Take<FenceWanted>());
-        Bench.Tell(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0), Set(0, 1))));
+        Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0), Set(0, 1))));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 
@@ -63,18 +63,18 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     public void A_lost_node_that_is_heard_again_gets_time_to_join()
     {
         var two = View(5, 0, 1);
-        Bench.Tell(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0), Set(0, 1))));
+        Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1), Set(0), Set(0, 1))));
         Enter(two);
-        Bench.Tell(Off(two)).Tell(new DeadtimeOver()).Tell(new ViewLasted(two.Id, true));
+        Bench.Deliver(Off(two)).Deliver(new DeadtimeOver()).Deliver(new ViewLasted(two.Id, true));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
-        Bench.Tell(new ConnectivityChanged(TestPictures.Of(Self, Set(1, 2), Set(0), Set(0, 1))));
+        Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1, 2), Set(0), Set(0, 1))));
         Assert.Equal(Set(), Assert.Single(Bench.Take<FenceWanted>()).Targets);
 
         // An alarm that was set before it was heard does not end its time.
-        Bench.Tell(new ViewLasted(two.Id, true));
+        Bench.Deliver(new ViewLasted(two.Id, true));
         Assert.Empty(Bench.Take<FenceWanted>());
         Bench.Now += TimingOptions.Default.Patience;
-        Bench.Tell(new ViewLasted(two.Id, true));
+        Bench.Deliver(new ViewLasted(two.Id, true));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 
@@ -84,7 +84,7 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         Condemn(2);
         Enter(View(6, 0, 1));
         Enter(View(7, 0, 1, 2));
-        Bench.Tell(Off(View(7, 0, 1, 2)));
+        Bench.Deliver(Off(View(7, 0, 1, 2)));
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 
@@ -95,7 +95,7 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         Enter(View(6, 1, 0, 2));
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
         Enter(View(7, 0, 1, 2));
-        Bench.Tell(Off(View(7, 0, 1, 2)));
+        Bench.Deliver(Off(View(7, 0, 1, 2)));
         Assert.Empty(Bench.Take<FenceWanted>());
     }
 
@@ -105,7 +105,7 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         Condemn(2);
         var next = View(6, 0, 1, 2);
         Enter(next);
-        Bench.Tell(Off(next));
+        Bench.Deliver(Off(next));
         Assert.Empty(Bench.Take<FenceWanted>());
         Report(next, 0, 1, 2);
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
@@ -115,11 +115,11 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     private void Condemn(byte node)
     {
         Enter(First);
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Report(First, 0, 1);
-        Bench.Tell(new NodeId(node), Own(First));
+        Bench.Deliver(new NodeId(node), Own(First));
         var failed = Stopped with { State = ResourceState.StopFailed };
-        Bench.Tell(new NodeId(node), TestResources.Report(First.Id, 0, failed));
+        Bench.Deliver(new NodeId(node), TestResources.Report(First.Id, 0, failed));
         Assert.Equal(Set(node), Assert.Single(Bench.Take<FenceWanted>()).Targets);
     }
 }

@@ -19,7 +19,7 @@ public sealed class CoordinatorTests : CoordinatorBench
         Report(First, 0, 1, 2);
         Assert.Empty(Bench.Take<RunAction>());
         Assert.Equal("waiting to learn which nodes are known to be off", Manager.WhyNotRunning(0));
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Assert.Equal(AgentAction.Start, Assert.Single(Bench.Take<RunAction>()).Action);
         Assert.False(Manager.IsStable);
     }
@@ -29,19 +29,19 @@ public sealed class CoordinatorTests : CoordinatorBench
     {
         var alone = View(6, 0, 1);
         Enter(First);
-        Bench.Tell(Off(First, 2));
+        Bench.Deliver(Off(First, 2));
         Enter(alone);
         Report(alone, 0, 1);
         Assert.Empty(Bench.Take<RunAction>());
         Assert.Empty(Bench.Take<FenceWanted>());
-        Bench.Tell(Off(alone));
+        Bench.Deliver(Off(alone));
         Assert.Empty(Bench.Take<FenceWanted>());
-        Bench.Tell(new ViewLasted(First.Id, false));
+        Bench.Deliver(new ViewLasted(First.Id, false));
         Assert.Empty(Bench.Take<FenceWanted>());
-        Bench.Tell(new ViewLasted(alone.Id, false));
+        Bench.Deliver(new ViewLasted(alone.Id, false));
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
         Assert.Empty(Bench.Take<RunAction>());
-        Bench.Tell(Off(alone, 2));
+        Bench.Deliver(Off(alone, 2));
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
         Assert.Single(Bench.Take<RunAction>());
     }
@@ -49,7 +49,7 @@ public sealed class CoordinatorTests : CoordinatorBench
     [Fact]
     public void Fencing_may_speak_before_the_view_is_heard_of()
     {
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Enter(First);
         Report(First, 0, 1, 2);
         Assert.Single(Bench.Take<RunAction>());
@@ -62,12 +62,12 @@ public sealed class CoordinatorTests : CoordinatorBench
         Assert.Equal(First.Nodes, AskedForReports());
         var due = Assert.Single(Bench.Take<AskAgainDue>());
         Report(First, 0, 2);
-        Bench.Tell(due);
+        Bench.Deliver(due);
         Assert.Equal(Set(1), AskedForReports());
         Assert.Single(Bench.Take<AskAgainDue>());
         Enter(View(6, 0, 1));
         Bench.Forget();
-        Bench.Tell(due);
+        Bench.Deliver(due);
         Assert.Empty(Bench.All);
     }
 
@@ -75,7 +75,7 @@ public sealed class CoordinatorTests : CoordinatorBench
     public void A_report_for_another_view_or_from_outside_is_void()
     {
         Enter(First);
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Report(View(4, 0, 1, 2), 0, 1, 2);
         Report(First, 0, 1);
         Report(First, 7);
@@ -88,10 +88,10 @@ public sealed class CoordinatorTests : CoordinatorBench
     {
         var order = Ordered();
         var due = Assert.Single(Bench.Take<AskAgainDue>());
-        Bench.Tell(due);
+        Bench.Deliver(due);
         Assert.Equal(order, Assert.Single(Bench.Take<RunAction>()));
         Answer(order, ResourceState.Starting);
-        Bench.Tell(Assert.Single(Bench.Take<AskAgainDue>()));
+        Bench.Deliver(Assert.Single(Bench.Take<AskAgainDue>()));
         Assert.Empty(Bench.Take<RunAction>());
         Assert.Equal(1, Manager.PendingActions);
         Answer(order, ResourceState.Started);
@@ -105,13 +105,13 @@ public sealed class CoordinatorTests : CoordinatorBench
     public void An_order_is_made_anew_only_if_the_disk_has_held_every_copy_back()
     {
         var order = Ordered();
-        Bench.Tell(Assert.Single(Bench.Take<AskAgainDue>()));
+        Bench.Deliver(Assert.Single(Bench.Take<AskAgainDue>()));
         Assert.Equal(order, Assert.Single(Bench.Take<RunAction>()));
         var held = new HeldTooLong(order, Set(0));
-        Bench.Tell(held);
+        Bench.Deliver(held);
         Assert.Empty(Bench.Take<RunAction>());
         Assert.Equal(1, Manager.PendingActions);
-        Bench.Tell(held);
+        Bench.Deliver(held);
         Assert.True(Assert.Single(Bench.Take<RunAction>()).ActionId > order.ActionId);
     }
 
@@ -120,9 +120,9 @@ public sealed class CoordinatorTests : CoordinatorBench
     {
         var order = Ordered();
         var refused = Stopped with { ActionId = order.ActionId };
-        Bench.Tell(new NodeId(0), new ResourceReport(First.Id, "r0", refused, true));
+        Bench.Deliver(new NodeId(0), new ResourceReport(First.Id, "r0", refused, true));
         Assert.Empty(Bench.Take<RunAction>());
-        Bench.Tell(Assert.Single(Bench.Take<AskAgainDue>()));
+        Bench.Deliver(Assert.Single(Bench.Take<AskAgainDue>()));
         Assert.True(Assert.Single(Bench.Take<RunAction>()).ActionId > order.ActionId);
     }
 
@@ -142,11 +142,11 @@ public sealed class CoordinatorTests : CoordinatorBench
         var order = Ordered();
         var next = View(6, 0, 1, 2);
         Enter(next);
-        Bench.Tell(Off(next));
+        Bench.Deliver(Off(next));
         Assert.Equal(0, Manager.PendingActions);
         Report(next, 1, 2);
-        Bench.Tell(Self, Own(next));
-        Bench.Tell(Self, TestResources.Report(next.Id, 0, Stopped with { State = ResourceState.Starting }));
+        Bench.Deliver(Self, Own(next));
+        Bench.Deliver(Self, TestResources.Report(next.Id, 0, Stopped with { State = ResourceState.Starting }));
         Assert.Empty(Bench.Take<RunAction>());
         Assert.Equal("r0 is changing state on n0", Manager.WhyNotRunning(0));
         Answer(order, ResourceState.Started);
@@ -157,8 +157,8 @@ public sealed class CoordinatorTests : CoordinatorBench
     public void A_node_that_does_not_coordinate_wants_nothing()
     {
         Enter(View(5, 0, 1));
-        Bench.Tell(Off(View(5, 0, 1)));
-        Bench.Tell(new ViewLasted(View(5, 0, 1).Id, false)).Tell(new DeadtimeOver());
+        Bench.Deliver(Off(View(5, 0, 1)));
+        Bench.Deliver(new ViewLasted(View(5, 0, 1).Id, false)).Deliver(new DeadtimeOver());
         Assert.Equal(Set(2), Assert.Single(Bench.Take<FenceWanted>()).Targets);
         Enter(View(6, 1, 0));
         Assert.Equal(NodeSet.Empty, Assert.Single(Bench.Take<FenceWanted>()).Targets);
@@ -169,19 +169,19 @@ public sealed class CoordinatorTests : CoordinatorBench
     public void A_full_report_comes_in_parts_and_in_order()
     {
         var manager = new ResourceManager(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 300)]), Self);
-        var bench = new ComponentBench(manager, Self).Tell(new Started(1, [])).Tell(new QuorumDecided(First, true));
-        bench.Tell(Off(First));
+        var bench = new ComponentBench(manager, Self).Deliver(new Started(1, [])).Deliver(new QuorumDecided(First, true));
+        bench.Deliver(Off(First));
         var part = Enumerable.Repeat(Stopped, NodeReport.MaxStatuses).ToArray();
         foreach (var node in First.Nodes.ToArray())
         {
-            bench.Tell(node, Own(First));
-            bench.Tell(node, TestResources.Report(First.Id, 0, part));
-            bench.Tell(node, TestResources.Report(First.Id, 240, part[..60]));
+            bench.Deliver(node, Own(First));
+            bench.Deliver(node, TestResources.Report(First.Id, 0, part));
+            bench.Deliver(node, TestResources.Report(First.Id, 240, part[..60]));
             Assert.Empty(bench.Take<RunAction>());
-            bench.Tell(node, TestResources.Report(First.Id, 120, part));
-            bench.Tell(node, TestResources.Report(First.Id, 240, part));
+            bench.Deliver(node, TestResources.Report(First.Id, 120, part));
+            bench.Deliver(node, TestResources.Report(First.Id, 240, part));
             Assert.Empty(bench.Take<RunAction>());
-            bench.Tell(node, TestResources.Report(First.Id, 240, part[..60]));
+            bench.Deliver(node, TestResources.Report(First.Id, 240, part[..60]));
         }
 
         Assert.Equal(3 * ClusterProperties.Default.NodeActionLimit, bench.Take<RunAction>().Length);
@@ -191,7 +191,7 @@ public sealed class CoordinatorTests : CoordinatorBench
     private RunAction Ordered()
     {
         Enter(First);
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Report(First, 0, 1, 2);
         return Assert.Single(Bench.Take<RunAction>());
     }
@@ -199,7 +199,7 @@ public sealed class CoordinatorTests : CoordinatorBench
     private void Answer(RunAction order, ResourceState state)
     {
         var status = Stopped with { State = state, ActionId = order.ActionId };
-        Bench.Tell(Self, new ResourceReport(order.View, order.Resource, status, false));
+        Bench.Deliver(Self, new ResourceReport(order.View, order.Resource, status, false));
     }
 
     private NodeSet AskedForReports()

@@ -9,14 +9,14 @@ public sealed class ResourceHistoryTests : CoordinatorBench
     [Fact]
     public void A_stop_after_a_failure_quotes_the_agent()
     {
-        Bench.Tell(new HistoryWanted());
+        Bench.Deliver(new HistoryWanted());
         Enter(First);
-        Bench.Tell(Off(First));
+        Bench.Deliver(Off(First));
         Report(First, 1, 2);
-        Bench.Tell(Self, Own(First));
+        Bench.Deliver(Self, Own(First));
         var failed = Stopped with { State = ResourceState.Failed, FailCount = 1, Reason = "no\ndisk" };
-        Bench.Tell(Self, TestResources.Report(First.Id, 0, failed));
-        Bench.Tell(new HistoryDue { Date = 77 });
+        Bench.Deliver(Self, TestResources.Report(First.Id, 0, failed));
+        Bench.Deliver(new HistoryDue { Date = 77 });
         var published = Assert.Single(Assert.Single(Bench.Take<ProgramCommand>()).Command.Actions);
         Assert.Matches(@"^77 r0 stop \w+ r0 failed there \(no disk\)$", published.Value);
     }

@@ -25,11 +25,11 @@ public sealed class SupposedResultTests
             var reported = ResourceStatus.Unknown with { State = ResourceState.Stopped };
             foreach (var action in actions)
             {
-                if (action == AgentAction.Monitor) bench.Tell(bench.Take<MonitorDue>()[^1]);
+                if (action == AgentAction.Monitor) bench.Deliver(bench.Take<MonitorDue>()[^1]);
                 else bench.Order(0, action);
                 var reply = new AgentReply(bench.Call().Id, AgentOutcome.Exited, action == actions[^1] ? code : 0, "");
                 var supposed = Forecast.StatusAfter(cluster, 0, reported, action, reply);
-                bench.Tell(reply);
+                bench.Deliver(reply);
                 if (bench.Take<ResourceReport>() is [.., var last]) reported = last.Status;
                 Assert.Equal((onFail, code, Essence(reported)), (onFail, code, Essence(supposed)));
             }

@@ -49,7 +49,7 @@ public sealed class HealthReportTests
     {
         var bench = ExecutorBench.Ready(Configured(Reports));
         var token = bench.Order(0, AgentAction.Start).Token;
-        for (var i = 0; i < 3; i++) bench.Tell(new ReportHealth("r0", token, ResourceHealth.Failed, "", ""));
+        for (var i = 0; i < 3; i++) bench.Deliver(new ReportHealth("r0", token, ResourceHealth.Failed, "", ""));
         bench.Exit(bench.Call(), 0);
         Assert.Equal((ResourceState.Failed, 1), (bench.State(), bench.Executor.FailCountOf(0)));
     }

@@ -34,7 +34,7 @@ public sealed class MonitorTests
         bench.Order(0, AgentAction.Promote);
         bench.Exit(bench.Call(), 0);
         Assert.Equal([0, 2], bench.Take<MonitorDue>().Select(due => due.Monitor));
-        bench.Tell(bench.Timers[1]);
+        bench.Deliver(bench.Timers[1]);
         Assert.Empty(bench.Calls());
     }
 
@@ -43,13 +43,13 @@ public sealed class MonitorTests
     {
         RecurringMonitor[] monitors = [new(Seconds(1), Seconds(5), 10), new(Seconds(1), Seconds(5), 20)];
         var bench = ExecutorBench.Running(Configured(new() { Monitors = monitors }));
-        foreach (var due in bench.Timers) bench.Tell(due);
+        foreach (var due in bench.Timers) bench.Deliver(due);
         foreach (var depth in (int[])[0, 10, 20, 0, 10, 20])
         {
             var call = bench.Call();
             Assert.Equal(depth, call.Depth);
             bench.Exit(call, 0);
-            bench.Tell(Assert.Single(bench.Take<MonitorDue>()));
+            bench.Deliver(Assert.Single(bench.Take<MonitorDue>()));
         }
     }
 
@@ -59,7 +59,7 @@ public sealed class MonitorTests
         var bench = ExecutorBench.Running(Configured(WatchOptions.None));
         foreach (var code in (int[])[190, 190, 0, 0])
         {
-            bench.Tell(bench.Timers[0]);
+            bench.Deliver(bench.Timers[0]);
             bench.Exit(bench.Call(), code);
         }
 
@@ -126,10 +126,10 @@ public sealed class MonitorTests
         var bench = ExecutorBench.Running(Configured(OfStopped));
         bench.Order(0, AgentAction.Stop);
         bench.Exit(bench.Call(), 0);
-        bench.Tell(Assert.Single(bench.Take<MonitorDue>()));
+        bench.Deliver(Assert.Single(bench.Take<MonitorDue>()));
         bench.Order(0, AgentAction.Start);
-        bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
-        if (isViewOver) bench.Tell(new QuorumDecided(TestViews.View(2, 0, 1), true));
+        bench.Deliver(ExecutorBench.Coordinator, new ForgetFailures(ExecutorBench.First.Id, "r0"));
+        if (isViewOver) bench.Deliver(new QuorumDecided(TestViews.View(2, 0, 1), true));
         bench.Exit(bench.Call(), code);
         Assert.Equal(expected, bench.State());
     }
@@ -138,10 +138,10 @@ public sealed class MonitorTests
     public void RW9_A_node_that_finds_many_resources_running_spreads_their_monitors()
     {
         var executor = new Executor(Configured(WatchOptions.None, resources: 100), ExecutorBench.Self);
-        var bench = new ComponentBench(executor, ExecutorBench.Self).Tell(new Started(1, []));
+        var bench = new ComponentBench(executor, ExecutorBench.Self).Deliver(new Started(1, []));
         while (bench.Take<AgentCall>() is { Length: > 0 } probes)
             foreach (var probe in probes)
-                bench.Tell(new AgentReply(probe.Id, AgentOutcome.Exited, 0, ""));
+                bench.Deliver(new AgentReply(probe.Id, AgentOutcome.Exited, 0, ""));
         var tenths = bench.All.Where(effect => effect.Event is MonitorDue)
             .ToLookup(effect => (int)(effect.Delay.TotalSeconds * 10));
         Assert.All(Enumerable.Range(0, 10), tenth => Assert.InRange(tenths[tenth].Count(), 8, 12));

@@ -64,7 +64,7 @@ public sealed class ContractTests : IDisposable
             [ $1 != start ] || { sleep 0.1; [ ! -e $f.lock ] || { sleep 90; rmdir $f.lock; }; }
             [ $1 != stop ] || [ ! -e $f.lock ] || exit 1
             """);
-        var rules = await RunAsync(body, tell: rule =>
+        var rules = await RunAsync(body, report: rule =>
         {
             if (rule.Id == "demote-demoted") Directory.CreateDirectory(_folder.At("r.lock"));
             if (rule.Id == "start-killed") Directory.Delete(_folder.At("r.lock"));
@@ -119,7 +119,7 @@ public sealed class ContractTests : IDisposable
     {
         using var stop = new CancellationTokenSource();
         await Assert.ThrowsAsync<OperationCanceledException>(() => RunAsync(
-            ModelAgent.Body(), stop: stop.Token, tell: rule =>
+            ModelAgent.Body(), stop: stop.Token, report: rule =>
             {
                 if (rule.Id != "start") return;
                 Assert.True(File.Exists(_folder.At("r")));
@@ -129,7 +129,7 @@ public sealed class ContractTests : IDisposable
     }
 
     private async Task<IReadOnlyList<RuleResult>> RunAsync(
-        string body, string other = "r2", bool hasRoles = true, Action<RuleResult>? tell = null,
+        string body, string other = "r2", bool hasRoles = true, Action<RuleResult>? report = null,
         CancellationToken stop = default)
     {
         _folder.Script("resource.d/test/model", body);
@@ -139,6 +139,6 @@ public sealed class ContractTests : IDisposable
             Other = other == "" ? [] : [KeyValuePair.Create("file", _folder.At(other))],
             MayHaveRoles = hasRoles,
         };
-        return await ContractTest.RunAsync(_bench, agent, resource, tell ?? (_ => { }), stop);
+        return await ContractTest.RunAsync(_bench, agent, resource, report ?? (_ => { }), stop);
     }
 }

@@ -16,22 +16,22 @@ public sealed class FailoverWatchTests
         _facts.QuorateNodes = FakeFacts.Set(0, 1, 2);
         _facts.Active[0] = FakeFacts.Set(0);
         _facts.Active[1] = FakeFacts.Set(2);
-        Look(1);
+        Check(1);
     }
 
     [Fact]
     public void A_crash_is_measured_until_everything_runs_again()
     {
         Crash(2, at: 10);
-        Look(10);
+        Check(10);
         _facts.Install(2, 0, 1);
-        Look(12);
+        Check(12);
         _facts.FencedNodes = FakeFacts.Set(2);
-        Look(15);
+        Check(15);
         Assert.Empty(_watch.Failovers);
         _facts.Active[1] = FakeFacts.Set(0);
-        Look(17);
-        Look(18);
+        Check(17);
+        Check(18);
         Assert.Equal(TimeSpan.FromSeconds(7), Assert.Single(_watch.Failovers));
     }
 
@@ -39,12 +39,12 @@ public sealed class FailoverWatchTests
     public void A_node_that_had_nothing_to_run_is_measured_until_it_is_off()
     {
         _facts.Active[1] = FakeFacts.Set(0);
-        Look(2);
+        Check(2);
         Crash(2, at: 10);
         _facts.Install(2, 0, 1);
-        Look(12);
+        Check(12);
         _facts.FencedNodes = FakeFacts.Set(2);
-        Look(15);
+        Check(15);
         Assert.Equal(TimeSpan.FromSeconds(5), Assert.Single(_watch.Failovers));
     }
 
@@ -52,20 +52,20 @@ public sealed class FailoverWatchTests
     public void What_still_runs_on_a_lost_node_does_not_count_as_running()
     {
         _facts.Active[0] = FakeFacts.Set(1);
-        Look(2);
+        Check(2);
         _troubled[1] = _troubled[2] = TimeSpan.FromSeconds(10);
         _facts.QuorateNodes = FakeFacts.Set(0);
         _facts.Install(2, 0);
-        Look(12);
+        Check(12);
         Crash(2, at: 10);
         _facts.FencedNodes = FakeFacts.Set(2);
         _facts.Active[1] = FakeFacts.Set(0);
-        Look(15);
+        Check(15);
         Assert.Empty(_watch.Failovers);
         Crash(1, at: 10);
         _facts.FencedNodes = FakeFacts.Set(1, 2);
         _facts.Active[0] = FakeFacts.Set(0);
-        Look(16);
+        Check(16);
         Assert.Equal([TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(6)], _watch.Failovers);
     }
 
@@ -74,13 +74,13 @@ public sealed class FailoverWatchTests
     {
         Crash(2, at: 10);
         _facts.Install(2, 0, 1);
-        Look(12);
+        Check(12);
         _troubled[2] = null;
-        Look(13);
+        Check(13);
         _troubled[2] = TimeSpan.FromSeconds(14);
         _facts.FencedNodes = FakeFacts.Set(2);
         _facts.Active[1] = FakeFacts.Set(1);
-        Look(14);
+        Check(14);
         Assert.Equal(TimeSpan.FromSeconds(4), Assert.Single(_watch.Failovers));
     }
 
@@ -90,12 +90,12 @@ public sealed class FailoverWatchTests
         _troubled[2] = TimeSpan.FromSeconds(10);
         _facts.Install(2, 0, 1);
         _facts.QuorateNodes = FakeFacts.Set(0, 1);
-        Look(12);
+        Check(12);
         _troubled[2] = null;
         _facts.Install(3, 0, 1, 2);
-        Look(13);
+        Check(13);
         _facts.FencedNodes = FakeFacts.Set(2);
-        Look(20);
+        Check(20);
         Assert.Empty(_watch.Failovers);
     }
 
@@ -107,7 +107,7 @@ public sealed class FailoverWatchTests
         _facts.Install(2, 0, 1);
         _facts.FencedNodes = FakeFacts.Set(2);
         _facts.Active[1] = FakeFacts.Set(1);
-        Look(12);
+        Check(12);
         Assert.Empty(_watch.Failovers);
     }
 
@@ -118,6 +118,6 @@ public sealed class FailoverWatchTests
         for (var i = 0; i < _facts.Active.Length; i++) _facts.Active[i] -= FakeFacts.Node(node);
     }
 
-    private void Look(int second) =>
+    private void Check(int second) =>
         _watch.Observe(TimeSpan.FromSeconds(second), _facts, node => _troubled[node.Index]);
 }

@@ -59,7 +59,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     }
 
     /// <summary>A command has changed entries.</summary>
-    public void TellChanged(StateProcedure[] procedures, LogEntry entry)
+    public void ReportChanged(StateProcedure[] procedures, LogEntry entry)
     {
         Invariant.That(entry.At.Position == Revision, entry.At.Position, Revision);
         Caller = entry.Caller ?? default;

@@ -142,7 +142,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
-        if (_changes.Count > 0) editor.TellChanged(_procedures, entry);
+        if (_changes.Count > 0) editor.ReportChanged(_procedures, entry);
         Remember(command, result);
         Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling, Bytes);
         Invariant.That(_held <= Count, _held, Count);

@@ -22,7 +22,7 @@ internal sealed class AwaitedRestarts
         if (incarnation <= _incarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
         _incarnations[node.Index] = incarnation;
         effects.After(Timeout, new RestartOverdue(node, incarnation));
-        Tell(_nodes + node, effects);
+        Report(_nodes + node, effects);
     }
 
     public void OnView(View view, Effects effects)
@@ -30,7 +30,7 @@ internal sealed class AwaitedRestarts
         Invariant.That(_nodes.IndexLimit <= _incarnations.Length);
         foreach (var node in _nodes)
             if (view.LastLifeOf(node) > _incarnations[node.Index])
-                Tell(_nodes - node, effects);
+                Report(_nodes - node, effects);
     }
 
     /// <summary>
@@ -48,10 +48,10 @@ internal sealed class AwaitedRestarts
     public void OnOverdue(RestartOverdue overdue, Effects effects)
     {
         Invariant.That(overdue.Life <= _incarnations[overdue.Node.Index]);
-        if (overdue.Life == _incarnations[overdue.Node.Index]) Tell(_nodes - overdue.Node, effects);
+        if (overdue.Life == _incarnations[overdue.Node.Index]) Report(_nodes - overdue.Node, effects);
     }
 
-    private void Tell(NodeSet nodes, Effects effects)
+    private void Report(NodeSet nodes, Effects effects)
     {
         if (nodes != _nodes) effects.Raise(new RestartsAwaited(_nodes = nodes));
     }

@@ -104,7 +104,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                     if (device.LeavesPower && _view is not null)
                         _restarts.Presume(device.Targets - _self, _view, installed.View, effects);
                 _restarts.OnView(_view = installed.View, effects);
-                TellAgents(installed.View, effects);
+                NotifyAgents(installed.View, effects);
                 Learn(effects);
                 break;
             case AgentUnfences told:
@@ -147,10 +147,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 break;
         }
 
-        Tell(effects);
+        Report(effects);
     }
 
-    private void TellAgents(View view, Effects effects)
+    private void NotifyAgents(View view, Effects effects)
     {
         if (view.Level < FeatureLevel.UnfencingAgents) return;
         foreach (var agent in AgentScopes.ToRemember(_configuration))
@@ -264,7 +264,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
 
-    private void Tell(Effects effects)
+    private void Report(Effects effects)
     {
         var access = StorageAccess.Open;
         foreach (var gate in _gates)

@@ -102,7 +102,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         {
             if (_rounds[i] is null)
             {
-                TellOfLost(i, plan.NotKnownOff, effects);
+                ReportLost(i, plan.NotKnownOff, effects);
                 _rounds[i] ??= FindBegun(i);
             }
 
@@ -160,7 +160,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// The end of a node ends its instance: for the others it has stopped, once nobody doubts that any more. One that
     /// runs on, although its node has a new life, has not.
     /// </summary>
-    private void TellOfLost(int resource, NodeSet notKnownOff, Effects effects)
+    private void ReportLost(int resource, NodeSet notKnownOff, Effects effects)
     {
         // Until then no instance is known to run (LostInstanceTests).
         if (!reports.AreComplete) return;

@@ -100,7 +100,7 @@ internal sealed class OperatorDecisions
     {
         Index();
         Invariant.That(_isManaged.Length == _view.Configuration.Groups.Count);
-        TellCare(effects, isAsked: true);
+        ReportCare(effects, isAsked: true);
     }
 
     public void OnLogged(DecisionsLogged logged, Effects effects)
@@ -117,7 +117,7 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>A member has reported to this node, which heads the view.</summary>
-    public void Hear(NodeId from, OperatorState theirs, Effects effects)
+    public void Receive(NodeId from, OperatorState theirs, Effects effects)
     {
         Invariant.That(_view.IsHead && _view.Members.Contains(from));
         _holders.OnHeld(from, theirs.Number);
@@ -125,7 +125,7 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>The status of this node shows a confirmed order, although its log may have yet to get that.</summary>
-    public void HearCoordinator(OperatorState theirs, Effects effects)
+    public void ReceiveFromCoordinator(OperatorState theirs, Effects effects)
     {
         Invariant.That(!_view.IsHead && !_hasDecided);
         if (theirs.IsNewerThan(State) && theirs.Epoch == _view.Id.Packed) Adopt(theirs, effects);
@@ -273,7 +273,7 @@ internal sealed class OperatorDecisions
         State = state;
         Index();
         if (!isArmed) ArmLifetimes(0, effects);
-        TellCare(effects);
+        ReportCare(effects);
     }
 
     private void ArmLifetimes(long seconds, Effects effects)
@@ -284,7 +284,7 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>What is to be left alone this node must know also when it has lost all others.</summary>
-    private void TellCare(Effects effects, bool isAsked = false)
+    private void ReportCare(Effects effects, bool isAsked = false)
     {
         Invariant.That(_view.Configuration.AllNodes.Contains(_view.Self));
         var isLeftAlone = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);

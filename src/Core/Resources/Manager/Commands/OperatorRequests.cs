@@ -154,7 +154,7 @@ internal sealed class OperatorRequests(
     public void OnSettledWanted(NodeId from) => _awaitingCalm += from;
 
     /// <summary>The cluster is stable: everything that was confirmed is carried out.</summary>
-    public void TellSettled(Effects effects)
+    public void ReportSettled(Effects effects)
     {
         if (_awaitingCalm.IsEmpty) return;
         Invariant.That(view.IsCoordinator && view.Members.Contains(_awaitingCalm));
