@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// <summary>The physical acts of verbs, done to the simulated world. It can do all of them.</summary>
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
-    private readonly OperatorOrders _orders = new(world, facts, script);
+    private readonly SimOperator _orders = new(world, facts, script);
     private readonly AppliedFiles _applied = new(world, facts.Wishes);
 
     public Cables Cables => world.Network.Cables;

@@ -57,7 +57,7 @@ internal sealed class WorkloadPanel
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Transactions || workload.Kind == TransactionsTestbed.OfGroups)
             return new TransactionWorkload(world, workload, ++_transactional == 1 ? "" : $"-{_transactional}");
-        if (workload.Kind == WorkloadKind.RepeatedOrders) return new OrderWorkload(world, workload);
+        if (workload.Kind == WorkloadKind.RepeatedOrders) return new CommandWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StoreTransactions) return new AppendWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");
     }

@@ -35,7 +35,7 @@ internal sealed class PhysicalTruth
         Copies = new RunningCopies(this);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
-        Orders = new OrdersGiven(world);
+        Orders = new CommandsGiven(world);
     }
 
     /// <summary>What changed since the flags were last taken down.</summary>
@@ -50,7 +50,7 @@ internal sealed class PhysicalTruth
 
     public FencingHistory Fencing { get; }
 
-    public OrdersGiven Orders { get; }
+    public CommandsGiven Orders { get; }
 
     public Prohibitions Prohibitions { get; }
 

@@ -50,7 +50,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly FenceRate _rate;
     private readonly Absences _absences;
     private readonly FenceExecution _execution;
-    private readonly FenceOrders _orders;
+    private readonly FenceCommands _orders;
     private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _reboots = new();
@@ -65,7 +65,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _attempts = new FenceAttempts(_off, _rate, configuration);
         _absences = new Absences(self, configuration);
         _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
-        _orders = new FenceOrders(_off, configuration);
+        _orders = new FenceCommands(_off, configuration);
         _access = new OwnAccess(self);
     }
 

@@ -65,7 +65,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly StatusCalls _status;
     private readonly ReportIntake _reports;
     private readonly QuorumLoss _quorumLoss;
-    private readonly LeaveOrders _leaveOrders;
+    private readonly LeaveCommands _leaveCommands;
     private readonly Readiness _readiness;
     private readonly SurvivalSurvey _survey;
     private readonly SurvivalCalls _survival;
@@ -81,7 +81,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _status = new StatusCalls(_view, _picture);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
-        _leaveOrders = new LeaveOrders(_view, _coordinator);
+        _leaveCommands = new LeaveCommands(_view, _coordinator);
         _readiness = new Readiness(_view);
         _survey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
         _survival = new SurvivalCalls(_view);
@@ -249,26 +249,26 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.Step(input, effects);
                 break;
             case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
-                if (request.Action == OperatorAction.Leave) _leaveOrders.OnRequest(input.From, request, effects);
+                if (request.Action == OperatorAction.Leave) _leaveCommands.OnRequest(input.From, request, effects);
                 else _coordinator.OnOperatorRequest(input.From, request, effects);
                 break;
             case LockedOut locked:
-                _leaveOrders.OnLockedOut(input.From, locked, effects);
+                _leaveCommands.OnLockedOut(input.From, locked, effects);
                 break;
             case DepartureKnown or DetachDue or DeparturesOverdue:
                 _coordinator.Grants.OnTimer(input.Event, effects);
                 break;
             case QuorumEnding ending:
-                _leaveOrders.OnQuorumEnding(input.From, ending, effects);
+                _leaveCommands.OnQuorumEnding(input.From, ending, effects);
                 break;
             case LeaveRequired:
-                _leaveOrders.LeaveUnasked(effects);
+                _leaveCommands.LeaveUnasked(effects);
                 break;
             case RollCall call:
-                _leaveOrders.OnRollCall(input.From, call, effects);
+                _leaveCommands.OnRollCall(input.From, call, effects);
                 break;
             case LeaveDecided decided:
-                _leaveOrders.OnDecided(decided, effects);
+                _leaveCommands.OnDecided(decided, effects);
                 break;
             case LifetimeDue due:
                 _coordinator.OnLifetimeDue(due, effects);
@@ -313,7 +313,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
             case DiskMeasured measured:
-                if (_disk.OnMeasured(measured, effects)) _leaveOrders.LeaveForSpace(effects);
+                if (_disk.OnMeasured(measured, effects)) _leaveCommands.LeaveForSpace(effects);
                 break;
             case DisksSettled due:
                 if (_coordinator.Disks.OnSettled(due)) _coordinator.Replan(effects);
@@ -333,7 +333,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private void AfterStep(Instant now, Effects effects)
     {
         if (IsLeaving
-            && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveOrders.IsAwaitedByLowerNode, effects))
+            && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
         _commands.Calls.Advance(now, effects);
         _status.AnswerDue(now, effects);

@@ -20,7 +20,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     public bool AwaitsOthers => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
         && node != view.Self && (view.Members.Contains(node) || _ended.View != view.Id));
 
-    public OrderCalls Calls => field ??= new OrderCalls(view, OnCommand);
+    public CommandCalls Calls => field ??= new CommandCalls(view, OnCommand);
 
     public void Step(in Input input, Effects effects)
     {

@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 namespace Ocf.Tests.Resources;
 
 /// <summary>What an operator was told is done stays done, whichever nodes die.</summary>
-public sealed class ConfirmedOrderTests
+public sealed class ConfirmedCommandTests
 {
     [Theory]
     [InlineData(0, false)]

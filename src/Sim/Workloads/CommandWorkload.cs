@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// on others until it hears that it is done. Then it may give the order once more, as if that answer had been lost.
 /// Once the cluster may have forgotten the key, a client makes one last attempt, marked as the .NET client marks it.
 /// </summary>
-internal sealed class OrderWorkload(World world, Workload workload) : SimWorkload(world, workload)
+internal sealed class CommandWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     /// <summary>Half of the keys that the cluster keeps. Commands that began earlier need room too.</summary>
     private const int SurelyKept = 50;
@@ -30,7 +30,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
         new Client(this, order, dice).GoOn();
     }
 
-    private sealed class Client(OrderWorkload workload, OrderGiven order, Dice dice) : IWorkingClient
+    private sealed class Client(CommandWorkload workload, OrderGiven order, Dice dice) : IWorkingClient
     {
         private readonly long _number = workload._last;
         private long _left = dice.Between(1, 3);

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// What operators want. An order is given to a node that can see to it, and to another one if that dies, freezes or
 /// cannot do it, until it is done or a later order about the same thing came.
 /// </summary>
-internal sealed class OperatorOrders(World world, WorldFacts facts, Script script)
+internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 {
     private static readonly long Pause = TimeSpan.FromSeconds(1).Ticks;
 

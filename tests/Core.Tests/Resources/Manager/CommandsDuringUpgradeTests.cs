@@ -4,11 +4,11 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>CF5. At protocol level 1 no order is confirmed that the members cannot keep.</summary>
-public sealed class OrdersDuringUpgradeTests
+public sealed class CommandsDuringUpgradeTests
 {
     private readonly ResourceCluster _cluster = new(TestResources.Cluster(3, 1));
 
-    public OrdersDuringUpgradeTests()
+    public CommandsDuringUpgradeTests()
     {
         _cluster[2].Speaks = new LevelRange(1, 1);
         _cluster.World.BootAll();

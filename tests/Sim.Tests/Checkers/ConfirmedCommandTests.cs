@@ -10,7 +10,7 @@ namespace Ocf.Sim.Tests;
 /// An operator that was told that an order is done does not give it again: a coordinator that says so too early is
 /// caught by the scenario that cuts it off just before.
 /// </summary>
-public sealed class ConfirmedOrderTests
+public sealed class ConfirmedCommandTests
 {
     private static readonly RunOptions Hasty = Planting.In("manager", site => new SaysDoneAlone(site.Sound));
 

@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>Tells the <see cref="CommandHistory"/> what operators order and edit.</summary>
-internal sealed class OrdersGiven(World world)
+internal sealed class CommandsGiven(World world)
 {
     /// <summary>The incarnations that operators wanted fenced.</summary>
     public HashSet<(NodeId Node, int Incarnation)> Fenced { get; } = [];

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// The orders to leave that this node is given. Its programs are asked first (<see cref="LeaveWatch"/>), and the
 /// senders repeat their orders meanwhile.
 /// </summary>
-internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
+internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
 {
     // The newest order of each sender. A repetition may cross its veto, and must not have the programs asked again:
     // the operator was told that nothing will be done.

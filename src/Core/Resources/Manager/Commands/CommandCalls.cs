@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// bundle becomes a batch with one command for each, and has one answer.
 /// </summary>
 /// <param name="submit">Passes one command on; <see cref="OnAnswered"/> follows once for each.</param>
-internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effects> submit)
+internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Effects> submit)
 {
     /// <summary>A batch leaves room for the commands of other clients.</summary>
     private const int MaxAtOnce = OperatorCommand.MaxWaiting / 2;

@@ -5,7 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>The node validates a client's command, and resolves its names.</summary>
-public sealed class OrderCallsTests
+public sealed class CommandCallsTests
 {
     private const int Instances = OperatorCommand.MaxWaiting + 6;
 

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>FE8, FE12, MB9: what operators ask of fencing, and what all nodes keep of it.</summary>
-public sealed class FenceOrdersTests
+public sealed class FenceCommandsTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 

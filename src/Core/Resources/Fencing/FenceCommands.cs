@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// What operators ask of fencing on this node (paper 4.4.3): to cut a node off, or to take their word that it is off.
 /// An agent may ask for the end of this node itself.
 /// </summary>
-internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configuration)
+internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration configuration)
 {
     /// <summary>Orders that one node keeps at a time; more are refused.</summary>
     private const int MaxWaiting = 64;
