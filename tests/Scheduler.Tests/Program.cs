@@ -11,6 +11,7 @@ internal static class Program
     private const string Usage = """
         score FOLDER          compare with the cases of FOLDER, and write reports/scheduler.csv and reports/scheduler.md
         score FOLDER CASE...  show how these cases differ
+        order FOLDER          list the edges of crm_simulate's graphs that our plans lack, with all quirks and with none
         speed SECONDS [MOST]  measure plans for clusters of many sizes (up to MOST resources), and write
                               reports/scheduler-speed.*; crm_simulate has SECONDS for each, and is not asked with 0
         write SEED            print a random cluster
@@ -32,6 +33,8 @@ internal static class Program
             case ["score", var folder, .. var names]:
                 foreach (var name in names) SuiteScore.Show(folder, name);
                 return 0;
+            case ["order", var folder]:
+                return SuiteScore.CompareOrder(folder);
             case ["speed", var seconds, .. var largest]:
                 return SpeedTable.Write(Path.Combine(Root, "reports"), TimeSpan.FromSeconds(Number(seconds)),
                     largest is [var size] ? Number(size) : int.MaxValue);
@@ -47,7 +50,7 @@ internal static class Program
             case ["show", .. var files]:
                 foreach (var file in files) Differences.Show(file);
                 return 0;
-            case ["score" or "speed"] or ["compare" or "mutate" or "oracle", ..]:
+            case ["score" or "speed"] or ["compare" or "mutate" or "oracle" or "order", ..]:
                 await Console.Error.WriteLineAsync(Usage).ConfigureAwait(true);
                 return 64;
             default:

@@ -1,10 +1,13 @@
 namespace Ocf.Tests;
 
-/// <summary>Mutates known cases, and compares places and actions with those of <c>crm_simulate</c>.</summary>
+/// <summary>Mutates known cases, and compares places, actions and order with those of <c>crm_simulate</c>.</summary>
 internal sealed class MutantScore
 {
     /// <summary><c>crm_simulate</c> needs up to several seconds for a larger case.</summary>
     private const int LargestBytes = 100_000;
+
+    /// <summary>Mutants have <see cref="Variations"/> from this seed on. The reports name earlier ones.</summary>
+    private const int FirstVariedSeed = 200_001;
 
     private static readonly string[] Stressed =
         ["Remote", "Remote", "Guest", "Containers", "Unfencing", "Failures", "Promotable", "Promotable", "Own", "Own"];
@@ -26,27 +29,29 @@ internal sealed class MutantScore
     /// <param name="folder">Gets the mutants that differ; null keeps them unseen.</param>
     public int Write(int first, int count, string? folder)
     {
-        var results = new List<(string Feature, string Kind, bool Places, bool Actions)>();
+        var results = new List<(string Feature, string Kind, Agreement WithQuirks, Agreement Without)>();
         var doubled = 0;
         foreach (var seed in Enumerable.Range(first, count))
         {
             var (feature, kind, name, cluster) = Make(seed);
-            if (CrmSimulate.Ask(cluster) is not { } summary) continue;
+            if (CrmSimulate.Transition(cluster) is not var (summary, graph)) continue;
             var one = new SuiteCase($"{seed} {name}", cluster, summary);
-            results.Add((feature, kind, one.HasEqualPlaces, one.HasEqualActions));
-            var isUnsafe = one.Doubled.Any() || one.Fault is not null;
+            var (agreement, plain) = (new Agreement(one, graph), new SuiteCase("", cluster, summary, hasQuirks: false));
+            results.Add((feature, kind, agreement, new Agreement(plain, graph)));
+            var isUnsafe = one.Doubled.Concat(plain.Doubled).Any() || (one.Fault ?? plain.Fault) is not null;
             if (isUnsafe) Console.WriteLine($"{seed}: {++doubled}. plan that fails, or makes a resource active twice");
-            if (folder is null || (one.IsEqual && !isUnsafe)) continue;
+            if (folder is null || (one.IsEqual && agreement.MissingEdges is [] && !isUnsafe)) continue;
             File.WriteAllText(Path.Combine(Directory.CreateDirectory(folder).FullName, $"{seed}.xml"), cluster);
             File.WriteAllText(Path.Combine(folder, $"{seed}.summary"), summary);
             SuiteScore.Show(one);
+            foreach (var edge in agreement.MissingEdges) Console.WriteLine($"  order  - {edge}");
         }
 
-        Console.WriteLine($"crm_simulate refuses {count - results.Count}.\n\n| | mutants | places | actions |");
+        Console.WriteLine($"crm_simulate refuses {count - results.Count}.\n\n{Agreement.Header}");
         foreach (var rows in results.GroupBy(each => each.Feature).Concat(results.GroupBy(each => each.Kind))
-            .OrderBy(rows => rows.Key, StringComparer.Ordinal).Concat(results.GroupBy(_ => "all")))
-            Console.WriteLine($"| {rows.Key} | {rows.Count()} | {rows.Count(each => each.Places)} | {
-                rows.Count(each => each.Actions)} |");
+            .OrderBy(rows => rows.Key, StringComparer.Ordinal).Concat(results.GroupBy(_ => "all quirks")))
+            Console.WriteLine(Agreement.Row(rows.Key, rows.Select(each => each.WithQuirks)));
+        Console.WriteLine(Agreement.Row("no quirks", results.Select(each => each.Without)));
         return doubled == 0 ? 0 : 1;
     }
 
@@ -74,15 +79,15 @@ internal sealed class MutantScore
         // The first numbers of neighbouring seeds are related.
         var dice = new Dice(BitConverter.ToInt32(
             System.Security.Cryptography.SHA256.HashData(BitConverter.GetBytes(seed))));
-        var wanted = dice.Chance(75) ? dice.Pick(Stressed) : "";
+        var wanted = dice.Chance(seed < FirstVariedSeed ? 75 : 50) ? dice.Pick(Stressed) : "";
         var (feature, path) = dice.Pick(_cases.FindAll(each => each.Feature.StartsWith(wanted)));
         var (cib, name) = (new EditedCib(File.ReadAllText(path)), Path.GetFileNameWithoutExtension(path));
         if (dice.Chance(cib.Active.Any() ? 40 : 90) && CrmSimulate.After(cib.ToString()) is { } after)
             (cib, name) = (new EditedCib(after), name + " (settled)");
         var mutations = new Mutations(cib, dice);
         if (dice.Chance(40)) mutations.EnableFencing();
-        var (kind, description) = mutations.ApplyOne();
-        if (dice.Chance(20))
+        var (kind, description) = seed < FirstVariedSeed ? mutations.ApplyOne() : new Variations(cib, dice).ApplyOne();
+        if (dice.Chance(seed < FirstVariedSeed ? 20 : 35))
             (kind, description) = ("two mutations", $"{description}; {mutations.ApplyOne().Description}");
         return (feature, kind, $"{name}: {description}", cib.ToString());
     }

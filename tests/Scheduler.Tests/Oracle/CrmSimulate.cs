@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using System.Xml.Linq;
 
 namespace Ocf.Tests;
 
@@ -17,14 +18,25 @@ internal static class CrmSimulate
     public static string? Ask(string cluster) => Cached(cluster, "", Run);
 
     /// <summary>The CIB after the transition; null if the program refuses the cluster.</summary>
-    public static string? After(string cluster) => Cached(cluster, ".xml", _ =>
+    public static string? After(string cluster) =>
+        Cached(cluster, ".xml", _ => RunAndSave(cluster, "--save-output")?.Saved);
+
+    /// <summary>What the program prints, and its transition graph; null if it refuses the cluster.</summary>
+    public static (string Summary, XElement Graph)? Transition(string cluster)
+    {
+        var both = Cached(cluster, ".graph",
+            _ => RunAndSave(cluster, "--save-graph") is { } run ? $"{run.Printed}\f{run.Saved}" : null);
+        return both?.Split('\f') is [var summary, var graph] ? (summary, XElement.Parse(graph)) : null;
+    }
+
+    private static (string Printed, string Saved)? RunAndSave(string cluster, string option)
     {
         var path = Path.GetTempFileName();
-        var isDone = Run(cluster, ["--simulate", "--save-output", path], Timeout.InfiniteTimeSpan).Answer is not null;
-        var after = File.ReadAllText(path);
+        var printed = Run(cluster, ["--simulate", option, path], Timeout.InfiniteTimeSpan).Answer;
+        var saved = File.ReadAllText(path);
         File.Delete(path);
-        return isDone ? after : null;
-    });
+        return printed is null ? null : (printed, saved);
+    }
 
     private static string? Cached(string cluster, string ending, Func<string, string?> ask)
     {

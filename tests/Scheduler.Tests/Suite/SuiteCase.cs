@@ -10,7 +10,8 @@ internal sealed class SuiteCase
 {
     /// <param name="summary">What <c>crm_simulate</c> says about the same cluster.</param>
     /// <param name="date">Seconds since 1970; zero for the time that the file names.</param>
-    public SuiteCase(string name, string cluster, string summary, long date = 0)
+    /// <param name="hasQuirks">False for the switches of a running cluster.</param>
+    public SuiteCase(string name, string cluster, string summary, long date = 0, bool hasQuirks = true)
     {
         Name = name;
         var clock = Stopwatch.StartNew();
@@ -23,7 +24,7 @@ internal sealed class SuiteCase
         try
         {
             clock.Restart();
-            Schedule = Scheduler.Plan(cib.Input);
+            Schedule = Scheduler.Plan(hasQuirks ? Input : Input with { IsOfPacemaker = false });
             PlanningTime = clock.Elapsed;
             Places = [.. PlacesOf(Schedule).Order(StringComparer.Ordinal)];
             Actions = new SortedSet<string>(
@@ -39,10 +40,12 @@ internal sealed class SuiteCase
         name,
         File.ReadAllText(Path.Combine(folder, "cases", name + ".xml")),
         File.ReadAllText(Path.Combine(folder, "cases", name + ".summary")),
-        arguments.StartsWith("-t ")
-            ? DateTimeOffset.Parse(arguments[3..].Trim(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
-                .ToUnixTimeSeconds()
-            : 0);
+        DateIn(arguments));
+
+    public static long DateIn(string arguments) => arguments.StartsWith("-t ")
+        ? DateTimeOffset.Parse(arguments[3..].Trim(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
+            .ToUnixTimeSeconds()
+        : 0;
 
     public string Name { get; }
 

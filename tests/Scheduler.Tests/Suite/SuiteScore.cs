@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Xml.Linq;
 
 namespace Ocf.Tests;
 
@@ -27,6 +28,31 @@ internal static class SuiteScore
         var doubled = cases.SelectMany(each => each.Case.Doubled.Select(id => $"{each.Case.Name}: {id}")).ToList();
         foreach (var each in doubled) Console.WriteLine($"active twice: {each}");
         return doubled.Count == 0 ? 0 : 1;
+    }
+
+    /// <summary>The suite records no graphs, so those come from the installed <c>crm_simulate</c>.</summary>
+    public static int CompareOrder(string folder)
+    {
+        var results = new List<(string Preset, Agreement Agreement)>();
+        foreach (var (name, _, arguments) in Groups(folder))
+        {
+            var (path, date) = (Path.Combine(folder, "cases", name), SuiteCase.DateIn(arguments));
+            var (cluster, summary) = (File.ReadAllText(path + ".xml"), File.ReadAllText(path + ".summary"));
+            var dated = XElement.Parse(cluster);
+            dated.SetAttributeValue("execution-date", date > 0 ? date : new EditedCib(cluster).Now);
+            if (CrmSimulate.Transition(dated.ToString()) is not var (_, graph)) continue;
+            foreach (var (preset, hasQuirks) in new[] { ("all quirks", true), ("no quirks", false) })
+            {
+                var agreement = new Agreement(new SuiteCase(name, cluster, summary, date, hasQuirks), graph);
+                results.Add((preset, agreement));
+                foreach (var edge in agreement.MissingEdges) Console.WriteLine($"{name}, {preset}: {edge}");
+            }
+        }
+
+        Console.WriteLine(Agreement.Header);
+        foreach (var rows in results.GroupBy(each => each.Preset, each => each.Agreement))
+            Console.WriteLine(Agreement.Row(rows.Key, rows));
+        return 0;
     }
 
     /// <summary>A name may be followed by @ and the beginning of resources whose scores are shown too.</summary>
