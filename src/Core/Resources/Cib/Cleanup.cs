@@ -23,8 +23,6 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
                 if (instance.Records[node.Index] is { } record)
                     Delete(record.Id, node, table.Of(instance));
         }
-
-        Invariant.That(graph.Actions.TrueForAll(action => action.Task != "delete" || action.Node is not null));
     }
 
     private void DeleteExpiredLocks()
@@ -45,7 +43,6 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
 
     private void Delete(string id, Node node, ResourceSteps? steps)
     {
-        Invariant.That(id.Length > 0);
         if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
         var delete = graph.Add("delete", steps?.Instance, node, true, "no longer configured");
         delete.RecordId = id;

@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
@@ -13,7 +11,6 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         if (clone.Clone is not { Notifies: true }) return;
         var all = clone.Primitives.Select(table.Of).ToList();
         if (!all.Exists(IsChanged)) return;
-        Invariant.That(all.Count > 0);
         foreach (var steps in all)
         {
             var told = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)

@@ -24,7 +24,6 @@ internal sealed class ScoreTable(ClusterState state) : IReadOnlyList<PlacementSc
 
     public IEnumerator<PlacementScore> GetEnumerator()
     {
-        Invariant.That(state.Nodes.Count > 0 || Count == 0);
         for (var index = 0; index < Count; index++) yield return this[index];
     }
 

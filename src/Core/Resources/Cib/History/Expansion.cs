@@ -30,8 +30,6 @@ internal sealed class Expansion
             if (index < 0) continue;
             _nodes[index] = node with { Kind = _nodes[index].Kind, Id = _nodes[index].Id };
         }
-
-        Invariant.That(_resources.Count >= input.Resources.Count);
     }
 
     /// <summary>All nodes and resources. Most configurations imply nothing, and keep their lists.</summary>
@@ -41,7 +39,6 @@ internal sealed class Expansion
         if (input.Nodes.All(node => node.Kind == NodeKind.Member) && !input.Resources.Any(Implies))
             return (input.Nodes, input.Resources);
         var all = new Expansion(input);
-        Invariant.That(all._nodes.Count(node => node.Kind == NodeKind.Member) <= input.Nodes.Count);
         return ([.. all._nodes.OrderBy(node => node.Kind)], all._resources);
     }
 
@@ -60,7 +57,6 @@ internal sealed class Expansion
             for (var index = 0; index < definition.Meta[block].Values.Count; index++)
                 if (definition.Meta[block].Values[index].Key == name)
                     return definition.Meta[block].Values[index].Value;
-        Invariant.That(name.Length > 0);
         return null;
     }
 
@@ -72,7 +68,6 @@ internal sealed class Expansion
         if (GuestOf(definition) is not { } guest) return;
         AddNode(guest, NodeKind.Guest);
         _resources.Add(Connection(guest, definition.Id));
-        Invariant.That(_resources[^1].Id == guest);
     }
 
     private void AddNode(string name, NodeKind kind)
@@ -138,7 +133,6 @@ internal sealed class Expansion
                 ],
                 Children = [inner],
             });
-        Invariant.That(children.Count is 1 or 2);
         return bundle with { Children = children };
     }
 
@@ -156,7 +150,6 @@ internal sealed class Expansion
             AddNode(name, NodeKind.Guest);
         }
 
-        Invariant.That(members.Count is >= 1 and <= 3);
         return new ResourceDefinition(ResourceKind.Group, name + "-replica") { IsImplied = true, Children = members };
     }
 

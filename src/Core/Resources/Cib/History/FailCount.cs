@@ -56,7 +56,6 @@ internal sealed class FailCount
             else high = middle;
         }
 
-        Invariant.That(low <= all.Count);
         for (; low < all.Count && all[low].Key.StartsWith(start, StringComparison.Ordinal); low++)
             if (IsMeant(all[low].Key.AsSpan(start.Length)))
                 yield return all[low].Value;

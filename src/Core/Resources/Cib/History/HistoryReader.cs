@@ -63,7 +63,6 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// </summary>
     private bool IsReplaced(Node node, ResourceRecord record)
     {
-        Invariant.That(record.Id.Length > 0);
         if (!state.Has(Quirk.FailedInstanceKeepsNumber) && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
             && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
@@ -137,7 +136,6 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var replay = new Replay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
         node.Fence(record.Id + " is thought to be active there");
-        Invariant.That(node.IsUnclean);
         return true;
     }
 

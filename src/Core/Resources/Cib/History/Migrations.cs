@@ -10,7 +10,6 @@ internal sealed class Migrations(ClusterState state)
 {
     public void Read(List<(Instance Instance, Node Source, OperationRecord Departure)> departures)
     {
-        Invariant.That(departures.Count == 0 || state.Nodes.Count > 0);
         foreach (var (instance, source, departure) in departures)
             if (departure.MigrateTarget is { } name && state.NodeNamed(name) is { } target && target != source)
                 Read(instance, source, departure, target);

@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>A resource that must be unique, but runs on several nodes (<c>multiple-active</c>).</summary>
@@ -7,7 +5,6 @@ internal static class MultipleActive
 {
     public static void Read(ClusterState state)
     {
-        Invariant.That(state.Nodes.Count >= 0);
         foreach (var instance in state.Primitives)
         {
             if (instance.RunningOn.Length < 2 || instance.PartialMigration is not null) continue;

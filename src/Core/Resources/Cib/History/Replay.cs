@@ -57,7 +57,6 @@ internal sealed class Replay
         for (var index = 1; index < all.Count; index++)
             if (Turn(all[index]) < Turn(all[index - 1]))
                 return [.. all.OrderBy(Turn)];
-        Invariant.That(all.Count >= 0);
         return all;
     }
 

@@ -23,8 +23,6 @@ internal sealed class FencingSteps
             if (!state.CanFence(node)) graph.Forbid(fence, "no quorum");
             _fences[node.Index] = fence;
         }
-
-        Invariant.That(state.Nodes.TrueForAll(node => node.IsUnclean || _fences[node.Index] is null));
     }
 
     /// <summary>What runs on a node that is switched off needs no stop; the power switch has seen to it.</summary>

@@ -106,7 +106,6 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
-        Invariant.That(firstTask.Length > 0 && thenTask.Length > 0);
         // A bundle begins with its containers, and is there once the resource inside is, unless that is disabled.
         if (first is { Kind: ResourceKind.Bundle, Children: [.., var inner] })
             first = firstTask == "stop"

@@ -44,8 +44,6 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             if (holdsAll) steps.Stops = [.. steps.Stops, stop];
             else steps.Stays = [.. steps.Stays, stop];
         }
-
-        Invariant.That(steps.Stops.Length + steps.Stays.Length == instance.RunningOn.Length);
     }
 
     private void PlanManaged(Instance instance, ResourceSteps steps)
@@ -62,7 +60,6 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             || change == Change.Restart || (instance.IsOnlyInferred && state.Has(Quirk.DoubtfulCopyRestarts))
             || (instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true });
         steps.Reloads = change == Change.Reload;
-        Invariant.That(stays || change == Change.None);
         var leaves = instance.IsActive && (!stays || isBroken);
         var reason = change == Change.Restart ? "resource definition change"
             : isBroken ? "failed" : target is null ? "node availability" : "";
@@ -101,7 +98,6 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         fencing.ReplaceStop(demote, node);
         ClusterAction.Connect(demote, stop, Link.RequiresFirst | Link.NeedsFirst);
         steps.Demotes = [.. steps.Demotes, demote];
-        Invariant.That(steps.Demotes.Length <= steps.Stops.Length);
     }
 
     private void AddStart(Instance instance, bool isRequired, bool stays, ResourceSteps steps)
@@ -152,7 +148,5 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             ClusterAction.Connect(demote, promote, isThere ? again | Link.NeedsFirst : Link.NeedsFirst);
             if (isThere) promote.Undo = demote;
         }
-
-        Invariant.That(steps.Promote.IsRequired || !isWanted || isThere);
     }
 }

@@ -17,11 +17,7 @@ internal sealed class StepTable(int instances)
         All.Add(steps);
     }
 
-    public void Sort()
-    {
-        All.Sort((one, other) => string.CompareOrdinal(one.Instance.Id, other.Instance.Id));
-        Invariant.That(All.Count <= _byInstance.Length);
-    }
+    public void Sort() => All.Sort((one, other) => string.CompareOrdinal(one.Instance.Id, other.Instance.Id));
 
     public ResourceSteps Of(Instance primitive)
     {

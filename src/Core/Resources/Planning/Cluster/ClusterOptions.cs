@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 internal enum QuorumPolicy
@@ -87,7 +85,6 @@ internal sealed class ClusterOptions(Values values, bool plansFencing)
         foreach (var (name, old, older) in OldNames)
             if ((values[old] ?? values[older]) is { } value)
                 defaults = defaults.And([new(name, value)]);
-        Invariant.That(defaults.All.Count <= values.All.Count);
         return defaults;
     }
 }

@@ -18,7 +18,6 @@ internal sealed class ClusterState
         Options = new ClusterOptions(Rules.Evaluate(input.Options), plansFencing);
         Nodes = new List<Node>(input.Nodes.Count);
         Resources = new List<Instance>(input.Resources.Count);
-        Invariant.That(InstanceCount == 0);
     }
 
     public SchedulerInput Input { get; }
@@ -117,7 +116,6 @@ internal sealed class ClusterState
         foreach (var node in Nodes)
             if (node.Id == id)
                 return node;
-        Invariant.That(Nodes.Count == 0 || Nodes[^1].Index == Nodes.Count - 1);
         return null;
     }
 

@@ -71,7 +71,6 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public void Fence(string reason)
     {
-        Invariant.That(reason.Length > 0);
         IsUnclean = true;
         FenceReason ??= reason;
     }

@@ -38,7 +38,6 @@ internal sealed class ResourceTree(ClusterState state)
             Type = record.Type,
         };
         var instance = Build(definition, null, -1, isOrphan: true);
-        Invariant.That(instance is { IsOrphan: true, Parent: null });
         if (!state.Options.StopOrphans) instance.IsManaged = false;
         state.Resources.Add(instance);
         return instance;

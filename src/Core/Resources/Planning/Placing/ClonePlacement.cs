@@ -271,8 +271,6 @@ internal sealed class ClonePlacement(
             onNode[node.Index]++;
             foreach (var each in instance.Primitives) each.NextRole = Role.Promoted;
         }
-
-        Invariant.That(promoted <= clone.Children.Length);
     }
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>

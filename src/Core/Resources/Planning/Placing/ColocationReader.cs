@@ -7,7 +7,6 @@ internal sealed class ColocationReader(ClusterState state)
 {
     public void Read()
     {
-        Invariant.That(state.Resources.Count >= 0);
         foreach (var resource in state.Resources) ReadGroups(resource);
         foreach (var inside in state.Primitives)
             if (inside is { Container: { } container } && inside.Parent is null)

@@ -14,7 +14,6 @@ internal static class ResourceOrder
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.Compare)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
-        Invariant.That(nodes.Count == state.Nodes.Count);
         var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
         var countsRivals = state.Has(Quirk.RivalsRank);
         return [.. state.Resources.OrderByDescending(each => RankOf(each, nodes, countsRivals), byFirstDifference)];

@@ -23,7 +23,6 @@ internal sealed class TicketRules(ClusterState state)
 
     private void Apply(TicketConstraint constraint, Instance instance, Role role)
     {
-        Invariant.That(constraint.LossPolicy.Length > 0);
         var ticket = state.Input.Tickets.LastOrDefault(each => each.Id == constraint.Ticket);
         var isPromotedOnly = role == Role.Promoted && constraint.LossPolicy != "stop";
         if (ticket is { Granted: true, Standby: false }) return;

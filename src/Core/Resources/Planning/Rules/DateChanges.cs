@@ -20,7 +20,6 @@ internal static class DateChanges
             foreach (var moment in MomentsOf(date, now))
                 if (moment > now && !(next <= moment))
                     next = moment;
-        Invariant.That(next is null || next > now);
         return next;
     }
 

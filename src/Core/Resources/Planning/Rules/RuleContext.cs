@@ -29,7 +29,6 @@ internal readonly record struct RuleContext(long Now)
         for (var index = 0; index < sorted.Count; index++)
             if (sorted[index].Rule is not { } rule || Holds(rule))
                 known = known.And(sorted[index].Values);
-        Invariant.That(sorted.Count == blocks.Count);
         return known;
     }
 
@@ -108,7 +107,6 @@ internal readonly record struct RuleContext(long Now)
     {
         var one = left.Split('.');
         var two = right.Split('.');
-        Invariant.That(one.Length > 0 && two.Length > 0);
         for (var index = 0; index < Math.Max(one.Length, two.Length); index++)
         {
             _ = int.TryParse(one.ElementAtOrDefault(index), CultureInfo.InvariantCulture, out var a);

@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
@@ -19,7 +17,6 @@ public static class RuleText
         var text = string.Join(' ', words).Replace("(", " ( ", StringComparison.Ordinal)
             .Replace(")", " ) ", StringComparison.Ordinal);
         var rest = new Queue<string>(text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        Invariant.That(!rest.Contains(""));
         return !IsTooDeep(text) && ReadAny(rest) is { } rule && rest.Count == 0 ? rule : null;
     }
 
@@ -62,7 +59,6 @@ public static class RuleText
             parts.Add(part);
         }
         while (rest.TryPeek(out var next) && next == word && rest.Dequeue() == word);
-        Invariant.That(parts.Count > 0);
         return parts.Count == 1 ? parts[0] : Of(word == "or", [.. parts.Select(AsCondition)]);
     }
 

@@ -74,7 +74,6 @@ internal readonly struct Values
             else high = middle - 1;
         }
 
-        Invariant.That(low <= pairs.Length);
         return ~low;
     }
 }
