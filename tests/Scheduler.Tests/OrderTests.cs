@@ -53,6 +53,22 @@ public sealed class OrderTests
             .Actions());
 
     [Fact]
+    public void The_graph_of_a_plan_puts_a_promotion_after_the_demotion()
+    {
+        var cib = new SmallCib
+        {
+            Resources = $"""<clone id="dbs">{SmallCib.Meta("promotable", "true")}{SmallCib.Dummy("db")}</clone>""",
+            Constraints = """
+                <rsc_location id="ban" rsc="dbs" node="n1" score="-INFINITY"/>
+                <rsc_location id="lead" rsc="dbs" role="Promoted" node="n2" score="100"/>
+                """,
+        }.Did("n1", "db", "promote").Did("n2", "db", "start");
+        var order = ActionOrder.In(Scheduler.Plan(cib.Read().Input).Actions);
+        Assert.True(order.Has("db demote n1", "db promote n2"));
+        Assert.True(order.Has("db stop n1", "db promote n2"));
+    }
+
+    [Fact]
     public void A_live_migration_disturbs_no_dependent() => Assert.Equal(
         "migrate_from A@n2, migrate_to A@n1, stop A@n1",
         _cluster.Add("A", "allow-migrate=true").Add("B", "resource-stickiness=1").Order("A", "B").Prefers("A", "n2")

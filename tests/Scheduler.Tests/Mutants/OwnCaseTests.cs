@@ -3,15 +3,27 @@ namespace Ocf.Tests;
 /// <summary>Cases for features that Pacemaker's suite covers thinly, and a sample of their mutants.</summary>
 public sealed class OwnCaseTests
 {
+    private static IEnumerable<string> Paths =>
+        MutantScore.OwnCases.Concat(Directory.GetFiles(Path.Combine(Program.Root, "tests/Scheduler.Tests/Histories")));
+
     [Fact]
     [Needs(Need.Pacemaker)]
     public void Each_case_has_the_actions_of_crm_simulate() => Assert.All(
-        MutantScore.OwnCases.Concat(Directory.GetFiles(Path.Combine(Program.Root, "tests/Scheduler.Tests/Histories"))),
+        Paths,
         path =>
         {
             var plan = Assert.IsType<SuiteCase>(Plan(File.ReadAllText(path)));
             Assert.Equal(plan.ExpectedActions, plan.Actions);
         });
+
+    [Fact]
+    [Needs(Need.Pacemaker)]
+    public void Each_case_has_every_order_of_crm_simulate() => Assert.All(Paths, path =>
+    {
+        var cluster = File.ReadAllText(path);
+        var (summary, graph) = Assert.NotNull(CrmSimulate.Transition(cluster));
+        Assert.Empty(new Agreement(new SuiteCase("", cluster, summary), graph).MissingEdges);
+    });
 
     [Fact]
     [Needs(Need.Pacemaker)]

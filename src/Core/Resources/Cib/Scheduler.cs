@@ -62,6 +62,7 @@ public static class Scheduler
         foreach (var resource in state.Resources)
             foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.Alone)
                 notifications.Add(clone);
+        if (ExecutionOrder.Of(graph) is [_, _, ..] plan) new ImpliedOrders(state, plan).Add(transition.Orders);
         return transition;
     }
 

@@ -88,6 +88,18 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
         then._before.Add(first, link);
     }
 
+    /// <summary>The indexes of all steps that wait for it. A link from one of them would close a cycle.</summary>
+    public SortedSet<int> Followers()
+    {
+        var seen = new SortedSet<int>();
+        var open = new Stack<ClusterAction>([this]);
+        while (open.TryPop(out var action))
+            foreach (var (next, _) in action.After)
+                if ((next.IsPlanned || next.LeastBefore > 0) && seen.Add(next.Index))
+                    open.Push(next);
+        return seen;
+    }
+
     /// <summary>The places of the steps that come first, in ascending order.</summary>
     public int[] PlacesBefore()
     {

@@ -82,21 +82,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
                 var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
                 if (other is not null && before.Action != AgentAction.Start) continue;
                 var awaited = other?.Arrival ?? before;
-                if (!Precedes(move.First, awaited)) ClusterAction.Connect(awaited, move.First, Link.Order);
+                if (!move.First.Followers().Contains(awaited.Index))
+                    ClusterAction.Connect(awaited, move.First, Link.Order);
             }
-    }
-
-    /// <summary>Whether a link in the other direction would close a cycle.</summary>
-    private static bool Precedes(ClusterAction first, ClusterAction then)
-    {
-        Invariant.That(first != then);
-        var seen = new SortedSet<int>();
-        var open = new Stack<ClusterAction>([first]);
-        while (open.TryPop(out var action))
-            foreach (var (next, _) in action.After)
-                if ((next.IsPlanned || next.LeastBefore > 0) && seen.Add(next.Index))
-                    open.Push(next);
-        return seen.Contains(then.Index);
     }
 
     private sealed record Move(ResourceSteps Steps, ClusterAction First, ClusterAction Arrival);

@@ -9,6 +9,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 
     private SortedSet<string>? _known;
 
+    /// <summary>The constraints as pairs of resources, with the inverse of each symmetrical one.</summary>
+    public List<(Instance First, string FirstTask, Instance Then, string ThenTask, OrderKind)> Applied { get; } = [];
+
     public void Read()
     {
         Invariant.That(steps.All.Count == state.Primitives.Length);
@@ -87,9 +90,12 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         _known ??= new SortedSet<string>(StringComparer.Ordinal);
         if (!_known.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
         Order(first, firstTask, then, thenTask, LinkOf(constraint, first, then), constraint.RequireAll);
-        if (constraint.Symmetrical)
-            Order(then, OrderConstraint.Inverse(thenTask), first, OrderConstraint.Inverse(firstTask),
-                constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order, true);
+        Applied.Add((first, firstTask, then, thenTask, constraint.Kind));
+        if (!constraint.Symmetrical) return;
+        (firstTask, thenTask) = (OrderConstraint.Inverse(firstTask), OrderConstraint.Inverse(thenTask));
+        var link = constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order;
+        Order(then, thenTask, first, firstTask, link, true);
+        Applied.Add((then, thenTask, first, firstTask, constraint.Kind));
     }
 
     /// <summary>An order that is not symmetrical restarts no instance of a clone, and in Pacemaker nothing.</summary>

@@ -24,10 +24,12 @@ internal sealed class Transition
 
     public FencingSteps Fencing { get; }
 
+    public OrderReader Orders => field ??= new OrderReader(_state, Graph, Steps);
+
     /// <summary>Links the steps of different resources, and finds out which the plan contains.</summary>
     public void Settle()
     {
-        new OrderReader(_state, Graph, Steps).Read();
+        Orders.Read();
         Graph.Settle();
         new ColocationLimits(_state, Graph, Steps).Apply();
         new MigrationSteps(Graph).Add(Steps.All);

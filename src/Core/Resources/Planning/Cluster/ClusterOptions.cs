@@ -28,6 +28,8 @@ internal sealed class ClusterOptions(Values values, bool plansFencing)
 
     public string FencingAction { get; } = values["stonith-action"] is "off" or "poweroff" ? "off" : "reboot";
 
+    public bool ConcurrentFencing { get; } = values.Flag("concurrent-fencing");
+
     public bool StartupFencing { get; } = values.Flag("startup-fencing", true);
 
     public bool StartupProbes { get; } = values.Flag("enable-startup-probes", true);

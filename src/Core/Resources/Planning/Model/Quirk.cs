@@ -98,4 +98,22 @@ internal enum Quirk
 
     /// <summary>An unmanaged group or clone that is active only on offline nodes is not listed.</summary>
     LeftBehindIsUnlisted,
+
+    /// <summary>A clone or group changes in phases: all demotions, all stops, all starts, all promotions.</summary>
+    ChangesInPhases,
+
+    /// <summary>The instances of an anonymous clone with <c>ordered=true</c> change one at a time.</summary>
+    InstancesTakeTurns,
+
+    /// <summary>An order between clones waits for the actions on all nodes, even with <c>interleave</c>.</summary>
+    OrdersSpanClones,
+
+    /// <summary><c>kind=Serialize</c> keeps two live migrations apart, even if it is symmetrical.</summary>
+    SerializesMigrations,
+
+    /// <summary>With a colocation of <c>-INFINITY</c>, one role ends on a node before the other begins.</summary>
+    RivalRolesWait,
+
+    /// <summary>With a <c>placement-strategy</c>, all stops on a node precede all starts and arrivals there.</summary>
+    CapacityIsFreedFirst,
 }

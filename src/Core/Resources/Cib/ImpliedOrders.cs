@@ -1,0 +1,112 @@
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// The orders that the planner's graph lacks. Those behind no quirk concern steps that only a CIB has, or a cluster
+/// checks their like before each step. They change no action: an order that would close a cycle is left out.
+/// </summary>
+internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
+{
+    private readonly ILookup<(Instance?, string), ClusterAction> _steps = plan.ToLookup(
+        each => (each.Instance, each is { Task: "monitor", IntervalMs: 0 } ? "probe" : each.Task));
+
+    public void Add(OrderReader constraints)
+    {
+        foreach (var resource in state.Resources) AddWithin(resource);
+        foreach (var (first, firstTask, then, thenTask, kind) in constraints.Applied)
+        {
+            if (firstTask == "stop") Order(Of(first, "probe"), Of(then, thenTask));
+            if (state.Has(Quirk.OrdersSpanClones)) Order(Of(first, firstTask), Of(then, thenTask));
+            if (kind == OrderKind.Serialize && firstTask == "start" && state.Has(Quirk.SerializesMigrations))
+                Order(Of(first, "migrate_from"), Of(then, "migrate_to"));
+        }
+
+        var byNode = plan.ToLookup(each => each.Node);
+        foreach (var node in state.Nodes) AddOn(node, byNode[node].ToLookup(each => each.Task));
+        EndCoordinatorLast(state.Options.FencingAction, isSerial: !state.Options.ConcurrentFencing);
+        EndCoordinatorLast("do_shutdown", isSerial: false);
+    }
+
+    private void AddWithin(Instance resource)
+    {
+        foreach (var child in resource.Children) AddWithin(child);
+        Order(Of(resource, "demote", "stop"), Of(resource, "promote"));
+        if (resource.Kind == ResourceKind.Group) Order(Of(resource, "probe"), Of(resource, "stop"));
+        if (resource.IsPrimitive) AddOfPrimitive(resource);
+        else if (resource.Kind != ResourceKind.Bundle && state.Has(Quirk.ChangesInPhases))
+        {
+            Order(Of(resource, "demote"), Of(resource, "stop"));
+            Order(Of(resource, "demote", "stop"), Of(resource, "start"));
+            Order(Of(resource, "start"), Of(resource, "promote"));
+            if (resource.Clone is not null) Order(Of(resource, "probe"), Of(resource, "start"));
+            if (resource.Clone is { Notifies: true }) Order(Of(resource, "start", "promote"), Of(resource, "monitor"));
+        }
+
+        if (resource is { Clone: not null, Definition.IsImplied: false } && state.Has(Quirk.InstancesTakeTurns)
+            && resource.Meta.Flag("ordered", resource.Parent is not null))
+            foreach (var task in (string[])["start", "promote", "stop", "demote"])
+                Chain((task is "start" or "promote" ? resource.Children : Enumerable.Reverse(resource.Children))
+                    .Select(each => Of(each, task)));
+        foreach (var each in resource.Primaries.Where(each => each.Score <= Score.MinusInfinity))
+        {
+            KeepApart(resource, each.DependentRole, each.Primary, each.PrimaryRole);
+            KeepApart(each.Primary, each.PrimaryRole, resource, each.DependentRole);
+        }
+    }
+
+    private void AddOfPrimitive(Instance one)
+    {
+        Order(Of(one, "cancel"), Of(one, "demote", "start", "promote"));
+        Order(Of(one, "stop"), Of(one, "start", "cancel", "delete"));
+        Order(Of(one, "probe"), Of(one, "reload-agent", "migrate_to"));
+        Order(Of(one, "probe", "stop", "demote", "reload-agent"), Of(one, "monitor"));
+        if (one.IsOrphan) Order(Of(one, "clear_failcount"), Of(one, "stop"));
+        if (one.Target?.Connection is { IsActive: false } way) Order(Of(way, "start"), Of(one, "stop"));
+        var fences = one.NeedsFencing ? [] : _steps[(null, state.Options.FencingAction)];
+        Order(fences.Where(fence => fence.Node is { } lost && !one.IsKnownOn[lost.Index]), Of(one, "start"));
+    }
+
+    private void KeepApart(Instance leaving, Role left, Instance coming, Role taken)
+    {
+        if ((left, taken) != (Role.Unknown, Role.Unknown) && !state.Has(Quirk.RivalRolesWait)) return;
+        var ends = left == Role.Promoted ? Of(leaving, "demote") : Of(leaving, "stop", "probe");
+        foreach (var begin in Of(coming, taken == Role.Promoted ? "promote" : "start"))
+            Order(ends.Where(end => end.Node == begin.Node), [begin]);
+    }
+
+    private void AddOn(Node node, ILookup<string, ClusterAction> here)
+    {
+        Order(here["stop"], [.. here["on"]]);
+        if (state.Options.CountsCapacity && state.Has(Quirk.CapacityIsFreedFirst))
+            Order(here["stop"], [.. here["start"].SelectMany(start => Of(start.Instance, "start", "migrate_to"))]);
+        if (node.Connection is not { } connection) return;
+        Order(Of(connection, "start"), [.. here["monitor"]]);
+        // A guest is fenced by the stop of its container.
+        Order(Of(connection.Container, "stop"), [.. here[state.Options.FencingAction]]);
+        Order(here[state.Options.FencingAction], Of(connection, "stop"));
+    }
+
+    private void EndCoordinatorLast(string task, bool isSerial) => Chain(_steps[(null, task)]
+        .Where(each => !each.IsPseudo).OrderBy(each => each.Node?.Name, StringComparer.Ordinal)
+        .GroupBy(each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null))
+        .OrderBy(turn => turn.Key.IsLast).Select(turn => turn.ToArray()));
+
+    private ClusterAction[] Of(Instance? resource, params string[] tasks) =>
+        [.. (resource?.Primitives ?? []).SelectMany(each => tasks.SelectMany(task => _steps[(each, task)]))];
+
+    private static void Chain(IEnumerable<ClusterAction[]> turns)
+    {
+        var taken = turns.Where(turn => turn.Length > 0).ToList();
+        foreach (var (firsts, thens) in taken.Zip(taken.Skip(1))) Order(firsts, thens);
+    }
+
+    private static void Order(IEnumerable<ClusterAction> earlier, ClusterAction[] thens)
+    {
+        if (thens is [] || earlier.ToArray() is not [_, ..] firsts) return;
+        foreach (var then in thens)
+        {
+            var later = then.Followers();
+            foreach (var first in firsts.Where(each => each != then && !later.Contains(each.Index)))
+                ClusterAction.Connect(first, then, Link.Order);
+        }
+    }
+}
