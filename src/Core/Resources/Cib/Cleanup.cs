@@ -18,7 +18,8 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
             foreach (var node in state.Nodes)
                 if (node.Failures.Count > 0 || ParameterChanges.RecordsFailure(instance, node))
                     Forgive(instance, node);
-            if (!instance.IsOrphan || instance.Parent is not null || !instance.IsManaged) continue;
+            if (!instance.IsOrphan || instance.EnclosingClone?.Clone?.IsUnique == false || !instance.IsManaged)
+                continue;
             foreach (var node in state.Nodes)
                 if (instance.Records[node.Index] is { } record)
                     Delete(record.Id, node, table.Of(instance));
@@ -62,6 +63,9 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         var isOutdated = _changes.HaveOutdatedFailure(instance, node);
         var isOver = failures.HasExpired || (instance.IsOrphan && instance.Parent is null
             && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each)));
+        isOver |= node.IsAvailable && instance.RunningOn.Contains(node) && instance.Records[node.Index]?.Operations
+            .Any(each => each.IntervalMs > 0 && Operations.Find(instance, each.Task, each.IntervalMs) is not null
+                && _changes.HasChanged(instance, node, each)) == true;
         if (isOutdated || (failures.Count > 0 && isOver))
             graph.Add("clear_failcount", instance, node, true, "the failure has expired").RecordId =
                 instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;

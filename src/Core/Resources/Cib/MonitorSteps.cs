@@ -134,7 +134,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             if (isWanted || (ends && isConfigured)) continue;
             // Pacemaker takes an outdated monitor of the other role for one that has ended.
             if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, old)) continue;
-            if (isConfigured || (state.Options.StopOrphanActions && role != Role.Unknown))
+            if (isConfigured || state.Options.StopOrphanActions)
                 graph.Add("cancel", instance, node, true, "no longer configured", old.IntervalMs);
         }
     }

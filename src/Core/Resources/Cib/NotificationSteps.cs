@@ -22,6 +22,6 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
     }
 
     private static bool IsChanged(ResourceSteps steps) =>
-        steps.Start is { IsPlanned: true } || steps.Promote is { IsPlanned: true }
+        steps is { Start.IsPlanned: true, Instance.IsStarting: false } || steps.Promote is { IsPlanned: true }
         || steps.Stops.Any(stop => stop.IsPlanned) || steps.Demotes.Any(demote => demote.IsPlanned);
 }

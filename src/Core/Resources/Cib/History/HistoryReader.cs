@@ -30,7 +30,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             foreach (var node in order.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
                 RemoteNodes.Read(state, node);
-                Read(node);
+                // What a guest has recorded ended with its container.
+                if (node.Connection is not { IsActive: false, Container.IsActive: false }) Read(node);
                 RemoteNodes.RecoverGuest(node);
             }
 

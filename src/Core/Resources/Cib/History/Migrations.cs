@@ -43,19 +43,18 @@ internal sealed class Migrations(ClusterState state)
 
         if (arrival is not null && arrival.Status != OperationStatus.Pending)
         {
-            if (!instance.IsActive) return;
-            instance.IsFailed = true;
+            instance.IsFailed |= instance.IsActive;
+            Array.Reverse(instance.RunningOn); // At equal scores it is recovered on the node that has reported last.
             return;
         }
 
         if (!target.IsOnline)
         {
-            if (!instance.RunningOn.Contains(source)) return;
-            instance.IsFailed = true;
+            instance.IsFailed |= instance.RunningOn.Contains(source);
             return;
         }
 
-        if (isActiveThere || StoppedSince(instance, target, departure)) return;
+        if (isActiveThere || instance.Records[target.Index] is null || StoppedSince(instance, target, departure)) return;
         instance.RunningOn = [target, .. instance.RunningOn];
         if (instance.Role < Role.Started) instance.Role = Role.Started;
         if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);
@@ -64,6 +63,5 @@ internal sealed class Migrations(ClusterState state)
 
     private static bool StoppedSince(Instance instance, Node node, OperationRecord departure) =>
         instance.Records[node.Index] is { } record && record.Operations.Any(
-            operation => operation.Task == "stop" && operation.ChangedAt >= departure.ChangedAt
-                && operation.ChangedAt > 0);
+            operation => operation.Task == "stop" && operation.ChangedAt > departure.ChangedAt);
 }

@@ -17,8 +17,8 @@ internal sealed class ParameterChanges(ClusterState state)
             .Where(operation => operation.IntervalMs == 0 && (operation.Task == "monitor" || !Replay.Failed(operation))
                 && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor")
             .MaxBy(operation => operation.Call);
-        if (last?.Digest is null || last.Status != OperationStatus.Done) return Change.None;
-        return Since(last, instance, node);
+        return last is { Digest: not null } and ({ Status: OperationStatus.Done } or { Task: "start" })
+            ? Since(last, instance, node) : Change.None;
     }
 
     private Change Since(OperationRecord last, Instance instance, Node node)
@@ -50,9 +50,9 @@ internal sealed class ParameterChanges(ClusterState state)
     public bool HaveOutdatedFailure(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        if (state.Input.Digest is null || instance.IsOrphan || instance.Definition.IsImplied) return false;
+        if (state.Input.Digest is null || instance.Definition.IsImplied) return false;
         if (FailureOf(instance, node) is not { } failure) return false;
-        return failure is { Task: "start", Digest: { } digest }
+        return failure.Digest is { } digest && (instance.IsOrphan ? instance.Parent is null : failure.Task == "start")
             ? !IsSame(Parameters(instance, node, failure), digest) : Of(instance, node) != Change.None;
     }
 

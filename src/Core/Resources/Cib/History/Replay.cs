@@ -130,7 +130,7 @@ internal sealed class Replay
                 if (Response <= FailureResponse.Demote) Forget();
                 break;
             case "migrate_to":
-                Departure = operation;
+                (Role, Departure) = (_instance.ActiveRole, operation);
                 break;
             case "monitor":
                 ApplyMonitor(operation);

@@ -13,7 +13,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     {
         Invariant.That(instance.IsPrimitive);
         var isAllowed = instance.Meta.Flag("allow-migrate", instance is { RemoteNode: not null, Container: null });
-        if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred) return false;
+        if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred || instance.IsStarting) return false;
         if (instance.Target is not { } target) return false;
         if (instance.PartialMigration is { } half) return half.Target == target;
         return instance.RunningOn is [var source] && source != target && source is { IsOnline: true, IsUnclean: false };

@@ -209,6 +209,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             // A group has restarted once its last member has.
             var isOver = first.Kind != ResourceKind.Group || one == first.Primitives[^1];
             var each = isOver || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
+            if (firstTask == "start" && one is { IsStarting: true, EnclosingClone: not null })
+                each &= ~Link.RequiresThen; // To repeat a start is no restart.
             foreach (var other in Followers(then))
             foreach (var before in earlier)
             foreach (var after in StepsOf(other).Of(thenTask))

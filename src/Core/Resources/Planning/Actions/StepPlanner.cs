@@ -67,7 +67,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             AddStop(instance, node, leaves || instance.Leftovers.Contains(node), reason, steps);
         foreach (var node in instance.Leftovers) AddStop(instance, node, true, reason, steps);
         AddStart(instance, leaves || !instance.IsActive || instance.IsStarting, stays, steps);
-        if (steps.Start is { } arrival && MigrationSteps.IsPossible(instance)) arrival.IsMigration = true;
+        if (steps.Start is { } arrival && MigrationSteps.IsPossible(instance)
+            && !(state.Has(Quirk.LeftoverPreventsMigration) && instance.Leftovers is [_, ..])) arrival.IsMigration = true;
         AddPromotion(instance, leaves, stays, steps);
         if (steps.Start is not { } start) return;
         if (!stays && !isBroken && instance.Meta["multiple-active"] == "stop_unexpected"

@@ -1,7 +1,7 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Each way in which Pacemaker 2.1 plans differently from a cluster of Ocf. Most cost a needless step, so clusters run
+/// Each way in which Pacemaker 2.1 plans differently from a cluster of Ocf. Most cost a step or a wait. Clusters run
 /// with none. A CIB is planned with all, to show what Pacemaker would do. The manual's list is made from the summaries.
 /// </summary>
 internal enum Quirk
@@ -18,7 +18,7 @@ internal enum Quirk
     /// <summary>An unmanaged instance beyond <c>clone-max</c> adds nothing to the load of its node.</summary>
     SurplusHasNoLoad,
 
-    /// <summary>Instances on a banned or leaving node are placed last, even after a failed stop.</summary>
+    /// <summary>Instances on a banned or leaving node are placed last, even if a failure blocks them.</summary>
     UnwantedInstancesLast,
 
     /// <summary>The preferences of its followers can outweigh a negative score of a clone.</summary>
@@ -36,16 +36,16 @@ internal enum Quirk
     /// <summary>A colocation of the promoted role outweighs the clone's own preference for a node.</summary>
     ColocationRanksPromotion,
 
-    /// <summary>A wish against a promotion moves the instance; a colocation of the unpromoted role does not.</summary>
+    /// <summary>Instances obey finite negative colocations of the promoted role, and no positive unpromoted one.</summary>
     RoleColocationsPlace,
 
     /// <summary>Each instance of a clone counts the preferences of the resources that avoid the clone.</summary>
     InstancesYieldToRivals,
 
-    /// <summary>An optional colocation with a clone counts each stopped instance against all nodes.</summary>
+    /// <summary>An optional colocation with a clone counts per instance; a stopped one lowers all scores.</summary>
     EachInstanceCounts,
 
-    /// <summary>A mandatory colocation with a whole clone ignores <c>node-attribute</c>.</summary>
+    /// <summary>A mandatory colocation with a clone ignores <c>node-attribute</c>, except with its primary.</summary>
     CloneIgnoresAttribute,
 
     /// <summary>An optional colocation that leaves no node is dropped, even if none was left before it.</summary>
@@ -63,13 +63,13 @@ internal enum Quirk
     /// <summary>Capacity is sought for a whole chain of colocations. If no node has it, scores decide.</summary>
     CompanionsAreTransitive,
 
-    /// <summary>With a <c>placement-strategy</c>, negative colocations count for the order of placement.</summary>
+    /// <summary>With a <c>placement-strategy</c>, what a resource avoids also counts for when it is placed.</summary>
     RivalsRank,
 
-    /// <summary>A frozen instance satisfies no colocation and no order after a promotion; a primitive does.</summary>
+    /// <summary>A frozen primitive satisfies colocations; a frozen instance none, nor an order after promotion.</summary>
     FrozenIsNoCompany,
 
-    /// <summary><c>clone-min</c> holds for optional orders too, and even if it exceeds <c>clone-max</c>.</summary>
+    /// <summary><c>clone-min</c> holds for optional and one-way orders too, and even above <c>clone-max</c>.</summary>
     CloneMinIsStrict,
 
     /// <summary>An order with <c>symmetrical=false</c> restarts nothing, and needs no instance on its node.</summary>
@@ -83,6 +83,9 @@ internal enum Quirk
 
     /// <summary>A resource restarts if it also ran on a node to be fenced, or if its arrival is not recorded.</summary>
     DoubtfulCopyRestarts,
+
+    /// <summary>A resource moves by a restart while the source of its last migration is yet to be stopped.</summary>
+    LeftoverPreventsMigration,
 
     /// <summary>A cloned group stops while a joining node cannot be probed for it.</summary>
     JoiningNodeStopsGroups,

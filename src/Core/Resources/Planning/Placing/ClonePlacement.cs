@@ -255,7 +255,7 @@ internal sealed class ClonePlacement(
         var onNode = new int[state.Nodes.Count];
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
-            .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
+            .ThenByDescending(RoleToKeep)
             .ThenBy(instance => instance.Primitives[0].Target is { IsDegraded: true })
             .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance)
                 && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
@@ -274,9 +274,9 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
-    private Role RoleToKeep(Instance instance) =>
-        state.Has(Quirk.RoleMovesWithInstance) || (instance.Target is { } node && instance.RunningOn.Contains(node))
-            ? instance.Role : Role.Stopped;
+    private Role RoleToKeep(Instance instance) => state.Has(Quirk.RoleMovesWithInstance)
+        ? instance.Primitives.Max(each => each.Role)
+        : instance.Primitives[0] is { Target: { } node } one && one.RunningOn.Contains(node) ? one.Role : Role.Stopped;
 
     private static bool MayPromote(Instance instance) =>
         instance.Meta["target-role"]?.ToLowerInvariant() is not ("unpromoted" or "slave" or "stopped")
