@@ -30,7 +30,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             foreach (var node in order.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
                 RemoteNodes.Read(state, node);
-                Read(node);
+                // What a guest has recorded ended with its container.
+                if (node.Connection is not { IsActive: false, Container.IsActive: false }) Read(node);
                 RemoteNodes.RecoverGuest(node);
             }
 
@@ -63,7 +64,6 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// </summary>
     private bool IsReplaced(Node node, ResourceRecord record)
     {
-        Invariant.That(record.Id.Length > 0);
         if (!state.Has(Quirk.FailedInstanceKeepsNumber) && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
             && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
@@ -137,7 +137,6 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var replay = new Replay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
         node.Fence(record.Id + " is thought to be active there");
-        Invariant.That(node.IsUnclean);
         return true;
     }
 

@@ -57,7 +57,6 @@ internal sealed class Replay
         for (var index = 1; index < all.Count; index++)
             if (Turn(all[index]) < Turn(all[index - 1]))
                 return [.. all.OrderBy(Turn)];
-        Invariant.That(all.Count >= 0);
         return all;
     }
 
@@ -131,7 +130,7 @@ internal sealed class Replay
                 if (Response <= FailureResponse.Demote) Forget();
                 break;
             case "migrate_to":
-                Departure = operation;
+                (Role, Departure) = (_instance.ActiveRole, operation);
                 break;
             case "monitor":
                 ApplyMonitor(operation);

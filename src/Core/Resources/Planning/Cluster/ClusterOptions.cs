@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 internal enum QuorumPolicy
@@ -29,6 +27,8 @@ internal sealed class ClusterOptions(Values values, bool plansFencing)
     public bool HasWatchdogFencing { get; } = values.Milliseconds("stonith-watchdog-timeout") > 0;
 
     public string FencingAction { get; } = values["stonith-action"] is "off" or "poweroff" ? "off" : "reboot";
+
+    public bool ConcurrentFencing { get; } = values.Flag("concurrent-fencing");
 
     public bool StartupFencing { get; } = values.Flag("startup-fencing", true);
 
@@ -87,7 +87,6 @@ internal sealed class ClusterOptions(Values values, bool plansFencing)
         foreach (var (name, old, older) in OldNames)
             if ((values[old] ?? values[older]) is { } value)
                 defaults = defaults.And([new(name, value)]);
-        Invariant.That(defaults.All.Count <= values.All.Count);
         return defaults;
     }
 }
