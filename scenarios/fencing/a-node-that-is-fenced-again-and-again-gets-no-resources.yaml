@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-node-that-is-fenced-again-and-again-gets-no-resources
-summary: The resource prefers n3, where it can neither start nor stop. n3 is fenced for that, comes back and gets the resource again. After the third time the resource stays elsewhere (FE15).
+summary: The resource prefers n3, where it can neither start nor stop. n3 is fenced for that, comes back and gets the resource again. After the third time the resource stays elsewhere.
 tags: [fencing, agent]
 seeds: 1..50
 limit: 12m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: an-absent-node-is-fenced-after-dc-deadtime
-summary: After a power failure n3 does not return. It may still be booting, so nothing starts for a minute (dc-deadtime); then n3 is fenced (FE10).
+summary: After a power failure n3 does not return. It may still be booting, so nothing starts for a minute (dc-deadtime); then n3 is fenced.
 tags: [startup, fencing]
 seeds: 1..50
 limit: 3m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: without-startup-fencing-an-absent-node-delays-nothing
-summary: After a power failure n3 does not return. With startup-fencing off, resources start without n3. A node that fails later is still fenced (FE10).
+summary: After a power failure n3 does not return. With startup-fencing off, resources start without n3. A node that fails later is still fenced.
 tags: [startup, fencing]
 seeds: 1..50
 limit: 3m

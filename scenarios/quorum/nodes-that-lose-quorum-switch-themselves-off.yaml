@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: nodes-that-lose-quorum-switch-themselves-off
-summary: With the policy fence (RM8) nodes outlast a short loss of quorum, and switch themselves off after a long one. A node that boots alone stays on.
+summary: With the policy fence nodes outlast a short loss of quorum, and switch themselves off after a long one. A node that boots alone stays on.
 seeds: 1..50
 limit: 4m
 

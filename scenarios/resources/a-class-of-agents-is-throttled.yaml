@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-class-of-agents-is-throttled
-summary: RI4. Services of systemd start two at a time, and a resource of another agent does not wait for them.
+summary: Services of systemd start two at a time, and a resource of another agent does not wait for them.
 tags: [resources]
 seeds: 1..50
 limit: 1m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-shutdown-lock-keeps-a-resource-for-its-node
-summary: A node leaves for a while (RM13). Its resource stays stopped, also through a restart of the other daemons, and starts there again. After a crash of the node it fails over.
+summary: A node leaves for a while. Its resource stays stopped, also through a restart of the other daemons, and starts there again. After a crash of the node it fails over.
 tags: [operator]
 seeds: 1..50
 limit: 4m

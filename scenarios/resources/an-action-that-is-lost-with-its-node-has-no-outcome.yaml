@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: an-action-that-is-lost-with-its-node-has-no-outcome
-summary: RI1. The process of a node dies in the middle of a start. That is no failure of the resource, and no other node starts it before the fencing.
+summary: The process of a node dies in the middle of a start. That is no failure of the resource, and no other node starts it before the fencing.
 tags: [resources, fencing]
 seeds: 1..50
 limit: 2m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: groups-and-clones-move-alive
-summary: A group and the instances of a clone leave nodes in standby while they serve (RM12). On the way back the group waits for the storage of its target.
+summary: A group and the instances of a clone leave nodes in standby while they serve. On the way back the group waits for the storage of its target.
 tags: [operator]
 seeds: 1..50
 limit: 3m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: stores-with-a-full-disk-or-a-failed-sync-lose-no-commit
-summary: "TX9: amid transactions the disk of n2 is full, and later a write or sync of n3 fails. Each node stops without an answer, and comes back with all that it had confirmed."
+summary: "Amid transactions the disk of n2 is full, and later a write or sync of n3 fails. Each node stops without an answer, and comes back with all that it had confirmed."
 tags: [disk, workload]
 seeds: 1..50
 limit: 5m

@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>RM2. What placing cannot settle starts nothing against a mandatory colocation in Ocf's clusters.</summary>
+/// <summary>What placing cannot settle starts nothing against a mandatory colocation in Ocf's clusters.</summary>
 public sealed class MandatoryColocationTests
 {
     [Fact]

@@ -67,7 +67,7 @@ public sealed class ObservedSeedTests
         Assert.True(Differences.Among([seed]) is ([], []), rule);
     }
 
-    /// <summary>RM4. Pacemaker starts a second instance on a node in each of these clusters.</summary>
+    /// <summary>Pacemaker starts a second instance on a node in each of these clusters.</summary>
     [Theory]
     [InlineData(7540)]
     [InlineData(7687)]

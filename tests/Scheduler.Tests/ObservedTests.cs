@@ -46,7 +46,7 @@ public sealed class ObservedTests
     [Theory]
     [InlineData("false", "A@n1")]
     [InlineData("true", "")]
-    public void RM13_a_shutdown_lock_keeps_a_resource_from_other_nodes(string isLocked, string places) => Assert.Equal(
+    public void A_shutdown_lock_keeps_a_resource_from_other_nodes(string isLocked, string places) => Assert.Equal(
         places,
         new SmallCluster().Option("shutdown-lock", isLocked).Add("A").Running("A", "n2")
             .Attribute("n2", "shutdown", "9").Places());

@@ -2,7 +2,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests;
 
-/// <summary>RM2, RM6: what the start or stop of one resource means for those that are ordered with it.</summary>
+/// <summary>What the start or stop of one resource means for those that are ordered with it.</summary>
 public sealed class OrderTests
 {
     private readonly SmallCluster _cluster = new();

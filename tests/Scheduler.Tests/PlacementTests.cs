@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>RM1, RM2: where resources go, and what constraints do to that.</summary>
+/// <summary>Where resources go, and what constraints do to that.</summary>
 public sealed class PlacementTests
 {
     private readonly SmallCluster _cluster = new();

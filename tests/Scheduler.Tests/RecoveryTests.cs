@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>RM3 to RM5, RM7, RM8: failures, lost nodes, lost quorum, and the orders of an administrator.</summary>
+/// <summary>Failures, lost nodes, lost quorum, and the orders of an administrator.</summary>
 public sealed class RecoveryTests
 {
     /// <summary>A fence device that is kept stopped can be used all the same.</summary>

@@ -20,7 +20,9 @@ public static class Topics
     /// <summary>Each view with quorum, once a program has opened the topic.</summary>
     public const string Membership = ClusterEntry.Prefix + "membership";
 
-    /// <summary>Each new set of lives with quorum. The number of the event is the sequence of MB3.</summary>
+    /// <summary>
+    /// Each new set of lives with quorum. The number of the event is the sequence number of the membership.
+    /// </summary>
     public const string Lives = ClusterEntry.Prefix + "lives";
 
     /// <summary>How the coordinator judges the other nodes.</summary>

@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests;
 
-/// <summary>A cluster file is written as a CIB, and is simulated like one (RM7).</summary>
+/// <summary>A cluster file is written as a CIB, and is simulated like one.</summary>
 public sealed class ExportTests
 {
     [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]

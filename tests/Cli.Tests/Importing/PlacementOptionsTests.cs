@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>RM2. Opt-in clusters, discovery, roles and choices: in the file, through a CIB, and in a change.</summary>
+/// <summary>Opt-in clusters, discovery, roles and choices: in the file, through a CIB, and in a change.</summary>
 public sealed class PlacementOptionsTests
 {
     private const string Plain = """

@@ -3,7 +3,7 @@ using Ocf.Cli;
 
 namespace Ocf.Tests;
 
-/// <summary>RM7. <c>ocf simulate</c> with added constraints and over time, and the times of a CIB's history.</summary>
+/// <summary><c>ocf simulate</c> with added constraints and over time, and the times of a CIB's history.</summary>
 public sealed class SupposeTests : IDisposable
 {
     private const string Database = "samples/clusters/postgresql.yaml";

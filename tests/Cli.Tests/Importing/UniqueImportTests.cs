@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>RM1: globally unique clones and bundles come from a CIB, and go back to one.</summary>
+/// <summary>Globally unique clones and bundles come from a CIB, and go back to one.</summary>
 public sealed class UniqueImportTests
 {
     private const string Sample = "samples/pacemaker/instances.xml";

@@ -38,7 +38,7 @@ public sealed class LockTextTests
     public void A_cluster_that_is_too_young_for_locks_is_the_reason_of_all() => Assert.Contains(
         "until all nodes have been members at once", LockText.Why(Writer, new LockList([Writer], [], true)));
 
-    /// <summary>LK10: the reader waits behind the writer, and has what the holder wants.</summary>
+    /// <summary>The reader waits behind the writer, and has what the holder wants.</summary>
     [Fact]
     public void A_cycle_of_clients_is_named_if_it_lasts()
     {

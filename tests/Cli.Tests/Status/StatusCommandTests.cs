@@ -48,7 +48,6 @@ public sealed class StatusCommandTests
         Assert.DoesNotContain("bob", text.ToString());
     }
 
-    /// <summary>RM7.</summary>
     [Fact]
     public void What_is_left_alone_is_marked()
     {

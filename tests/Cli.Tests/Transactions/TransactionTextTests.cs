@@ -3,7 +3,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>TX13: what <c>ocf transaction list</c> says.</summary>
+/// <summary>What <c>ocf transaction list</c> says.</summary>
 public sealed class TransactionTextTests
 {
     private static readonly DateTimeOffset Began = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);

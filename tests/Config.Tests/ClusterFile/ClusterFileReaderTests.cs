@@ -7,7 +7,7 @@ using static Ocf.Tests.FakeFacts;
 
 namespace Ocf.Tests;
 
-/// <summary>CF5: a node's <c>cluster.yaml</c>, with every option and every default.</summary>
+/// <summary>A node's <c>cluster.yaml</c>, with every option and every default.</summary>
 public sealed class ClusterFileReaderTests
 {
     private const string Good = Sample.ClusterFile;
@@ -71,7 +71,6 @@ public sealed class ClusterFileReaderTests
         for (var i = 0; i < cluster.Resources.Count; i++) Assert.Equal(i, cluster.Resources[i].Index);
     }
 
-    /// <summary>RM2, RM3, RM7.</summary>
     [Fact]
     public void Capacities_priorities_and_what_is_left_alone_are_read()
     {

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>CM1: a cluster names its networks, and each node has an address in each of them.</summary>
+/// <summary>A cluster names its networks, and each node has an address in each of them.</summary>
 public sealed class NetworksTextTests
 {
     private const string Good = """

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>RM1, RM2: templates, tags, and constraints between sets.</summary>
+/// <summary>Templates, tags, and constraints between sets.</summary>
 public sealed class ResourceSetsTests
 {
     private const string Text = """

@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>FE1: each level of fence devices takes from a node at least what each resource requires.</summary>
+/// <summary>Each level of fence devices takes from a node at least what each resource requires.</summary>
 public sealed class ScopeCheckTests
 {
     [Theory]

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary><c>fencing-topology</c>: levels of fence devices for each node (FE3).</summary>
+/// <summary><c>fencing-topology</c>: levels of fence devices for each node.</summary>
 public sealed class TopologyReaderTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>RM1: globally unique clones, bundles and remote nodes in a cluster file.</summary>
+/// <summary>Globally unique clones, bundles and remote nodes in a cluster file.</summary>
 public sealed class UniqueCloneTests
 {
     private const string Text = """

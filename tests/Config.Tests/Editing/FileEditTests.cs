@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>RM7: what the commands of an administrator make of a cluster file.</summary>
+/// <summary>What the commands of an administrator make of a cluster file.</summary>
 public sealed class FileEditTests
 {
     private const string File = """

@@ -7,7 +7,7 @@ using static Ocf.Tests.ChangingCluster;
 
 namespace Ocf.Tests;
 
-/// <summary>CF8: a change that would break quorum or fencing is refused, with the reason.</summary>
+/// <summary>A change that would break quorum or fencing is refused, with the reason.</summary>
 public sealed class ChangeRulesTests
 {
     /// <summary>Compares with all ways to divide the nodes among the old and the new configuration.</summary>

@@ -6,7 +6,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary>CF4, CF10: a change is one request, and all nodes come to run what it has committed.</summary>
+/// <summary>A change is one request, and all nodes come to run what it has committed.</summary>
 public sealed class ReconfigurationTests
 {
     private const int Longest = RevisionEntries.MaxParts * StateLimits.Value;

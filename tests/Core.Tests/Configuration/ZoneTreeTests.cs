@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary>Hierarchical quorum (QU15), over all small trees and their splits.</summary>
+/// <summary>Hierarchical quorum, over all small trees and their splits.</summary>
 public sealed class ZoneTreeTests
 {
     [Theory]

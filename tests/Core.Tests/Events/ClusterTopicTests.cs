@@ -17,7 +17,6 @@ public sealed class ClusterTopicTests
 
     private MiniCluster _cluster = TestClient.Formed(3);
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void The_components_publish_their_changes()
     {
@@ -42,7 +41,6 @@ public sealed class ClusterTopicTests
         Assert.All(others, topic => Assert.NotEmpty(LinesOf(topic)));
     }
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void A_node_that_was_cut_off_is_published_as_dead_and_tells_of_its_lost_quorum()
     {
@@ -59,7 +57,6 @@ public sealed class ClusterTopicTests
         Assert.StartsWith("node=n2 lost=", Assert.Single(LinesOf(Topics.Quorum)));
     }
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void A_deadlock_is_published()
     {
@@ -70,7 +67,6 @@ public sealed class ClusterTopicTests
         Assert.Single(LinesOf(Topics.Locks), line => line.Contains("deadlock="));
     }
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void Lockspaces_and_recoveries_are_published()
     {
@@ -86,7 +82,6 @@ public sealed class ClusterTopicTests
         Assert.Contains(LinesOf(Topics.Locks), line => line.Contains($"recovered={_cluster.Nodes[0].View?.Id} "));
     }
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void Each_node_publishes_what_its_components_find()
     {
@@ -109,7 +104,7 @@ public sealed class ClusterTopicTests
             LinesOf(Topics.Nodes).Where(line => line.StartsWith("node=n1")).Select(line => line.Split("part=")[1]));
     }
 
-    /// <summary>EV10: the node that runs the resource leaves, and another node takes the resource over.</summary>
+    /// <summary>The node that runs the resource leaves, and another node takes the resource over.</summary>
     [Fact]
     public void Each_node_publishes_the_states_of_its_resources_and_that_it_leaves()
     {
@@ -130,7 +125,7 @@ public sealed class ClusterTopicTests
         static string Line(int node, string state) => $"node=n{node} part=resource name=\"r0\" state={state}";
     }
 
-    /// <summary>EV10: more lines than a node takes commands.</summary>
+    /// <summary>More lines than a node takes commands.</summary>
     [Fact]
     public void A_burst_of_news_leaves_room_for_clients_and_keeps_its_last_line()
     {
@@ -143,7 +138,6 @@ public sealed class ClusterTopicTests
         Assert.EndsWith("name=\"r1099\" state=stopped", told.Events[^1].Text);
     }
 
-    /// <summary>EV10.</summary>
     [Fact]
     public void A_view_names_its_remote_nodes()
     {
@@ -158,7 +152,7 @@ public sealed class ClusterTopicTests
         Assert.Equal([true, false], LinesOf(Topics.Membership).Select(line => line.EndsWith(" remotes=n3")));
     }
 
-    /// <summary>CF9: a repetition and a refused change leave no trace, and no user can erase one.</summary>
+    /// <summary>A repetition and a refused change leave no trace, and no user can erase one.</summary>
     [Fact]
     public void Each_change_is_in_the_audit_trail_with_its_user_node_and_time()
     {
@@ -177,7 +171,6 @@ public sealed class ClusterTopicTests
         Assert.Equal((ClientAccess.Administer, "a=x"), (read.Needs, _cluster.Nodes[0].Read()));
     }
 
-    /// <summary>CF9.</summary>
     [Fact]
     public void A_flood_of_changes_does_not_push_that_of_an_administrator_out()
     {
@@ -187,7 +180,7 @@ public sealed class ClusterTopicTests
         Assert.EndsWith("key=\"cluster/secret\"", Assert.Single(LinesOf(Topics.Audit)));
     }
 
-    /// <summary>CF9: beyond half of the state each event must make room for itself.</summary>
+    /// <summary>Beyond half of the state each event must make room for itself.</summary>
     [Fact]
     public void A_long_event_does_not_take_its_room_from_that_of_an_administrator()
     {
@@ -200,7 +193,7 @@ public sealed class ClusterTopicTests
         Assert.EndsWith("key=\"cluster/secret\"", LinesOf(Topics.Audit)[0]);
     }
 
-    /// <summary>CF9: a change is made before its event, so the event must not be refused for want of room.</summary>
+    /// <summary>A change is made before its event, so the event must not be refused for want of room.</summary>
     [Fact]
     public void A_change_of_a_full_state_is_in_the_audit_trail()
     {

@@ -4,7 +4,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>EV10: the coordinator is lost while it publishes, and the topics of the cluster miss nothing.</summary>
+/// <summary>The coordinator is lost while it publishes, and the topics of the cluster miss nothing.</summary>
 public sealed class LostPublisherTests
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);

@@ -3,7 +3,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>MB3: the memberships with quorum have numbers without gaps, which are the same on all nodes.</summary>
+/// <summary>The memberships with quorum have numbers without gaps, which are the same on all nodes.</summary>
 public sealed class MembershipSequenceTests
 {
     private const string First = "1 lives=n0:1,n1:1,n2:1";

@@ -7,7 +7,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GQ1, CF10: a change of votes gives no two partitions the majority of a group.</summary>
+/// <summary>A change of votes gives no two partitions the majority of a group.</summary>
 public sealed class GroupVotesChangeTests
 {
     private static readonly GroupRules Majority = new(false, false, GroupQuorumRule.Majority);

@@ -5,7 +5,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GQ4: an attempt that only some of its nodes have written down does not block the group for ever.</summary>
+/// <summary>An attempt that only some of its nodes have written down does not block the group for ever.</summary>
 public sealed class InterruptedAttemptTests
 {
     /// <summary>The second node has written the attempt. The first one is there, and has not.</summary>

@@ -6,7 +6,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GQ4: a node does not vouch for an attempt at a primary that it made with an earlier disk.</summary>
+/// <summary>A node does not vouch for an attempt at a primary that it made with an earlier disk.</summary>
 public sealed class ReplacedDiskTests
 {
     private static readonly GroupRules LastView = new(false, false, GroupQuorumRule.LastView);

@@ -41,7 +41,7 @@ public sealed class RequestBurstTests
         Assert.Empty(open.Except(Node.Answers.Select(each => each.Call)));
     }
 
-    /// <summary>X10: no call stays open, and yet the commands pile up.</summary>
+    /// <summary>No call stays open, and yet the commands pile up.</summary>
     [Fact]
     public void Withdrawn_requests_congest_a_node_until_the_cluster_has_caught_up()
     {
@@ -119,7 +119,7 @@ public sealed class RequestBurstTests
         }
     }
 
-    /// <summary>GM10, X10: groups that share a connection lose their answers alone, and the sum has a limit.</summary>
+    /// <summary>Groups that share a connection lose their answers alone, and the sum has a limit.</summary>
     [Fact]
     public void A_flood_in_one_group_costs_a_client_no_other_group()
     {
@@ -138,7 +138,7 @@ public sealed class RequestBurstTests
         }
     }
 
-    /// <summary>X10: the neighbour never lets the queue become empty.</summary>
+    /// <summary>The neighbour never lets the queue become empty.</summary>
     [Theory]
     [InlineData(ClientAccess.Read)]
     [InlineData(ClientAccess.Use)]
@@ -154,7 +154,7 @@ public sealed class RequestBurstTests
         Assert.Equal(news with { Call = 2 }, calls.Next());
     }
 
-    /// <summary>X10: each lost place leaves its answers behind.</summary>
+    /// <summary>Each lost place leaves its answers behind.</summary>
     [Fact]
     public void A_user_that_may_only_read_gains_little_room_by_listening_again_and_again()
     {

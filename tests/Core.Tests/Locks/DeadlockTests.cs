@@ -4,7 +4,7 @@ using Ocf.Locks;
 
 namespace Ocf.Tests.Locks;
 
-/// <summary>LK10: transactions that wait for each other over several names.</summary>
+/// <summary>Transactions that wait for each other over several names.</summary>
 public sealed class DeadlockTests
 {
     [Theory]
@@ -79,7 +79,7 @@ public sealed class DeadlockTests
         Assert.Equal(LockOutcome.Granted, users[(refused + 2) % 3].OutcomeOf(second[(refused + 2) % 3]));
     }
 
-    /// <summary>LK8, LK10: the search spans lockspaces, and leaves out what a program takes care of itself.</summary>
+    /// <summary>The search spans lockspaces, and leaves out what a program takes care of itself.</summary>
     [Theory]
     [InlineData(LockFlags.None, 1)]
     [InlineData(LockFlags.NoDeadlockWait, 0)]

@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Locks;
 
-/// <summary>Paper 4.5, LK23: the node that uses a lock decides about it, as long as no other node wants it.</summary>
+/// <summary>Paper 4.5: the node that uses a lock decides about it, as long as no other node wants it.</summary>
 public sealed class DelegationTests
 {
     private readonly MiniCluster _cluster = new MiniCluster(3).BootAll();

@@ -3,7 +3,7 @@ namespace Ocf.Tests.Locks;
 /// <summary>Paper 4.5: the flags of requests, their errors, and how they are cancelled.</summary>
 public sealed class LockFlagTests
 {
-    /// <summary>LK3: all 36 cells, of which 16 are allowed.</summary>
+    /// <summary>All 36 cells, of which 16 are allowed.</summary>
     [Theory]
     [InlineData("NL", "CR CW PR PW EX")]
     [InlineData("CR", "CW PR PW EX")]
@@ -20,7 +20,7 @@ public sealed class LockFlagTests
                 """);
     }
 
-    /// <summary>LK13: all 36 cells. A conversion that does not write the value reads it.</summary>
+    /// <summary>All 36 cells. A conversion that does not write the value reads it.</summary>
     [Theory]
     [InlineData("NL", "")]
     [InlineData("CR", "")]
@@ -40,7 +40,6 @@ public sealed class LockFlagTests
                 """);
     }
 
-    /// <summary>LK2, LK3.</summary>
     [Fact]
     public void A_request_that_makes_no_sense_is_refused_and_changes_nothing() => LockScript.Check("""
         a take EX name= -> a Invalid
@@ -59,7 +58,6 @@ public sealed class LockFlagTests
         b take CW try -> b Busy
         """);
 
-    /// <summary>LK4.</summary>
     [Fact]
     public void A_lock_has_one_request_at_a_time() => LockScript.Check("""
         a to EX -> a NotFound
@@ -75,7 +73,6 @@ public sealed class LockFlagTests
         a cancel -> a NotFound
         """);
 
-    /// <summary>LK5, LK23.</summary>
     [Fact]
     public void Requests_keep_their_order_when_the_master_calls_a_name_back() => LockScript.Check("""
         a take EX -> a EX
@@ -84,7 +81,6 @@ public sealed class LockFlagTests
         a end -> c EX, c blocks EX
         """);
 
-    /// <summary>LK6.</summary>
     [Fact]
     public void A_queued_conversion_does_not_pass_another_one() => LockScript.Check("""
         a take PR -> a PR
@@ -98,7 +94,6 @@ public sealed class LockFlagTests
         b end -> c PR
         """);
 
-    /// <summary>LK8.</summary>
     [Fact]
     public void A_request_that_does_not_wait_notifies_the_holders_only_on_request() => LockScript.Check("""
         a take EX -> a EX
@@ -106,7 +101,6 @@ public sealed class LockFlagTests
         b take PR try NotifyHolders -> a blocks PR, b Busy
         """);
 
-    /// <summary>LK8.</summary>
     [Fact]
     public void A_request_can_pass_the_queue() => LockScript.Check("""
         a take PR -> a PR
@@ -120,7 +114,6 @@ public sealed class LockFlagTests
         e end -> f PW, f blocks EX
         """);
 
-    /// <summary>LK8.</summary>
     [Fact]
     public void A_conversion_does_not_go_ahead_of_one_that_blocks_it() => LockScript.Check("""
         a take PR -> a PR
@@ -131,7 +124,6 @@ public sealed class LockFlagTests
         b end -> a EX, a blocks EX
         """);
 
-    /// <summary>LK8.</summary>
     [Fact]
     public void An_alternative_mode_is_granted_where_the_first_is_not_possible() => LockScript.Check("""
         a take PR -> a PR
@@ -142,7 +134,6 @@ public sealed class LockFlagTests
         a to CW -> a CW, b CW
         """);
 
-    /// <summary>LK9.</summary>
     [Fact]
     public void A_conversion_can_give_way_or_wait_instead_of_being_refused() => LockScript.Check("""
         a take PR -> a PR
@@ -155,7 +146,6 @@ public sealed class LockFlagTests
         a to NL value=v1 -> a NL v1, b EX demoted v1
         """);
 
-    /// <summary>LK11.</summary>
     [Fact]
     public void A_holder_is_notified_once_of_each_stronger_mode() => LockScript.Check("""
         a take EX -> a EX
@@ -166,7 +156,7 @@ public sealed class LockFlagTests
         f take EX -> a blocks EX
         """);
 
-    /// <summary>LK24: also while the name is called back, and after a recovery.</summary>
+    /// <summary>Also while the name is called back, and after a recovery.</summary>
     [Fact]
     public void A_holder_can_be_notified_of_each_request_with_its_signal() => LockScript.Check("""
         a take PR NotifyOfEach -> a PR
@@ -178,7 +168,6 @@ public sealed class LockFlagTests
         e take EX signal=4 -> a blocks EX 4
         """);
 
-    /// <summary>LK12.</summary>
     [Fact]
     public void A_cancelled_request_has_one_outcome() => LockScript.Check("""
         a take PR -> a PR
@@ -195,7 +184,6 @@ public sealed class LockFlagTests
         a to EX try -> a EX
         """);
 
-    /// <summary>LK10.</summary>
     [Fact]
     public void A_client_can_end_a_deadlock_that_it_has_found() => LockScript.Check("""
         a take PR -> a PR
@@ -205,7 +193,6 @@ public sealed class LockFlagTests
         a to EX try -> a Busy
         """);
 
-    /// <summary>LK12.</summary>
     [Fact]
     public void A_grant_that_is_under_way_wins_against_the_cancellation() => LockScript.Check("""
         a1 open masters=1 -> a1 NL
@@ -214,7 +201,6 @@ public sealed class LockFlagTests
         a cancel -> a Done, a EX
         """);
 
-    /// <summary>LK13.</summary>
     [Fact]
     public void A_writer_can_mark_the_value_as_stale() => LockScript.Check("""
         a take EX -> a EX
@@ -225,7 +211,6 @@ public sealed class LockFlagTests
         b to PR value=v2 -> b PR v2
         """);
 
-    /// <summary>LK25.</summary>
     [Fact]
     public void Ranges_exclude_each_other_where_they_overlap() => LockScript.Check("""
         a1 take EX range=0..4 -> a1 EX

@@ -9,7 +9,7 @@ public sealed class LockQueueTests
 {
     private static readonly LockMode[] Modes = Enum.GetValues<LockMode>();
 
-    /// <summary>LK1: every cell.</summary>
+    /// <summary>Every cell.</summary>
     [Fact]
     public void The_compatibility_of_modes_is_that_of_the_table()
     {
@@ -38,7 +38,7 @@ public sealed class LockQueueTests
             Modes.All(other => !LockModel.AreCompatible(more, other) || LockModel.AreCompatible(less, other));
     }
 
-    /// <summary>LK5 to LK9: every step from every state that three locks can come to, in any number of steps.</summary>
+    /// <summary>Every step from every state that three locks can come to, in any number of steps.</summary>
     [Fact]
     public void Every_sequence_of_steps_of_three_locks_ends_as_in_the_model()
     {

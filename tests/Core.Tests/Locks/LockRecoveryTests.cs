@@ -9,7 +9,7 @@ public sealed class LockRecoveryTests
 {
     private static readonly string[] Names = [.. Enumerable.Range(0, 30).Select(i => $"orders/{i}")];
 
-    /// <summary>LK18, LK21: every node is the master of some names, and each holds some.</summary>
+    /// <summary>Every node is the master of some names, and each holds some.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
@@ -31,7 +31,7 @@ public sealed class LockRecoveryTests
         }
     }
 
-    /// <summary>LK19: a node that is cut off goes on with what it has, and no other gets it.</summary>
+    /// <summary>A node that is cut off goes on with what it has, and no other gets it.</summary>
     [Fact]
     public void A_lock_of_a_lost_node_is_free_only_when_that_node_is_off()
     {
@@ -70,7 +70,7 @@ public sealed class LockRecoveryTests
         }
     }
 
-    /// <summary>LK18: each node dies after each of its effects in turn, while three programs take one lock.</summary>
+    /// <summary>Each node dies after each of its effects in turn, while three programs take one lock.</summary>
     [Fact]
     public void Whenever_a_node_dies_the_lock_has_one_holder_and_gets_the_next()
     {
@@ -92,7 +92,7 @@ public sealed class LockRecoveryTests
         }
     }
 
-    /// <summary>LK18: the new masters fetch everything in a second, with two milliseconds a round trip.</summary>
+    /// <summary>The new masters fetch everything in a second, with two milliseconds a round trip.</summary>
     [Fact, Slow]
     public void A_hundred_thousand_locks_are_taken_over_in_a_second()
     {
@@ -114,7 +114,7 @@ public sealed class LockRecoveryTests
         Assert.All(next, each => Assert.True(each.IsHeld));
     }
 
-    /// <summary>LK22: the power switch fails for some time, in which no master can answer.</summary>
+    /// <summary>The power switch fails for some time, in which no master can answer.</summary>
     [Theory]
     [InlineData(15, LockOutcome.Granted)]
     [InlineData(60, LockOutcome.Unavailable)]

@@ -3,7 +3,6 @@ namespace Ocf.Tests.Locks;
 /// <summary>Paper 4.5: lockspaces, and locks below other locks.</summary>
 public sealed class LockspaceTests
 {
-    /// <summary>LK15.</summary>
     [Fact]
     public void Each_lockspace_has_its_own_names() => LockScript.Check("""
         a1 open name=one -> a1 NL
@@ -17,7 +16,6 @@ public sealed class LockspaceTests
         f take EX in=d1 -> f ParentNotGranted
         """);
 
-    /// <summary>LK15.</summary>
     [Fact]
     public void A_lockspace_keeps_its_rules_while_a_client_has_it_open() => LockScript.Check("""
         b join -> b NotFound
@@ -36,7 +34,6 @@ public sealed class LockspaceTests
         d open new length=16 -> d NL
         """);
 
-    /// <summary>LK15.</summary>
     [Fact]
     public void A_restricted_lockspace_is_for_administrators() => LockScript.Check("""
         a open restricted -> a NL
@@ -46,7 +43,6 @@ public sealed class LockspaceTests
         locks -> 2
         """);
 
-    /// <summary>LK15.</summary>
     [Fact]
     public void The_named_masters_decide_while_one_of_them_is_a_member() => LockScript.Check("""
         a open masters=7 -> a Invalid
@@ -60,7 +56,6 @@ public sealed class LockspaceTests
         c1 take EX in=c name=p try -> c1 Busy
         """);
 
-    /// <summary>LK15.</summary>
     [Fact]
     public void A_master_that_is_named_three_times_has_three_shares() => LockScript.Check("""
         a open masters=1101 -> a NL
@@ -71,7 +66,6 @@ public sealed class LockspaceTests
         a masters -> a 0111
         """);
 
-    /// <summary>LK6.</summary>
     [Fact]
     public void In_a_fair_lockspace_no_conversion_passes_another_one() => LockScript.Check("""
         a open fair -> a NL
@@ -83,7 +77,6 @@ public sealed class LockspaceTests
         a1 to NL -> a1 NL, a2 EX, a2 blocks PR
         """);
 
-    /// <summary>LK16.</summary>
     [Fact]
     public void The_same_name_below_another_parent_is_another_lock() => LockScript.Check("""
         a take CW name=p -> a CW
@@ -97,7 +90,6 @@ public sealed class LockspaceTests
         d2 take EX in=d1 -> d2 EX
         """);
 
-    /// <summary>LK16.</summary>
     [Fact]
     public void A_parent_does_not_go_before_its_children() => LockScript.Check("""
         a take CW -> a CW

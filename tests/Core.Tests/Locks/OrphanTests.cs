@@ -3,7 +3,6 @@ namespace Ocf.Tests.Locks;
 /// <summary>Paper 4.5: persistent locks outlive their programs.</summary>
 public sealed class OrphanTests
 {
-    /// <summary>LK8.</summary>
     [Fact]
     public void A_client_on_the_same_node_adopts_an_orphan() => LockScript.Check("""
         a take EX Persistent -> a EX
@@ -18,7 +17,6 @@ public sealed class OrphanTests
         c end -> b PR v1
         """);
 
-    /// <summary>LK12.</summary>
     [Fact]
     public void A_request_that_waits_leaves_no_orphan() => LockScript.Check("""
         a take PR Persistent -> a PR
@@ -32,7 +30,6 @@ public sealed class OrphanTests
         d take PR Adopt -> d PR, d blocks EX
         """);
 
-    /// <summary>LK12.</summary>
     [Fact]
     public void A_purge_releases_the_orphans_that_it_names() => LockScript.Check("""
         a take EX Persistent -> a EX
@@ -50,7 +47,6 @@ public sealed class OrphanTests
         locks -> 2
         """);
 
-    /// <summary>LK12, LK16.</summary>
     [Fact]
     public void An_orphan_keeps_its_parent_and_its_lockspace() => LockScript.Check("""
         a open -> a NL
@@ -72,7 +68,6 @@ public sealed class OrphanTests
         locks -> 1
         """);
 
-    /// <summary>LK18.</summary>
     [Fact]
     public void An_orphan_ends_with_its_node() => LockScript.Check("""
         a take EX Persistent -> a EX

@@ -1,6 +1,6 @@
 namespace Ocf.Tests.Locks;
 
-/// <summary>LK14: a value is stale if a change may be lost, and only then. Each node is the master in turn.</summary>
+/// <summary>A value is stale if a change may be lost, and only then. Each node is the master in turn.</summary>
 public sealed class StaleValueTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Ocf.Locks;
 namespace Ocf.Tests.Locks;
 
 /// <summary>
-/// LK2, LK5 to LK7, LK12 to LK14, LK18, LK20, LK21: two lock managers do what <see cref="LockModel"/> says, for every
+/// Two lock managers do what <see cref="LockModel"/> says, for every
 /// step from every state. Then each node crashes after each message of that step. The tier sets the length of the
 /// sequences. A rest, in which the alarms of the masters ring, may follow each step and does not count. Two sequences
 /// are one state if they agree in the model, the kind of value, the nodes that have asked, and the

@@ -9,7 +9,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>MN2: each change is recorded once, however the node learns of it.</summary>
+/// <summary>Each change is recorded once, however the node learns of it.</summary>
 public sealed class RecorderTests
 {
     private static readonly NodeId A = new(0), B = new(1);

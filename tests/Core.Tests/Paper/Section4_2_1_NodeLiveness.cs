@@ -5,7 +5,7 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.2.1: node liveness.</summary>
 public sealed class Section4_2_1_NodeLiveness
 {
-    /// <summary>LV7: every survivor learns of a crash, and takes no healthy node for dead.</summary>
+    /// <summary>Every survivor learns of a crash, and takes no healthy node for dead.</summary>
     [Fact]
     public void A_node_is_alive_or_dead_and_every_survivor_learns_which()
     {

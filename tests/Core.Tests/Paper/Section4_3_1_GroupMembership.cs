@@ -8,7 +8,7 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.3.1: groups of programs, and their members.</summary>
 public sealed class Section4_3_1_GroupMembership
 {
-    /// <summary>GM2: the first view of a program that joins includes itself.</summary>
+    /// <summary>The first view of a program that joins includes itself.</summary>
     [Fact]
     public void Members_see_each_other_come_and_go_with_the_reason()
     {
@@ -25,7 +25,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal("+a +b +c", string.Join(' ', Heard(cluster.Nodes[2], c)[..3]));
     }
 
-    /// <summary>GM1, GM2: a member whose node comes up is told from one that joins, and keeps its process.</summary>
+    /// <summary>A member whose node comes up is told from one that joins, and keeps its process.</summary>
     [Fact]
     public void Members_that_meet_again_were_there_before()
     {
@@ -41,7 +41,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal([(false, process), (true, process)], joined.Skip(1).Select(each => (each.WasThere, each.Process)));
     }
 
-    /// <summary>GM3: the crash of a node is one change with all its programs.</summary>
+    /// <summary>The crash of a node is one change with all its programs.</summary>
     [Fact]
     public void A_node_that_crashes_takes_its_members_with_it_at_once()
     {
@@ -56,7 +56,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal([GoneReason.NodeGone, GoneReason.NodeGone], last.Gone.Select(gone => gone.Reason));
     }
 
-    /// <summary>GM4: the members do not see a program that only listens.</summary>
+    /// <summary>The members do not see a program that only listens.</summary>
     [Fact]
     public void A_listener_hears_and_is_not_seen()
     {
@@ -71,7 +71,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+a", "hello"], Heard(cluster.Nodes[0], member));
     }
 
-    /// <summary>GM1: a member tells something else about itself, and all hear it.</summary>
+    /// <summary>A member tells something else about itself, and all hear it.</summary>
     [Fact]
     public void A_member_changes_its_text()
     {
@@ -84,7 +84,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Contains("+busy", Heard(cluster.Nodes[1], Join(cluster.Nodes[1], "c", cluster)));
     }
 
-    /// <summary>GM5: in a closed group only members speak. GM7: the first member decides the rules.</summary>
+    /// <summary>In a closed group only members speak. The first member decides the rules.</summary>
     [Fact]
     public void The_first_member_decides_the_rules()
     {
@@ -98,7 +98,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+a", "+c"], Heard(cluster.Nodes[0], member));
     }
 
-    /// <summary>GM5, GM6: the message would have its place right behind a join that does not succeed.</summary>
+    /// <summary>The message would have its place right behind a join that does not succeed.</summary>
     [Theory]
     [InlineData(true, false, GroupOutcome.NoMember)]
     [InlineData(false, true, GroupOutcome.NoMember)]
@@ -115,7 +115,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(outcome, Outcome(node, said, cluster));
     }
 
-    /// <summary>GM6: a program joins when a member lets it in, and a member can be sent away.</summary>
+    /// <summary>A program joins when a member lets it in, and a member can be sent away.</summary>
     [Fact]
     public void Members_decide_which_clients_may_join_and_stay()
     {
@@ -135,7 +135,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+a", "+b", "-Expelled"], Heard(cluster.Nodes[0], first));
     }
 
-    /// <summary>GM6: where no member is left, a program that waits to be let in makes the group anew.</summary>
+    /// <summary>Where no member is left, a program that waits to be let in makes the group anew.</summary>
     [Fact]
     public void A_client_that_waits_joins_when_the_last_member_is_gone()
     {
@@ -148,7 +148,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+b"], Heard(cluster.Nodes[1], waiting));
     }
 
-    /// <summary>GM9: the state that a new member gets ends where the messages begin that it hears.</summary>
+    /// <summary>The state that a new member gets ends where the messages begin that it hears.</summary>
     [Fact]
     public void A_new_member_gets_the_state_from_another_one_if_the_first_one_dies()
     {
@@ -169,7 +169,6 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(GroupStateStep.Lost, Steps(cluster.Nodes[2], members[2])[^1]);
     }
 
-    /// <summary>GM11.</summary>
     [Fact]
     public void A_group_and_its_rules_go_with_the_last_member()
     {

@@ -8,7 +8,7 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.3.2: whether the members of a group may act for it.</summary>
 public sealed class Section4_3_2_GroupQuorum
 {
-    /// <summary>GQ1 and GQ2: the member is cut off from the others, and meets them again.</summary>
+    /// <summary>The member is cut off from the others, and meets them again.</summary>
     [Theory]
     [InlineData(GroupQuorumRule.None, "")]
     [InlineData(GroupQuorumRule.Cluster, "yes no yes")]
@@ -25,7 +25,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(told, Told(cluster.Nodes[0], members[0]));
     }
 
-    /// <summary>GQ2: no member hears a message after a leave and still believes in the quorum that has left.</summary>
+    /// <summary>No member hears a message after a leave and still believes in the quorum that has left.</summary>
     [Theory]
     [InlineData(GroupQuorumRule.Majority)]
     [InlineData(GroupQuorumRule.LastView)]
@@ -42,7 +42,7 @@ public sealed class Section4_3_2_GroupQuorum
                 is [.., GroupChanged { Gone.Count: 1 }, GroupQuorumTold { IsQuorate: false }, GroupSaid]);
     }
 
-    /// <summary>GQ1: the votes of the nodes are weights.</summary>
+    /// <summary>The votes of the nodes are weights.</summary>
     [Fact]
     public void One_node_with_most_votes_outweighs_two()
     {
@@ -57,7 +57,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(("yes", "yes no"), (Told(cluster.Nodes[0], members[0]), Told(cluster.Nodes[1], members[1])));
     }
 
-    /// <summary>GQ1: a group can shrink step by step, and go on where the cluster has no quorum.</summary>
+    /// <summary>A group can shrink step by step, and go on where the cluster has no quorum.</summary>
     [Fact]
     public void The_members_of_the_last_view_go_on_with_fewer()
     {
@@ -75,7 +75,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.EndsWith("no", Told(cluster.Nodes[1], members[1]));
     }
 
-    /// <summary>GQ5: what needs quorum is refused where there is none.</summary>
+    /// <summary>What needs quorum is refused where there is none.</summary>
     [Fact]
     public void A_message_can_need_quorum()
     {
@@ -87,7 +87,7 @@ public sealed class Section4_3_2_GroupQuorum
             [GroupOutcome.NoQuorum, GroupOutcome.Done], cluster.Nodes[..2].Select(node => Send(node, cluster)));
     }
 
-    /// <summary>GQ5: the message would have its place right behind the join, before any decision on quorum.</summary>
+    /// <summary>The message would have its place right behind the join, before any decision on quorum.</summary>
     [Fact]
     public void A_message_that_follows_the_first_join_at_once_has_no_quorum()
     {
@@ -99,7 +99,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(GroupOutcome.NoQuorum, GroupSteps.Outcome(node, said, cluster));
     }
 
-    /// <summary>GQ5: quorum is lost between two parts.</summary>
+    /// <summary>Quorum is lost between two parts.</summary>
     [Fact]
     public void The_rest_of_a_long_message_needs_quorum_too()
     {
@@ -114,7 +114,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Single(client.Told.OfType<MessageAbandoned>());
     }
 
-    /// <summary>GQ4: an attempt that was interrupted counts as formed until it is known that it was not.</summary>
+    /// <summary>An attempt that was interrupted counts as formed until it is known that it was not.</summary>
     [Theory]
     [InlineData("2:ab", "", "a", true)]
     [InlineData("2:ab", "", "b", false)]
@@ -137,7 +137,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
-    /// <summary>GQ4: members act before a primary is written, so only the life that tried it can refute it.</summary>
+    /// <summary>Members act before a primary is written, so only the life that tried it can refute it.</summary>
     [Theory]
     [InlineData(0, "4:abc")]
     [InlineData(3, "3:bc 4:abc")]
@@ -167,7 +167,7 @@ public sealed class Section4_3_2_GroupQuorum
         }
     }
 
-    /// <summary>GQ4: the second node goes on with the first primary, of which the third one has never heard.</summary>
+    /// <summary>The second node goes on with the first primary, of which the third one has never heard.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -200,7 +200,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal("no yes", Told(third, member));
     }
 
-    /// <summary>GQ1, GQ3: the only voter of the group is cut off from the quorum of the cluster.</summary>
+    /// <summary>The only voter of the group is cut off from the quorum of the cluster.</summary>
     [Theory]
     [InlineData(false, "yes")]
     [InlineData(true, "yes no yes")]
@@ -218,7 +218,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(told, Told(cluster.Nodes[2], member));
     }
 
-    /// <summary>GQ1: n0 with any other node may act, and so may all others together. No majority says that.</summary>
+    /// <summary>N0 with any other node may act, and so may all others together. No majority says that.</summary>
     [Theory]
     [InlineData("yes no", 0, 1)]
     [InlineData("no yes", 0)]

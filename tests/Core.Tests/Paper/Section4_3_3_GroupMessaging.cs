@@ -8,7 +8,7 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.3.3: what is said in a group, and in which order.</summary>
 public sealed class Section4_3_3_GroupMessaging
 {
-    /// <summary>GS1, GS2, GS3: total order at each level, also of what is said at the same time.</summary>
+    /// <summary>Total order at each level, also of what is said at the same time.</summary>
     [Fact]
     public void All_members_hear_the_same_in_the_same_order()
     {
@@ -29,7 +29,7 @@ public sealed class Section4_3_3_GroupMessaging
             Enumerable.Range(0, 50).Select(i => $"1.{i}"), heard[0].Where(text => text.StartsWith("1.")));
     }
 
-    /// <summary>GS10: both sides of a cut network go on, and meet again.</summary>
+    /// <summary>Both sides of a cut network go on, and meet again.</summary>
     [Fact]
     public void Both_partitions_go_on_and_merge()
     {
@@ -51,7 +51,7 @@ public sealed class Section4_3_3_GroupMessaging
         Assert.All(cluster.Nodes, node => Assert.Equal(3, node.Stack?.Of<GroupMessaging>().Status.First().Number));
     }
 
-    /// <summary>GS6, GS9: while the sequencer is lost, a message is refused or is heard in the next view.</summary>
+    /// <summary>While the sequencer is lost, a message is refused or is heard in the next view.</summary>
     [Fact]
     public void A_node_takes_only_so_much_and_drops_nothing_in_a_view_change()
     {

@@ -17,7 +17,7 @@ public sealed class Section4_3_4_GroupVoting
 
     private VoteDecided Result => _subscriber.Last<VoteDecided>();
 
-    /// <summary>VO1: a second proposal is not queued, and a join does not wait for the first one.</summary>
+    /// <summary>A second proposal is not queued, and a join does not wait for the first one.</summary>
     [Fact]
     public void A_second_proposal_collides_and_a_new_voter_is_not_asked()
     {
@@ -29,7 +29,7 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Equal([late.Last<VotersTold>(), Result], late.Told);
     }
 
-    /// <summary>VO1, GM11: the state value outlives the members, and the group goes when it is cleared.</summary>
+    /// <summary>The state value outlives the members, and the group goes when it is cleared.</summary>
     [Fact]
     public void A_proposal_with_one_phase_is_approved_at_once()
     {
@@ -41,7 +41,7 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Equal("", _cluster.Nodes[0].Read("votes/"));
     }
 
-    /// <summary>VO2, VO6, VO9: the voters have the weights 1, 1 and 2.</summary>
+    /// <summary>The voters have the weights 1, 1 and 2.</summary>
     [Theory]
     [InlineData(Approve, Approve, Approve, false, 0, true)]
     [InlineData(Reject, Continue, Approve, false, 0, false)]
@@ -58,7 +58,6 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Empty(_subscriber.Told.OfType<VoteAsked>());
     }
 
-    /// <summary>VO2, VO5.</summary>
     [Fact]
     public void A_vote_asks_for_another_phase_with_a_message_and_another_state()
     {
@@ -73,7 +72,7 @@ public sealed class Section4_3_4_GroupVoting
         Assert.All(_voters, voter => Assert.Equal(Result, voter.Told[^1]));
     }
 
-    /// <summary>VO3: the loss is told after the result. VO10: the side without quorum decides nothing.</summary>
+    /// <summary>The loss is told after the result. The side without quorum decides nothing.</summary>
     [Theory]
     [InlineData(null, false)]
     [InlineData(true, true)]
@@ -91,7 +90,6 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Equal(RefusalReason.TooFewVoters, Propose(Upgrade with { Quorum = 3 }).Refusal);
     }
 
-    /// <summary>VO4, VO7.</summary>
     [Fact]
     public void A_tardy_voter_is_named_and_late_second_or_foreign_votes_do_not_count()
     {
@@ -107,7 +105,6 @@ public sealed class Section4_3_4_GroupVoting
         Assert.Equal(RefusalReason.NotAsked, _voters[2].Ask(veto).Refusal);
     }
 
-    /// <summary>GM6.</summary>
     [Fact]
     public void A_voter_is_expelled_by_the_votes_of_the_others()
     {

@@ -10,7 +10,7 @@ public sealed class Section4_3_5_GroupBarriers
 {
     private readonly MiniCluster _cluster = TestClient.Formed(3);
 
-    /// <summary>BA1, BA2, BA7, BA8: all parties are told the same list, whose first party is the serial one.</summary>
+    /// <summary>All parties are told the same list, whose first party is the serial one.</summary>
     [Theory]
     [InlineData(BarrierParties.Count)]
     [InlineData(BarrierParties.Joined)]
@@ -34,7 +34,6 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal("", _cluster.Nodes[0].Read("barriers/"));
     }
 
-    /// <summary>BA3.</summary>
     [Theory]
     [InlineData(BarrierParties.Count, PartyLoss.Break, PartyLost)]
     [InlineData(BarrierParties.Count, PartyLoss.Shrink, Released)]
@@ -54,7 +53,7 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal(3, parties[0].Last<BarrierTold>().Parties.Count);
     }
 
-    /// <summary>BA3: also a party that has not entered is told.</summary>
+    /// <summary>Also a party that has not entered is told.</summary>
     [Fact]
     public void The_loss_of_the_leader_of_the_log_breaks_the_barrier()
     {
@@ -65,7 +64,7 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal([NameOf(0)], parties[2].Last<BarrierTold>().Nodes);
     }
 
-    /// <summary>BA3: a node that is down when the barrier is made may be booting, and is waited for.</summary>
+    /// <summary>A node that is down when the barrier is made may be booting, and is waited for.</summary>
     [Theory]
     [InlineData(PartyLoss.Break, false, PartyLost)]
     [InlineData(PartyLoss.Break, true, Joined)]
@@ -84,7 +83,6 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.All(parties, party => Assert.Equal(lost, party.Last<BarrierTold>().Nodes));
     }
 
-    /// <summary>BA3, BA4.</summary>
     [Fact]
     public void A_node_that_comes_back_counts_again_once_its_party_has_joined()
     {
@@ -100,7 +98,6 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal((2UL, 3), (back.Last<BarrierTold>().Generation, back.Last<BarrierTold>().Parties.Count));
     }
 
-    /// <summary>BA4.</summary>
     [Fact]
     public void A_late_joiner_counts_in_the_next_generation()
     {
@@ -113,7 +110,7 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal((2UL, 4), (late.Last<BarrierTold>().Generation, late.Last<BarrierTold>().Parties.Count));
     }
 
-    /// <summary>BA5. A single party does not have two nodes fenced.</summary>
+    /// <summary>A single party does not have two nodes fenced.</summary>
     [Theory]
     [InlineData(BarrierTimeout.Withdraw, Withdrawn, Joined)]
     [InlineData(BarrierTimeout.Break, TimedOut, TimedOut)]
@@ -143,7 +140,6 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal(isFenced, !_cluster.Nodes[2].IsOn);
     }
 
-    /// <summary>BA6.</summary>
     [Fact]
     public void A_party_enters_again_only_after_it_has_cancelled()
     {
@@ -155,7 +151,7 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal("second", parties[1].Last<BarrierTold>().Parties[0].Text);
     }
 
-    /// <summary>BA2, BA8: the withdrawal and the last arrival are under way at once, and the log orders them.</summary>
+    /// <summary>The withdrawal and the last arrival are under way at once, and the log orders them.</summary>
     [Theory]
     [InlineData(0, 1, Withdrawn, Joined)]
     [InlineData(1, 0, Released, Released)]
@@ -171,7 +167,6 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Single(party.Told.OfType<WithdrawalTaken>());
     }
 
-    /// <summary>BA9.</summary>
     [Fact]
     public void Wrong_rules_are_refused()
     {

@@ -12,7 +12,7 @@ public sealed class Section4_3_6_GroupTransactions
 
     public Section4_3_6_GroupTransactions() => _cluster.RunSeconds(10);
 
-    /// <summary>TX4: nothing is committed before all have prepared, and nothing is left in the state.</summary>
+    /// <summary>Nothing is committed before all have prepared, and nothing is left in the state.</summary>
     [Fact]
     public void A_transaction_commits_in_two_phases()
     {
@@ -25,7 +25,7 @@ public sealed class Section4_3_6_GroupTransactions
         AssertClean(1);
     }
 
-    /// <summary>TX3: what changes nothing has no second phase, and a single store needs no first one.</summary>
+    /// <summary>What changes nothing has no second phase, and a single store needs no first one.</summary>
     [Fact]
     public void A_store_that_only_reads_hears_of_no_decision()
     {
@@ -49,7 +49,7 @@ public sealed class Section4_3_6_GroupTransactions
         AssertClean(0);
     }
 
-    /// <summary>TX8: a program that comes too late hears that all is rolled back.</summary>
+    /// <summary>A program that comes too late hears that all is rolled back.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -65,7 +65,7 @@ public sealed class Section4_3_6_GroupTransactions
         AssertClean(0);
     }
 
-    /// <summary>TX2: a report that does not follow from the orders changes nothing.</summary>
+    /// <summary>A report that does not follow from the orders changes nothing.</summary>
     [Fact]
     public void Reports_come_in_their_order()
     {
@@ -76,7 +76,7 @@ public sealed class Section4_3_6_GroupTransactions
         AssertClean(1);
     }
 
-    /// <summary>TX7: open transactions and the branches of others are left alone.</summary>
+    /// <summary>Open transactions and the branches of others are left alone.</summary>
     [Fact]
     public void A_look_at_a_store_touches_only_what_was_left_behind()
     {
@@ -94,7 +94,7 @@ public sealed class Section4_3_6_GroupTransactions
         Assert.Equal(["backup", "ocf-other-0.1.1/orders"], _orders.Prepared);
     }
 
-    /// <summary>TX6: what a store has ended by itself is told, and remembered.</summary>
+    /// <summary>What a store has ended by itself is told, and remembered.</summary>
     [Fact]
     public void A_contradiction_is_kept()
     {
@@ -107,7 +107,7 @@ public sealed class Section4_3_6_GroupTransactions
         Assert.Equal(2, Entries(TransactionEntries.ContradictedPrefix));
     }
 
-    /// <summary>TX6: a contradiction that is told before most nodes have it would be lost with this node.</summary>
+    /// <summary>A contradiction that is told before most nodes have it would be lost with this node.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -135,7 +135,7 @@ public sealed class Section4_3_6_GroupTransactions
         Assert.Equal(2, Entries(TransactionEntries.CommitPrefix));
     }
 
-    /// <summary>TX5, TX6, TX12: each node dies after each of its effects, while one of them commits.</summary>
+    /// <summary>Each node dies after each of its effects, while one of them commits.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(1)]

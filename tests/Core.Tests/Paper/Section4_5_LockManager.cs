@@ -12,7 +12,7 @@ public sealed class Section4_5_LockManager
 
     public Section4_5_LockManager() => _cluster.RunSeconds(5);
 
-    /// <summary>LK5 and LK7, and a greater token for each holder.</summary>
+    /// <summary>Conversions and value blocks, and a greater token for each holder.</summary>
     [Fact]
     public void An_exclusive_lock_has_one_holder_after_the_other()
     {
@@ -33,7 +33,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal(tokens.Order().Distinct(), tokens);
     }
 
-    /// <summary>LK8 and X11: a program that does not want to wait, or not for long, is told so in time.</summary>
+    /// <summary>A program that does not want to wait, or not for long, is told so in time.</summary>
     [Fact]
     public void A_client_waits_as_long_as_it_wants()
     {
@@ -65,7 +65,7 @@ public sealed class Section4_5_LockManager
         Assert.All(calls, call => Assert.Equal(LockOutcome.Granted, users[1].OutcomeOf(call)));
     }
 
-    /// <summary>LK9: neither conversion could ever be granted.</summary>
+    /// <summary>Neither conversion could ever be granted.</summary>
     [Fact]
     public void Of_two_readers_that_both_want_to_write_one_is_refused_and_keeps_reading()
     {
@@ -83,7 +83,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal((LockOutcome.Granted, LockMode.Exclusive), Last(users[0], waiting));
     }
 
-    /// <summary>LK12: the lock keeps its old mode, and the program that gave up is told once.</summary>
+    /// <summary>The lock keeps its old mode, and the program that gave up is told once.</summary>
     [Fact]
     public void A_conversion_that_is_given_up_leaves_the_lock_as_it_was()
     {
@@ -115,7 +115,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal(LockOutcome.Lost, users[0].OutcomeOf(convert));
     }
 
-    /// <summary>LK13: each holder reads what the last writer has left.</summary>
+    /// <summary>Each holder reads what the last writer has left.</summary>
     [Fact]
     public void The_value_of_a_lock_passes_from_writer_to_reader()
     {
@@ -132,7 +132,6 @@ public sealed class Section4_5_LockManager
         Assert.Equal(LockOutcome.Invalid, users[1].OutcomeOf(refused));
     }
 
-    /// <summary>LK2, LK13.</summary>
     [Fact]
     public void Names_and_values_are_bytes_of_any_kind()
     {
@@ -154,7 +153,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal(bytes, users[1].Told(calls[0])[0].Value.Content.Bytes.ToArray());
     }
 
-    /// <summary>LK14: the next holder learns that what the lock protects may be half changed.</summary>
+    /// <summary>The next holder learns that what the lock protects may be half changed.</summary>
     [Theory]
     [InlineData(true, false)]
     [InlineData(false, false)]
@@ -175,7 +174,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal(("first", !isReleased), ValueOf(users[2], reader));
     }
 
-    /// <summary>LK17: what an administrator sees.</summary>
+    /// <summary>What an administrator sees.</summary>
     [Fact]
     public void Any_node_lists_the_locks_of_all()
     {
@@ -195,7 +194,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal("b", users[2].Answers<LocksListed>(one).Single().Locks.Single().Key);
     }
 
-    /// <summary>LK17. The absent node may have a release without locks, so the cluster stays at level 1.</summary>
+    /// <summary>The absent node may have a release without locks, so the cluster stays at level 1.</summary>
     [Fact]
     public void A_cluster_in_the_middle_of_an_upgrade_says_why_it_grants_nothing()
     {

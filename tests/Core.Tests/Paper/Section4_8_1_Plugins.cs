@@ -17,7 +17,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     private readonly SamplePlugins _plugins = new();
 
     [Fact]
-    public void PL1_A_cluster_runs_a_component_from_an_assembly()
+    public void A_cluster_runs_a_component_from_an_assembly()
     {
         var kind = new PluginUniverse(_plugins.Folder, []).Load("quorum", "unanimous").Kind;
         var configuration = TestConfiguration.Of(3, new QuorumOptions()) with { Components = [kind] };
@@ -30,12 +30,12 @@ public sealed class Section4_8_1_Plugins : IDisposable
     }
 
     [Fact]
-    public void PL5_The_same_plugin_in_two_universes_is_two() => Assert.NotSame(
+    public void The_same_plugin_in_two_universes_is_two() => Assert.NotSame(
         new PluginUniverse(_plugins.Folder, []).Load("quorum", "unanimous").GetType().Assembly,
         new PluginUniverse(_plugins.Folder, []).Load("quorum", "unanimous").GetType().Assembly);
 
     [Fact]
-    public void PL4_PL8_What_nothing_uses_any_more_is_unloaded()
+    public void What_nothing_uses_any_more_is_unloaded()
     {
         var plugin = Forget();
         Assert.True(IsCollected(() => !plugin.IsAlive));
@@ -48,7 +48,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     [InlineData("fencing", "unanimous", "holds the component 'quorum: unanimous'")]
     [InlineData("quorum", "core", "it has no [assembly: Plugin]")]
     [InlineData("quorum", "text", "cannot be loaded: ")]
-    public void PL2_PL6_PL10_What_is_no_such_plugin_is_refused_with_the_reason(string role, string name, string reason)
+    public void What_is_no_such_plugin_is_refused_with_the_reason(string role, string name, string reason)
     {
         _plugins.Install("fencing", "unanimous", Path.Combine(_plugins.Folder, "quorum", "unanimous.dll"));
         File.WriteAllText(_plugins.Install("quorum", "text", typeof(Invariant).Assembly.Location), "no assembly");
@@ -57,7 +57,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     }
 
     [Fact]
-    public void PL3_PL9_A_licence_that_is_not_accepted_is_refused_before_the_code_runs()
+    public void A_licence_that_is_not_accepted_is_refused_before_the_code_runs()
     {
         Install("faulty", PluginAttribute.CurrentLevel, typeof(FailsAtOnce));
         Assert.EndsWith(
@@ -69,7 +69,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     [Theory]
     [InlineData(PluginAttribute.CurrentLevel - 1)]
     [InlineData(PluginAttribute.CurrentLevel + 1)]
-    public void PL11_A_plugin_of_another_level_is_refused_before_the_code_runs(int level)
+    public void A_plugin_of_another_level_is_refused_before_the_code_runs(int level)
     {
         Install("faulty", level, typeof(FailsAtOnce));
         Assert.Contains(
@@ -80,7 +80,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     [Theory]
     [InlineData(typeof(FailsAtOnce), "cannot be loaded: it fails at once")]
     [InlineData(typeof(object), "exports System.Object, which is not an IPlugin")]
-    public void PL6_PL7_Nothing_stays_of_a_plugin_whose_export_fails(Type export, string reason)
+    public void Nothing_stays_of_a_plugin_whose_export_fails(Type export, string reason)
     {
         var file = Install("faulty", PluginAttribute.CurrentLevel, export);
         var universe = new PluginUniverse(_plugins.Folder, []);
@@ -90,7 +90,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     }
 
     [Fact]
-    public void PL10_A_file_that_others_can_write_is_refused()
+    public void A_file_that_others_can_write_is_refused()
     {
         var file = Path.Combine(_plugins.Folder, "quorum", "unanimous.dll");
         Process.Start("chmod", ["o+w", file]).WaitForExit();
@@ -100,7 +100,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
     }
 
     [Fact]
-    public async Task PL10_A_pipe_is_refused_at_once()
+    public async Task A_pipe_is_refused_at_once()
     {
         var pipe = Path.Combine(_plugins.Folder, "quorum", "pipe.dll");
         await Process.Start("mkfifo", [pipe]).WaitForExitAsync();
@@ -110,7 +110,7 @@ public sealed class Section4_8_1_Plugins : IDisposable
 
     [Fact]
     [Needs(Need.Root)]
-    public void PL10_A_file_of_another_user_is_refused()
+    public void A_file_of_another_user_is_refused()
     {
         var file = Path.Combine(_plugins.Folder, "quorum", "unanimous.dll");
         Process.Start("chown", ["12345", file]).WaitForExit();

@@ -14,7 +14,7 @@ public sealed class Section4_8_3_Events
 
     private MiniCluster _cluster = TestClient.Formed(3);
 
-    /// <summary>EV4, EV5, EV8: a reader gets more only when it asks again.</summary>
+    /// <summary>A reader gets more only when it asks again.</summary>
     [Fact]
     public void All_nodes_tell_the_same_events_with_publisher_and_time()
     {
@@ -29,7 +29,7 @@ public sealed class Section4_8_3_Events
         Assert.Equal("1 2 3", Read());
     }
 
-    /// <summary>EV4: the order is the same on each node, whichever topic a reader names first.</summary>
+    /// <summary>The order is the same on each node, whichever topic a reader names first.</summary>
     [Theory]
     [InlineData(0, "a", "b")]
     [InlineData(2, "b", "a")]
@@ -50,7 +50,7 @@ public sealed class Section4_8_3_Events
         Assert.Equal((1, 4UL), (reader.Last<EventsTold>().Place, reader.Last<EventsTold>().Last));
     }
 
-    /// <summary>EV6: events that a filter has passed over must not count as lost when they are dropped later.</summary>
+    /// <summary>Events that a filter has passed over must not count as lost when they are dropped later.</summary>
     [Fact]
     public void A_reader_of_several_topics_learns_what_its_filter_has_passed_over()
     {
@@ -63,7 +63,7 @@ public sealed class Section4_8_3_Events
         Assert.Single(next.Last<EventsTold>().Events);
     }
 
-    /// <summary>EV4: a secret topic behind another one needs the same right as alone.</summary>
+    /// <summary>A secret topic behind another one needs the same right as alone.</summary>
     [Fact]
     public void Only_administrators_create_topics()
     {
@@ -77,7 +77,6 @@ public sealed class Section4_8_3_Events
         Assert.Equal(ClientAccess.Administer, new ReadEvents("t", 0, [], Others: new([new(Topics.Audit, 0)])).Needs);
     }
 
-    /// <summary>EV6.</summary>
     [Theory]
     [InlineData("*", null, "1 2 3")]
     [InlineData("disk*", null, "1 2")]
@@ -92,7 +91,7 @@ public sealed class Section4_8_3_Events
         Assert.Equal(numbers, Read(new ReadEvents("t", 0, ["other", filter], priority)));
     }
 
-    /// <summary>EV6: the next coordinator ends a retention that the lost one was watching.</summary>
+    /// <summary>The next coordinator ends a retention that the lost one was watching.</summary>
     [Fact]
     public void An_event_that_has_expired_or_was_cleared_is_told_as_lost()
     {
@@ -105,7 +104,6 @@ public sealed class Section4_8_3_Events
         Assert.Equal("1 lost:1 3 lost:1", Read());
     }
 
-    /// <summary>EV5, EV6.</summary>
     [Theory]
     [InlineData(1009, 1, "1 lost:10 12 13 ")]
     [InlineData(300, StateLimits.Value, "1 lost:4")]
@@ -133,7 +131,6 @@ public sealed class Section4_8_3_Events
         Assert.Equal(3UL, Use(TopicAct.Open, "c").Revision);
     }
 
-    /// <summary>EV7.</summary>
     [Fact]
     public void A_reader_goes_on_after_its_topic_was_removed()
     {
@@ -145,7 +142,7 @@ public sealed class Section4_8_3_Events
         Assert.Equal(2UL, reader.Last<EventsTold>().Events.Single().Number);
     }
 
-    /// <summary>EV7: as with a file that is open, the old topic loses only its name.</summary>
+    /// <summary>As with a file that is open, the old topic loses only its name.</summary>
     [Fact]
     public void Clients_keep_an_unlinked_topic_to_themselves()
     {
@@ -161,7 +158,6 @@ public sealed class Section4_8_3_Events
         Assert.Equal(StateOutcome.Invalid, Ask(News with { Generation = 2 }).Last<StateChanged>().Result.Outcome);
     }
 
-    /// <summary>EV9.</summary>
     [Fact]
     public void A_reader_is_told_that_its_node_leaves()
     {
@@ -170,7 +166,7 @@ public sealed class Section4_8_3_Events
         Assert.True(reader.Last<EventsTold>().IsLeaving);
     }
 
-    /// <summary>EV10: a topic that no program has opened costs nothing.</summary>
+    /// <summary>A topic that no program has opened costs nothing.</summary>
     [Fact]
     public void The_cluster_publishes_views_fencing_and_changes_of_its_configuration()
     {

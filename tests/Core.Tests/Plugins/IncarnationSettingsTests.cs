@@ -4,7 +4,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10: which changes of the configuration start the nodes again.</summary>
+/// <summary>Which changes of the configuration start the nodes again.</summary>
 public sealed class IncarnationSettingsTests
 {
     private static readonly ClusterConfiguration Plain = TestResources.Cluster(3, 1);

@@ -3,7 +3,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10: one node of a pair and a majority of three never have quorum apart from each other.</summary>
+/// <summary>One node of a pair and a majority of three never have quorum apart from each other.</summary>
 public sealed class PairChangeTests
 {
     private static readonly ClusterConfiguration Three = TestConfiguration.Of(3, new());

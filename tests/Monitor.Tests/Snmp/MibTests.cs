@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>OCF-MIB as libsmi and the tools of Net-SNMP see it (MN1, MN4, MN6).</summary>
+/// <summary>OCF-MIB as libsmi and the tools of Net-SNMP see it.</summary>
 [Needs(Need.Snmp)]
 public sealed class MibTests
 {

@@ -4,7 +4,7 @@ using Ocf.Monitoring;
 
 namespace Ocf.Tests;
 
-/// <summary>Storms, and the position in the feed (MN8).</summary>
+/// <summary>Storms, and the position in the feed.</summary>
 public sealed class NotificationQueueTests
 {
     private readonly FakeTimeProvider _time = new();

@@ -6,7 +6,7 @@ using static Ocf.Tests.RunningSubagent;
 
 namespace Ocf.Tests;
 
-/// <summary>From a change to snmptrapd (MN2, MN3, MN5, MN8).</summary>
+/// <summary>From a change to snmptrapd.</summary>
 [Needs(Need.Snmp)]
 public sealed class NotificationTests : IDisposable
 {

@@ -2,7 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RA5, RA6: the agents of a machine, and what each says of itself.</summary>
+/// <summary>The agents of a machine, and what each says of itself.</summary>
 public sealed class AgentBenchTests
 {
     // Such an agent may call its provider's metadata service whatever the action, so no test runs it.

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>RA2, RA10: what agents are told beyond their parameters.</summary>
+/// <summary>What agents are told beyond their parameters.</summary>
 public sealed class AgentEnvironmentTests
 {
     private static readonly AgentInvocation Monitor =
@@ -80,7 +80,7 @@ public sealed class AgentEnvironmentTests
         }));
 
     [Fact]
-    public void RA10_An_action_is_told_of_the_peers_but_is_no_notification()
+    public void An_action_is_told_of_the_peers_but_is_no_notification()
     {
         NotifiedInstance primary = new("db", "n2", IsActive: true, IsPromoted: true, IsSubject: false);
         var told = Added(Monitor with { Action = "start", Notification = new(IsBefore: true, "start", [primary]) });

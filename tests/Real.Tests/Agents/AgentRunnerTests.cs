@@ -116,7 +116,7 @@ public sealed class AgentRunnerTests : IDisposable
     [InlineData("ocf:..:etc")]
     [InlineData("ocf:test:a/b")]
     [InlineData("lsb:ssh")]
-    public async Task RI8_What_is_not_there_or_leads_elsewhere_is_not_installed(string agent)
+    public async Task What_is_not_there_or_leads_elsewhere_is_not_installed(string agent)
     {
         var reply = await Run(agent, AgentAction.Monitor);
         Assert.Equal((AgentOutcome.Exited, 5), (reply.Outcome, reply.ExitCode));
@@ -125,7 +125,7 @@ public sealed class AgentRunnerTests : IDisposable
 
     /// <summary>systemctl as its manual describes it, for one service that a file keeps running.</summary>
     [Fact]
-    public async Task RA8_A_service_of_systemd_is_an_agent_like_others()
+    public async Task A_service_of_systemd_is_an_agent_like_others()
     {
         var file = _folder.At("runs");
         _folder.Script("commands/sbin/systemctl", $$"""
@@ -184,7 +184,7 @@ public sealed class AgentRunnerTests : IDisposable
     /// <summary>The exit codes of a status are those of the Linux Standard Base.</summary>
     [Fact]
     [Needs(Need.Root)]
-    public async Task RA8_An_init_script_is_an_agent_like_others()
+    public async Task An_init_script_is_an_agent_like_others()
     {
         var name = $"ocf-test-{Environment.ProcessId}";
         var script = $"/etc/init.d/{name}";
@@ -205,7 +205,7 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task RA8_A_service_is_not_taken_for_stopped_if_systemd_does_not_answer()
+    public async Task A_service_is_not_taken_for_stopped_if_systemd_does_not_answer()
     {
         _folder.Script("commands/sbin/systemctl", "echo 'Failed to connect to bus' >&2; exit 1");
         var hasSystemd = Directory.Exists("/run/systemd/system");
@@ -214,7 +214,7 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task RA5_RA7_A_node_tells_of_another_major_version_and_of_doubtful_parameters()
+    public async Task A_node_tells_of_another_major_version_and_of_doubtful_parameters()
     {
         Install("new", """
             echo '<resource-agent name="new"><version>2.0</version><parameters>

@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RI1, RI5: agents that a node has to survive, and what it makes of each.</summary>
+/// <summary>Agents that a node has to survive, and what it makes of each.</summary>
 [Slow]
 public sealed class BadAgentTests : IDisposable
 {

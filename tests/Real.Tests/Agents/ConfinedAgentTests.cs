@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>RI1, RI5: agents with a user, limits and control groups.</summary>
+/// <summary>Agents with a user, limits and control groups.</summary>
 [Needs(Need.Root)]
 public sealed class ConfinedAgentTests : IDisposable
 {

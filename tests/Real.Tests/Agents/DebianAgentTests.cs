@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>
-/// RA1 to RA4: Debian's own agents, unmodified, under <c>ocf agent test</c>. Each has a machine of its own, made of
+/// Debian's own agents, unmodified, under <c>ocf agent test</c>. Each has a machine of its own, made of
 /// namespaces. They need root and the packages that <c>./test</c> installs.
 /// </summary>
 [Slow(BeginsFirst = true)]

@@ -2,7 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RA8: the .NET agent of <c>tests/Fixtures/RoleFile</c> is held to the contract of all agents.</summary>
+/// <summary>The .NET agent of <c>tests/Fixtures/RoleFile</c> is held to the contract of all agents.</summary>
 [Slow]
 public sealed class ManagedAgentTests : IDisposable
 {
@@ -42,7 +42,7 @@ public sealed class ManagedAgentTests : IDisposable
     [InlineData("notify", "before start on b, led by a\n", false)]
     [InlineData("migrate_to", "to far\n", false)]
     [InlineData("migrate_from", "from far\n", true)]
-    public async Task RA8_A_managed_agent_hears_of_its_peers_and_migrates(string action, string said, bool runs)
+    public async Task A_managed_agent_hears_of_its_peers_and_migrates(string action, string said, bool runs)
     {
         NotifiedInstance[] peers = [new("r", "a", true, true, false), new("r", "b", false, false, true)];
         var run = await _bench.RunAsync(new(Name, "r", action, TimeSpan.FromMinutes(1))
@@ -55,7 +55,7 @@ public sealed class ManagedAgentTests : IDisposable
     }
 
     [Fact]
-    public async Task RA7_A_managed_agent_refuses_a_manager_of_another_major_version()
+    public async Task A_managed_agent_refuses_a_manager_of_another_major_version()
     {
         using var agent = new OcfProgram(
             "/usr/bin/env", new DirectoryInfo("/"), "OCF_RA_VERSION_MAJOR=2",

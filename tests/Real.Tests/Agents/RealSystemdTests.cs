@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>RA8: no answer of systemd is no verdict, and a passing state is not health.</summary>
+/// <summary>No answer of systemd is no verdict, and a passing state is not health.</summary>
 [ReleaseOnly]
 [Needs(Need.Root, Need.Namespaces, Need.Cgroups)]
 public sealed class RealSystemdTests

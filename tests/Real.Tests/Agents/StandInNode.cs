@@ -14,7 +14,7 @@ internal sealed class StandInNode : IDisposable
 
     public string Socket => Folder.At("socket");
 
-    /// <summary>RA4: with quorum, Debian's agent is promoted by the score that it sets.</summary>
+    /// <summary>With quorum, Debian's agent is promoted by the score that it sets.</summary>
     public async Task StartAsync(bool hasQuorum = true)
     {
         await Shell.OutputAsync($"ocf node keygen {Folder.At("key")}");

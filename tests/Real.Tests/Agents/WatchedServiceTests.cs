@@ -23,7 +23,7 @@ public sealed class WatchedServiceTests : IDisposable
     }
 
     [Fact]
-    public async Task RW1_RW2_RW4_RW5_RW8_RW10_Each_kind_of_failure_is_recovered_and_leaves_its_evidence()
+    public async Task Each_kind_of_failure_is_recovered_and_leaves_its_evidence()
     {
         await StartAsync($"monitors: [{{interval: 300ms, depth: 10}}], reports: true, pid-file: {_folder.At("pid")}");
         var first = Health.Of("app", ulong.Parse(Starts[0]));
@@ -49,7 +49,7 @@ public sealed class WatchedServiceTests : IDisposable
     }
 
     [Fact]
-    public async Task RW3_A_service_without_heartbeats_is_restarted()
+    public async Task A_service_without_heartbeats_is_restarted()
     {
         await StartAsync("heartbeat-timeout: 500ms");
         await Health.Of("app").BeatAsync(Stop);
@@ -59,7 +59,7 @@ public sealed class WatchedServiceTests : IDisposable
 
     /// <summary>The file comes and goes, because the node misses only what it has seen.</summary>
     [Fact]
-    public async Task RW4_A_service_whose_file_vanishes_is_restarted()
+    public async Task A_service_whose_file_vanishes_is_restarted()
     {
         var file = _folder.At("sign");
         await StartAsync($"file: {file}");

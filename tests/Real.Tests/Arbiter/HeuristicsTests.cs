@@ -4,7 +4,6 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>QU11.</summary>
 public sealed class HeuristicsTests : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);

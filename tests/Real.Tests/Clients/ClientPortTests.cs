@@ -8,7 +8,6 @@ namespace Ocf.Tests;
 
 public sealed class ClientPortTests
 {
-    /// <summary>X10.</summary>
     [Fact]
     public async Task Requests_wait_while_a_component_is_congested()
     {

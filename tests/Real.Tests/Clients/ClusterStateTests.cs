@@ -33,7 +33,6 @@ public sealed class ClusterStateTests : IDisposable
         await Assert.ThrowsAsync<RequestRefusedException>(() => state.SetAsync("", "1"));
     }
 
-    /// <summary>CF2.</summary>
     [Fact]
     public async Task Several_entries_change_in_one_revision_or_not_at_all()
     {
@@ -51,7 +50,6 @@ public sealed class ClusterStateTests : IDisposable
                 expected, Enumerable.Range(0, count).ToDictionary(i => $"{i}", string? (_) => new('v', length))));
     }
 
-    /// <summary>CF2, CF4.</summary>
     [Theory]
     [InlineData("")]
     [InlineData("local/")]
@@ -77,7 +75,7 @@ public sealed class ClusterStateTests : IDisposable
         }
     }
 
-    /// <summary>CF3: a node keeps no changes of its local entries through a restart.</summary>
+    /// <summary>A node keeps no changes of its local entries through a restart.</summary>
     [Fact]
     public async Task A_watch_from_a_revision_gets_each_change_or_an_error()
     {
@@ -138,7 +136,7 @@ public sealed class ClusterStateTests : IDisposable
         Assert.Equal(["local/b"], watch.Current.Entries.Select(entry => entry.Key));
     }
 
-    /// <summary>X12: the node dies again and again while programs write, and every write is done once.</summary>
+    /// <summary>The node dies again and again while programs write, and every write is done once.</summary>
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()
     {

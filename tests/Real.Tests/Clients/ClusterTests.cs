@@ -17,7 +17,7 @@ public sealed class ClusterTests : IDisposable
         _timeout.Dispose();
     }
 
-    /// <summary>X8: without its node a program must not act. When the node is back, the watch goes on.</summary>
+    /// <summary>Without its node a program must not act. When the node is back, the watch goes on.</summary>
     [Fact]
     public async Task A_watch_outlives_its_node()
     {
@@ -41,7 +41,7 @@ public sealed class ClusterTests : IDisposable
         await told.DisposeAsync();
     }
 
-    /// <summary>MB3: a later program begins with the present membership, under the same number.</summary>
+    /// <summary>A later program begins with the present membership, under the same number.</summary>
     [Fact]
     public async Task Numbered_memberships_go_on_in_the_next_incarnation_of_the_node()
     {
@@ -87,7 +87,6 @@ public sealed class ClusterTests : IDisposable
         Assert.Equal("there is no resource or group 'vip'", refused.Message);
     }
 
-    /// <summary>MB9, NO_OP.</summary>
     [Fact]
     public async Task An_order_says_whether_it_has_changed_something()
     {
@@ -98,7 +97,7 @@ public sealed class ClusterTests : IDisposable
         Assert.False(await orders.StandbyAsync(cancellation: _timeout.Token));
     }
 
-    /// <summary>X12: the program gives the order again, and the cluster knows whether it has carried it out.</summary>
+    /// <summary>The program gives the order again, and the cluster knows whether it has carried it out.</summary>
     [Fact]
     public async Task An_order_outlives_the_node_that_heard_it()
     {

@@ -14,7 +14,7 @@ public sealed class CoordinationTests : IDisposable
 
     public void Dispose() => _local.Dispose();
 
-    /// <summary>BA1, BA2, BA8: as a double barrier it keeps the rounds of all parties apart.</summary>
+    /// <summary>As a double barrier it keeps the rounds of all parties apart.</summary>
     [Fact]
     public async Task No_party_is_a_round_ahead_of_another()
     {
@@ -33,7 +33,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(5, serial);
     }
 
-    /// <summary>BA5.</summary>
     [Fact]
     public async Task A_party_that_gives_up_withdraws_or_breaks_the_barrier()
     {
@@ -58,7 +57,7 @@ public sealed class CoordinationTests : IDisposable
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => waiting);
     }
 
-    /// <summary>BA2, BA8: the only party is released as soon as it has entered, so the cancellation is late.</summary>
+    /// <summary>The only party is released as soon as it has entered, so the cancellation is late.</summary>
     [Fact]
     public async Task A_party_that_cancels_is_told_of_a_release_that_was_decided_before()
     {
@@ -73,7 +72,6 @@ public sealed class CoordinationTests : IDisposable
         }
     }
 
-    /// <summary>VO2, VO7.</summary>
     [Fact]
     public async Task A_script_proposes_and_a_client_votes_in_two_phases()
     {
@@ -90,7 +88,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.StartsWith("approved: up\n", ended.Output);
     }
 
-    /// <summary>GM6.</summary>
     [Fact]
     public async Task A_client_admits_a_script_which_then_rejects_the_next_client()
     {
@@ -106,7 +103,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(RefusalReason.NotAdmitted, (await Assert.ThrowsAsync<RequestRefusedException>(() => next)).Reason);
     }
 
-    /// <summary>GM6.</summary>
     [Fact]
     public async Task A_script_that_is_expelled_by_a_vote_runs_its_command()
     {
@@ -119,7 +115,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.EndsWith("deactivated\n", ended.Output);
     }
 
-    /// <summary>GS12.</summary>
     [Fact]
     public async Task A_script_gets_the_message_that_a_client_has_not_finished()
     {
@@ -137,7 +132,7 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 
-    /// <summary>CF9: the kernel says which program has asked.</summary>
+    /// <summary>The kernel says which program has asked.</summary>
     [Fact]
     public async Task The_audit_trail_names_the_process_that_has_changed_an_entry()
     {
@@ -147,7 +142,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.Matches($"^uid=[0-9]+ pid={Environment.ProcessId}$", told.Publisher);
     }
 
-    /// <summary>EV4.</summary>
     [Fact]
     public async Task Another_user_publishes_once_an_administrator_has_created_the_topic()
     {
@@ -160,7 +154,7 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(new StateChanged(new(StateOutcome.Done, 1)), (await user.ReceiveAsync())?.Answer);
     }
 
-    /// <summary>EV4: each topic has its own place of the cursor.</summary>
+    /// <summary>Each topic has its own place of the cursor.</summary>
     [Fact]
     public async Task A_reader_of_several_topics_gets_their_events_in_one_order()
     {
@@ -175,7 +169,7 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal("b 2: \na 3: last\n", shell.Output);
     }
 
-    /// <summary>EV4: events are published while the reader opens one topic after the other.</summary>
+    /// <summary>Events are published while the reader opens one topic after the other.</summary>
     [Fact]
     public async Task A_reader_of_several_topics_has_no_gap_at_its_start()
     {
@@ -186,7 +180,6 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(Enumerable.Range(read[0], 12), read);
     }
 
-    /// <summary>EV7.</summary>
     [Fact]
     public async Task A_reader_stays_with_its_topic_when_the_name_is_given_to_a_new_one()
     {
@@ -201,7 +194,7 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(("old", "new"), (reader.Current.Text, (await named.ReadAsync(after: 0).FirstAsync()).Text));
     }
 
-    /// <summary>EV6, EV8: the event at which a reader has stopped comes again.</summary>
+    /// <summary>The event at which a reader has stopped comes again.</summary>
     [Fact]
     public async Task A_reader_goes_on_at_its_cursor()
     {

@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class CrashMatrixTests
 {
-    /// <summary>TX4, TX5, TX7, TX12: all stores end in the same way, and nothing is left prepared.</summary>
+    /// <summary>All stores end in the same way, and nothing is left prepared.</summary>
     [Fact]
     public async Task Whatever_is_killed_the_stores_agree()
     {

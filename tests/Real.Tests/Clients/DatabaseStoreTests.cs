@@ -23,7 +23,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
 
     public void Dispose() => _local.Dispose();
 
-    /// <summary>TX3: a program that overlooks the error of a statement must hear of it at the latest then.</summary>
+    /// <summary>A program that overlooks the error of a statement must hear of it at the latest then.</summary>
     [Theory]
     [InlineData("INSERT INTO t VALUES (-1); INSERT INTO t VALUES (-1)")]
     [InlineData("CREATE TABLE u (n INT UNIQUE DEFERRABLE INITIALLY DEFERRED); INSERT INTO u VALUES (1), (1)")]
@@ -102,7 +102,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         Assert.Equal(kept, await CountAsync($"SELECT COUNT(*) FROM t WHERE number = {number}", servers.PostgreSql));
     }
 
-    /// <summary>TX6, TX13: a person rolls back in one database what is committed in the other one.</summary>
+    /// <summary>A person rolls back in one database what is committed in the other one.</summary>
     [Fact]
     public async Task What_was_ended_by_hand_is_told_and_remembered()
     {

@@ -8,7 +8,7 @@ using Ocf.Hosting;
 namespace Ocf.Tests;
 
 /// <summary>
-/// X5, X10: members of a group that are killed, are stopped or never read cost the others no message, on three real
+/// Members of a group that are killed, are stopped or never read cost the others no message, on three real
 /// nodes. With <c>OCF_FIGURES=1</c> the delays of the others are measured in a lab, for
 /// <c>reports/sick-clients.md</c>.
 /// </summary>

@@ -49,7 +49,7 @@ public sealed class DocumentedProgramTests : IDisposable
         await program.WaitForExitAsync();
     }
 
-    /// <summary>X9: the kernel says which user a program runs as. CF10: rights end with their rule.</summary>
+    /// <summary>The kernel says which user a program runs as. Rights end with their rule.</summary>
     [Theory]
     [InlineData("nogroup", "only")]
     [InlineData("", null)]

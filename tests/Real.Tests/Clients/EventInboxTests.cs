@@ -27,7 +27,6 @@ public sealed class EventInboxTests : IDisposable
         _local.Dispose();
     }
 
-    /// <summary>EV1, EV4.</summary>
     [Fact]
     public async Task A_handler_runs_only_when_the_client_asks_and_is_exchanged_for_the_one_before()
     {
@@ -46,7 +45,6 @@ public sealed class EventInboxTests : IDisposable
         Assert.False(IsReadable(_inbox.Descriptor, TimeSpan.Zero));
     }
 
-    /// <summary>EV3.</summary>
     [Fact]
     public async Task A_cursor_passes_an_event_that_is_done_just_before_the_subscription_ends()
     {
@@ -60,7 +58,6 @@ public sealed class EventInboxTests : IDisposable
         }
     }
 
-    /// <summary>EV1, EV2, EV3, EV4.</summary>
     [Fact]
     public async Task An_event_that_is_not_done_holds_back_its_own_subscription_only()
     {
@@ -76,7 +73,6 @@ public sealed class EventInboxTests : IDisposable
         Assert.Equal("b", Next(slow).Text);
     }
 
-    /// <summary>EV1, EV2, EV3.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -95,7 +91,7 @@ public sealed class EventInboxTests : IDisposable
         Assert.Throws<ObjectDisposedException>(() => feed.SetHandler(null));
     }
 
-    /// <summary>EV3: EEXIST, ENOENT and EINVAL.</summary>
+    /// <summary>EEXIST, ENOENT and EINVAL.</summary>
     [Fact]
     public async Task Events_are_fetched_or_handled_and_never_both()
     {
@@ -114,7 +110,7 @@ public sealed class EventInboxTests : IDisposable
                 (await Assert.ThrowsAsync<RequestRefusedException>(() => _inbox.SubscribeAsync(name))).IsForbidden);
     }
 
-    /// <summary>EV3: the header. EV1: the own node.</summary>
+    /// <summary>The header. The own node.</summary>
     [Fact]
     public async Task An_event_has_an_id_a_reference_a_number_a_topic_and_data_of_any_kind()
     {
@@ -132,7 +128,7 @@ public sealed class EventInboxTests : IDisposable
             Cluster.Topic("answers").PublishAsync(new NewEvent("text") { Bytes = bytes }));
     }
 
-    /// <summary>EV3: EPERM. EV1: the version needs no node. The test plays the node, because it runs as root.</summary>
+    /// <summary>EPERM. The version needs no node. The test plays the node, because it runs as root.</summary>
     [Fact]
     public async Task A_refusal_for_want_of_rights_is_told_from_others()
     {
@@ -148,7 +144,7 @@ public sealed class EventInboxTests : IDisposable
         Assert.True((await Assert.ThrowsAsync<RequestRefusedException>(() => subscribing)).IsForbidden);
     }
 
-    /// <summary>EV1, EV9: a program in a poll learns that the service shuts down.</summary>
+    /// <summary>A program in a poll learns that the service shuts down.</summary>
     [Fact]
     public async Task The_end_of_the_node_wakes_the_client()
     {

@@ -20,7 +20,7 @@ public abstract class EveryRequestRules : AskedWorld
     private static IEnumerable<ClientRequest> Empty => Names.Select(name => DeclaredRequests.Of(name.Data));
 
     /// <summary>
-    /// X1: a field of a later release is passed over. A request of a later release is refused with the level that the
+    /// A field of a later release is passed over. A request of a later release is refused with the level that the
     /// node speaks, and the connection goes on.
     /// </summary>
     [Fact]
@@ -38,8 +38,8 @@ public abstract class EveryRequestRules : AskedWorld
     }
 
     /// <summary>
-    /// X2, X3: the connection is readable exactly while an answer waits, so a program can take one answer or all of
-    /// them without waiting. X7: an answer stays as it is while later ones come.
+    /// The connection is readable exactly while an answer waits, so a program can take one answer or all of
+    /// them without waiting. An answer stays as it is while later ones come.
     /// </summary>
     [Fact]
     public async Task Can_be_polled_for_and_taken_answer_by_answer()
@@ -64,7 +64,7 @@ public abstract class EveryRequestRules : AskedWorld
         }
     }
 
-    /// <summary>X6: all is asked before and after a change of the view, on one connection that watches it.</summary>
+    /// <summary>All is asked before and after a change of the view, on one connection that watches it.</summary>
     [Fact]
     public async Task Has_its_place_in_the_order_of_views()
     {
@@ -103,7 +103,7 @@ public abstract class EveryRequestRules : AskedWorld
     }
 
     /// <summary>
-    /// X11: a small timeout ends the wait for quorum. A lock waits for its holder instead, because it is not charged
+    /// A small timeout ends the wait for quorum. A lock waits for its holder instead, because it is not charged
     /// for a recovery of the cluster.
     /// </summary>
     [Fact]
@@ -123,7 +123,7 @@ public abstract class EveryRequestRules : AskedWorld
         await AssertEndAsync(await ConnectAloneAsync(), hasty[false]);
     }
 
-    /// <summary>X12: a request takes a key or says why it needs none. Its repetition gets the same answer.</summary>
+    /// <summary>A request takes a key or says why it needs none. Its repetition gets the same answer.</summary>
     [Fact]
     public async Task Is_done_once_when_it_is_repeated()
     {
@@ -133,7 +133,7 @@ public abstract class EveryRequestRules : AskedWorld
                 Assert.Equal((request, await AnswerAsync(request)), (request, await AnswerAsync(request)));
     }
 
-    /// <summary>X4, X11, X13: the call, the view and the quorum stand in each answer. No time is no wait.</summary>
+    /// <summary>The call, the view and the quorum stand in each answer. No time is no wait.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Is_answered_with_where_the_node_stands(string name)
@@ -146,7 +146,6 @@ public abstract class EveryRequestRules : AskedWorld
         Assert.NotEqual(0UL, told?.Standing.View);
     }
 
-    /// <summary>X4.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Needs_a_number_that_no_open_call_has(string name)
@@ -161,7 +160,7 @@ public abstract class EveryRequestRules : AskedWorld
             Assert.Equal(1UL, call);
     }
 
-    /// <summary>X5: what a program held goes with it.</summary>
+    /// <summary>What a program held goes with it.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Leaves_nothing_behind_when_its_client_dies(string name)
@@ -176,7 +175,7 @@ public abstract class EveryRequestRules : AskedWorld
         while (await CountKeptAsync() != before) await PauseAsync();
     }
 
-    /// <summary>X5: requests with empty fields are often refused, so these have names.</summary>
+    /// <summary>Requests with empty fields are often refused, so these have names.</summary>
     [Fact]
     public async Task Gives_back_what_it_holds_when_its_client_dies()
     {
@@ -199,7 +198,7 @@ public abstract class EveryRequestRules : AskedWorld
             holding.ToHashSet());
     }
 
-    /// <summary>X13: an answer without quorum says so.</summary>
+    /// <summary>An answer without quorum says so.</summary>
     [Fact]
     public async Task Is_answered_as_without_quorum_on_a_node_that_is_alone()
     {
@@ -213,7 +212,7 @@ public abstract class EveryRequestRules : AskedWorld
         while (told?.Call != last);
     }
 
-    /// <summary>X8: the program learns that it has no node any more.</summary>
+    /// <summary>The program learns that it has no node any more.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Ends_with_the_node(string name)
@@ -224,7 +223,7 @@ public abstract class EveryRequestRules : AskedWorld
         while (await client.ReceiveAsync() is { } told) Assert.Equal(1UL, told.Call);
     }
 
-    /// <summary>X9: a user without the access that the request needs is refused, and the node does nothing.</summary>
+    /// <summary>A user without the access that the request needs is refused, and the node does nothing.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Is_refused_to_users_who_may_not(string name)
@@ -235,7 +234,7 @@ public abstract class EveryRequestRules : AskedWorld
         Assert.Equal((1UL, ClientStatus.Forbidden), await StatusAsync(client));
     }
 
-    /// <summary>X10: nothing grows, and the program learns of each call that it is answered, refused or lost.</summary>
+    /// <summary>Nothing grows, and the program learns of each call that it is answered, refused or lost.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Is_lost_if_its_client_does_not_read(string name)

@@ -7,7 +7,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Tests;
 
-/// <summary>GS7: a program sends from several buffers, and without a copy.</summary>
+/// <summary>A program sends from several buffers, and without a copy.</summary>
 public sealed class GatheredFrameTests
 {
     [Theory]

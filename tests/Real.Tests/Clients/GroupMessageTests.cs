@@ -14,7 +14,7 @@ public sealed class GroupMessageTests : IDisposable
 
     public void Dispose() => _local.Dispose();
 
-    /// <summary>X12: the first sender ends without reading its answer, and later ones repeat messages.</summary>
+    /// <summary>The first sender ends without reading its answer, and later ones repeat messages.</summary>
     [Fact]
     public async Task A_message_with_a_key_is_heard_once_however_often_it_is_sent()
     {
@@ -40,7 +40,7 @@ public sealed class GroupMessageTests : IDisposable
         Assert.Equal(["plain", "b", "end", "plain", "end"], await heard.Take(5).ToArrayAsync());
     }
 
-    /// <summary>X12: only the life that has ended knew whether the message was heard.</summary>
+    /// <summary>Only the life that has ended knew whether the message was heard.</summary>
     [Fact]
     public async Task A_key_of_an_earlier_incarnation_of_the_node_says_nothing()
     {
@@ -54,7 +54,7 @@ public sealed class GroupMessageTests : IDisposable
         Assert.Equal("b", (await group.ReadAsync().OfType<GroupMessage>().FirstAsync()).Text);
     }
 
-    /// <summary>GM8, GS8: of a member, a listener, and a program without a place.</summary>
+    /// <summary>Of a member, a listener, and a program without a place.</summary>
     [Fact]
     public async Task A_message_names_its_group_node_process_view_number_and_level()
     {
@@ -76,7 +76,6 @@ public sealed class GroupMessageTests : IDisposable
         Assert.True(heard[0].Number < heard[1].Number);
     }
 
-    /// <summary>GS8.</summary>
     [Fact]
     public void A_message_that_follows_the_expulsion_of_its_sender_still_names_the_sender()
     {

@@ -6,7 +6,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary>GM10: places on a shared line. The test plays the node, so that it decides when bytes move.</summary>
+/// <summary>Places on a shared line. The test plays the node, so that it decides when bytes move.</summary>
 public sealed class GroupPlaceTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -33,7 +33,7 @@ public sealed class GroupPlaceTests
         Assert.Equal(asks.Sum(ask => ClientFrames.Encode(ask).Length), written.Length);
     }
 
-    /// <summary>X10: these are far fewer answers than a place may have.</summary>
+    /// <summary>These are far fewer answers than a place may have.</summary>
     [Fact]
     public async Task A_member_that_does_not_read_long_answers_loses_them_with_its_place()
     {

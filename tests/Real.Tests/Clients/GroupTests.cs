@@ -28,7 +28,7 @@ public sealed class GroupTests : IDisposable
         await second.DisposeAsync();
     }
 
-    /// <summary>GM1, GM2, GS8: the kernel says which process a member is.</summary>
+    /// <summary>The kernel says which process a member is.</summary>
     [Fact]
     public async Task A_member_is_known_by_its_process_and_a_new_one_from_one_that_was_there()
     {
@@ -43,7 +43,6 @@ public sealed class GroupTests : IDisposable
         Assert.Equal(new(Environment.ProcessId, start), sender?.Process);
     }
 
-    /// <summary>GM1, GM4, GM5, BA1, BA2, VO8.</summary>
     [Fact]
     public async Task Scripts_list_hear_and_speak_pass_a_barrier_and_name_a_leader()
     {
@@ -62,7 +61,7 @@ public sealed class GroupTests : IDisposable
         await Polling.UntilAsync(() => cat.Output.Contains("(no member): hello"), "it hears");
     }
 
-    /// <summary>GM1: names that differ only in bytes that are no text are different groups.</summary>
+    /// <summary>Names that differ only in bytes that are no text are different groups.</summary>
     [Fact]
     public async Task A_name_is_any_128_bytes()
     {
@@ -76,7 +75,6 @@ public sealed class GroupTests : IDisposable
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Cluster.JoinAsync(new byte[129]));
     }
 
-    /// <summary>GS5.</summary>
     [Fact]
     public async Task A_message_of_16_MiB_arrives_whole_and_a_longer_one_is_refused()
     {
@@ -89,7 +87,7 @@ public sealed class GroupTests : IDisposable
         Assert.True(heard.Content.Span.SequenceEqual(content.AsSpan(1)));
     }
 
-    /// <summary>GS5: a message longer than a frame arrives whole, also between others.</summary>
+    /// <summary>A message longer than a frame arrives whole, also between others.</summary>
     [Fact]
     public async Task Long_messages_arrive_whole_and_in_order()
     {
@@ -111,7 +109,7 @@ public sealed class GroupTests : IDisposable
     }
 
     /// <summary>
-    /// X3: a reader that waits ends when another task leaves. X7: a message stays valid while the connection reads on.
+    /// A reader that waits ends when another task leaves. A message stays valid while the connection reads on.
     /// </summary>
     [Fact]
     public async Task Messages_can_be_kept_and_a_waiting_reader_ends_with_its_group()
@@ -132,7 +130,7 @@ public sealed class GroupTests : IDisposable
         Assert.Equal(["first", "other"], kept.Select(message => message.Text));
     }
 
-    /// <summary>GM9: a program that joins while others speak has the same state as they have.</summary>
+    /// <summary>A program that joins while others speak has the same state as they have.</summary>
     [Fact]
     public async Task A_new_member_goes_on_from_the_state_of_another_one()
     {
@@ -149,7 +147,7 @@ public sealed class GroupTests : IDisposable
         Assert.Equal(sum, await second);
     }
 
-    /// <summary>GM5, GM6 and GM7: the rules of a group, as programs use them.</summary>
+    /// <summary>The rules of a group, as programs use them.</summary>
     [Fact]
     public async Task Members_decide_which_clients_join()
     {
@@ -183,7 +181,6 @@ public sealed class GroupTests : IDisposable
         Assert.Equal(Groups.RefusalReason.OtherRules, kept.Reason);
     }
 
-    /// <summary>GM8, GS4, GS8, GS11.</summary>
     [Fact]
     public async Task A_message_names_its_view_and_only_its_sender_hears_the_reply()
     {
@@ -202,7 +199,6 @@ public sealed class GroupTests : IDisposable
         Assert.IsType<GroupMessage>(await server.ReadAsync().FirstAsync());
     }
 
-    /// <summary>GS1, GS5, GS6, GS7.</summary>
     [Fact]
     public async Task Each_level_is_served_as_the_service_says_and_buffers_are_one_message()
     {
@@ -219,7 +215,6 @@ public sealed class GroupTests : IDisposable
         await Assert.ThrowsAsync<NotSupportedException>(() => group.SendAsync("what?", (GroupSend)64));
     }
 
-    /// <summary>GQ1, GQ2.</summary>
     [Fact]
     public async Task A_client_names_the_sets_of_nodes_that_have_quorum()
     {
@@ -233,7 +228,6 @@ public sealed class GroupTests : IDisposable
         Assert.StartsWith("the quorum sets [b] and [a, c] could act in two partitions", apart.Message);
     }
 
-    /// <summary>GM6.</summary>
     [Fact]
     public async Task An_expelled_member_runs_its_script()
     {

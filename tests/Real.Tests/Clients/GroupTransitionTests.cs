@@ -7,7 +7,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests;
 
 /// <summary>
-/// GS2: transitional views, as a .NET program gets them. The test plays the node, because a real one would have to lose
+/// Transitional views, as a .NET program gets them. The test plays the node, because a real one would have to lose
 /// another node at the right moment. <c>GroupPartitionTests</c> show that a node answers like this.
 /// </summary>
 public sealed class GroupTransitionTests
@@ -37,7 +37,7 @@ public sealed class GroupTransitionTests
         GroupSaid SaidIn(ulong view) => new([new MessageTold(own, default, false, false, 1, view, true, 0)]);
     }
 
-    /// <summary>GQ5, GS5, GS6: the first part fails, and the program can tell why.</summary>
+    /// <summary>The first part fails, and the program can tell why.</summary>
     [Theory]
     [InlineData(GroupOutcome.Unknown, null)]
     [InlineData(GroupOutcome.Busy, RefusalReason.TryAgain)]
@@ -64,7 +64,7 @@ public sealed class GroupTransitionTests
         else Assert.Equal(reason, (await Assert.ThrowsAsync<RequestRefusedException>(() => sending)).Reason);
     }
 
-    /// <summary>GM9: a member speaks and leaves while the state is on its way.</summary>
+    /// <summary>A member speaks and leaves while the state is on its way.</summary>
     [Fact]
     public void What_happens_after_the_place_of_the_state_follows_the_state_in_its_order()
     {
@@ -83,7 +83,7 @@ public sealed class GroupTransitionTests
         static GroupStateTold StateStep(GroupStateStep step) => new(step, default, default);
     }
 
-    /// <summary>GM1, GS5: a frame that the kernel has taken only in part is finished before the next begins.</summary>
+    /// <summary>A frame that the kernel has taken only in part is finished before the next begins.</summary>
     [Fact]
     public async Task The_request_to_leave_waits_for_a_frame_that_is_half_written()
     {

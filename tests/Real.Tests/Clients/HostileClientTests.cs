@@ -46,7 +46,6 @@ public sealed class HostileClientTests : IDisposable
         await AssertIsHealthyAsync();
     }
 
-    /// <summary>X10.</summary>
     [Fact]
     public async Task A_client_has_so_many_calls_and_no_more()
     {
@@ -63,7 +62,7 @@ public sealed class HostileClientTests : IDisposable
         await AssertIsHealthyAsync();
     }
 
-    /// <summary>X10: nothing grows, and the program learns that it has to ask again.</summary>
+    /// <summary>Nothing grows, and the program learns that it has to ask again.</summary>
     [Fact]
     public async Task A_client_that_does_not_read_loses_answers_and_is_told_so()
     {
@@ -81,7 +80,7 @@ public sealed class HostileClientTests : IDisposable
             Assert.True(told?.Status is null or ClientStatus.Answered or ClientStatus.Lost);
     }
 
-    /// <summary>X10: a timeout that was not reached is forgotten, and one that is due still comes.</summary>
+    /// <summary>A timeout that was not reached is forgotten, and one that is due still comes.</summary>
     [Fact]
     public async Task Requests_that_are_over_leave_no_timers()
     {
@@ -101,7 +100,7 @@ public sealed class HostileClientTests : IDisposable
         Assert.InRange(await _local.Node.AskAsync(_ => _local.Node.Clock.Count), 1, 1200);
     }
 
-    /// <summary>X4: the node may still be answering the cancelled call.</summary>
+    /// <summary>The node may still be answering the cancelled call.</summary>
     [Fact]
     public async Task The_number_of_a_cancelled_call_is_not_used_again()
     {

@@ -26,7 +26,7 @@ public sealed class KilledProcessTests : IDisposable
         _folder.Dispose();
     }
 
-    /// <summary>X8, X12: each request is done once and answered, or the program knows that it may be done.</summary>
+    /// <summary>Each request is done once and answered, or the program knows that it may be done.</summary>
     [Fact]
     public async Task A_node()
     {
@@ -65,7 +65,7 @@ public sealed class KilledProcessTests : IDisposable
         Assert.Subset(published.ToHashSet(), done);
     }
 
-    /// <summary>X5: what the node has begun is done once or not at all, and it answers others.</summary>
+    /// <summary>What the node has begun is done once or not at all, and it answers others.</summary>
     [Fact]
     public async Task A_program()
     {

@@ -5,7 +5,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>VO8: elections with a lease. A slow machine makes these tests longer, and never fails them.</summary>
+/// <summary>Elections with a lease. A slow machine makes these tests longer, and never fails them.</summary>
 public sealed class LeaseTests : IDisposable
 {
     private static readonly TimeSpan Short = TimeSpan.FromMilliseconds(400);

@@ -18,7 +18,7 @@ public sealed class LockFailoverTests : IDisposable
     }
 
     /// <summary>
-    /// LK19 and LK21: the node of the holder freezes. The lock has no new holder before the power switch has confirmed
+    /// The node of the holder freezes. The lock has no new holder before the power switch has confirmed
     /// that the node is off, which here takes two seconds.
     /// </summary>
     [Fact]

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Ocf.Tests;
 
 /// <summary>
-/// LK25: system calls on two mounts, <c>a</c> and <c>b</c>. To the kernel these are unrelated file systems, as those of
+/// System calls on two mounts, <c>a</c> and <c>b</c>. To the kernel these are unrelated file systems, as those of
 /// two nodes are, so only the cluster can make their locks exclude each other.
 /// </summary>
 [Needs(Need.Namespaces, Need.Fuse, Need.Python)]

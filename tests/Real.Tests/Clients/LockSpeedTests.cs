@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>LK18, LK23: what a lock costs, beside PostgreSQL, and what a recovery does.</summary>
+/// <summary>What a lock costs, beside PostgreSQL, and what a recovery does.</summary>
 [Collection(typeof(AloneCollection))]
 [Needs(Need.Databases)]
 [Slow]

@@ -30,7 +30,6 @@ public sealed class LockTests : IDisposable
         Assert.True(hold.Token > first.Token);
     }
 
-    /// <summary>LK2, LK13.</summary>
     [Fact]
     public async Task A_name_and_a_value_need_not_be_texts()
     {
@@ -121,7 +120,7 @@ public sealed class LockTests : IDisposable
         Assert.Equal((0, "No client has or wants 'nightly'."), await RunAsync("explain", "nightly"));
     }
 
-    /// <summary>LK21: a node sends silent clients away when it has too many, but none that has a lock.</summary>
+    /// <summary>A node sends silent clients away when it has too many, but none that has a lock.</summary>
     [Fact]
     public async Task The_oldest_lock_outlives_a_crowd_of_clients()
     {
@@ -131,7 +130,7 @@ public sealed class LockTests : IDisposable
         Assert.DoesNotContain(holds, hold => hold.Lost.IsCancellationRequested);
     }
 
-    /// <summary>LK15: all that wait are granted in one step, and no answer is lost.</summary>
+    /// <summary>All that wait are granted in one step, and no answer is lost.</summary>
     [Fact]
     public async Task A_client_has_thousands_of_locks()
     {
@@ -146,7 +145,6 @@ public sealed class LockTests : IDisposable
         Assert.All(held, hold => Assert.True(hold.Lost.IsCancellationRequested));
     }
 
-    /// <summary>LK8, LK12, LK16, LK17.</summary>
     [Fact]
     public async Task An_orphan_is_listed_and_then_adopted_or_purged()
     {
@@ -164,7 +162,7 @@ public sealed class LockTests : IDisposable
         Assert.Equal("stock", (await Locks.ListAsync()).Entries.Single().Name);
     }
 
-    /// <summary>LK11, LK12: a notified holder converts, and a cancelled conversion keeps its mode.</summary>
+    /// <summary>A notified holder converts, and a cancelled conversion keeps its mode.</summary>
     [Fact]
     public async Task A_holder_gives_way_when_it_is_notified()
     {
@@ -176,7 +174,6 @@ public sealed class LockTests : IDisposable
         Assert.Equal(LockMode.ProtectedRead, reader.Mode);
     }
 
-    /// <summary>LK2, LK13.</summary>
     [Fact]
     public async Task A_holder_gets_another_callback_with_a_conversion_and_releases_with_a_value()
     {

@@ -3,7 +3,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>GM10: the stated numbers of groups and members, on real nodes and through their local socket.</summary>
+/// <summary>The stated numbers of groups and members, on real nodes and through their local socket.</summary>
 [Slow]
 public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
 {

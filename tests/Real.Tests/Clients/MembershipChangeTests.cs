@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>MB1, MB3, MB5, MB7, MB8: a program that wants only the changes of the membership.</summary>
+/// <summary>A program that wants only the changes of the membership.</summary>
 public sealed class MembershipChangeTests
 {
     /// <param name="views">Each letter is a member, a capital one in its second life. Two have quorum.</param>
@@ -18,7 +18,7 @@ public sealed class MembershipChangeTests
         Assert.Equal(told, string.Join(", ", changes));
     }
 
-    /// <summary>MB8, LOCAL.</summary>
+    /// <summary>The flag LOCAL.</summary>
     [Theory]
     [InlineData("ba,bac,ac,aC", "a")]
     [InlineData("ab,a,a,ac", "a; a, without quorum; a")]

@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>TX9, TX10: the store of a real node, and the branches that are prepared there.</summary>
+/// <summary>The store of a real node, and the branches that are prepared there.</summary>
 public sealed class NodeStoreTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
@@ -11,7 +11,6 @@ public sealed class NodeStoreTests : IDisposable
 
     public void Dispose() => _local.Dispose();
 
-    /// <summary>GQ5.</summary>
     [Fact]
     public async Task A_transaction_that_names_a_group_commits_only_with_its_quorum()
     {
@@ -69,7 +68,7 @@ public sealed class NodeStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task X12_A_commit_that_is_repeated_after_a_crash_is_done_once()
+    public async Task A_commit_that_is_repeated_after_a_crash_is_done_once()
     {
         var store = await Transactions.OpenNodeStoreAsync();
         // A transaction begins only in a view, and the store takes branches from then on.
@@ -86,7 +85,7 @@ public sealed class NodeStoreTests : IDisposable
         Assert.Equal("2", await ReadAsync(store, "alice"));
     }
 
-    /// <summary>TX7: the program has died, and the cluster knows of no decision.</summary>
+    /// <summary>The program has died, and the cluster knows of no decision.</summary>
     [Fact]
     public async Task A_branch_that_is_prepared_outlives_the_node_and_is_ended_by_any_client()
     {

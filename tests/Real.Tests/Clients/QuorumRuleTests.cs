@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>GQ1: a quorum rule that is code.</summary>
+/// <summary>A quorum rule that is code.</summary>
 public sealed class QuorumRuleTests
 {
     private static readonly string[] Nodes = ["a", "b", "c", "d"];

@@ -7,7 +7,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>What a request does that a program asks again after it has lost its node (X12).</summary>
+/// <summary>What a request does that a program asks again after it has lost its node.</summary>
 internal enum Repetition
 {
     /// <summary>The request has a key, <c>Once</c>, by which the cluster recognises the repetition.</summary>

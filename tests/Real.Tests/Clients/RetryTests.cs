@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>X12: the client library retries changes that real nodes have made, and whose answers were lost.</summary>
+/// <summary>The client library retries changes that real nodes have made, and whose answers were lost.</summary>
 public sealed class RetryTests : ChangingCluster
 {
     [Fact]

@@ -4,7 +4,7 @@ using static Ocf.Client.SafLockMode;
 
 namespace Ocf.Tests;
 
-/// <summary>LK24: the lock service of the Service Availability Forum.</summary>
+/// <summary>The lock service of the Service Availability Forum.</summary>
 public sealed class SafLockTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();

@@ -4,7 +4,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Tests;
 
-/// <summary>GM10: groups of one program that share a connection do not notice each other.</summary>
+/// <summary>Groups of one program that share a connection do not notice each other.</summary>
 public sealed class SharedLineTests : IAsyncLifetime
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -22,7 +22,7 @@ public sealed class SharedLineTests : IAsyncLifetime
         _local.Dispose();
     }
 
-    /// <summary>GS5: together they have more parts than a connection may have open calls.</summary>
+    /// <summary>Together they have more parts than a connection may have open calls.</summary>
     [Fact]
     public async Task Long_messages_of_all_groups_arrive_whole_while_other_groups_come_and_go()
     {
@@ -51,7 +51,7 @@ public sealed class SharedLineTests : IAsyncLifetime
         }
     }
 
-    /// <summary>GM2: the node has answers to write when the line is closed, and has not read the last frame.</summary>
+    /// <summary>The node has answers to write when the line is closed, and has not read the last frame.</summary>
     [Fact]
     public async Task A_member_that_leaves_behind_many_requests_has_not_died()
     {
@@ -68,7 +68,7 @@ public sealed class SharedLineTests : IAsyncLifetime
         Assert.Equal(GoneBecause.Left, (await gone.WaitAsync(Limit)).Because);
     }
 
-    /// <summary>GM1: all groups by name, and the members of each.</summary>
+    /// <summary>All groups by name, and the members of each.</summary>
     [Fact]
     public async Task A_client_lists_the_members_of_one_group_or_of_all()
     {
@@ -81,7 +81,6 @@ public sealed class SharedLineTests : IAsyncLifetime
         Assert.Equal(-1, ((IList<GroupMember?>)await Cluster.ListMembersAsync("g0")).IndexOf(null));
     }
 
-    /// <summary>X10.</summary>
     [Fact]
     public async Task A_member_that_does_not_read_dies_alone()
     {
@@ -97,7 +96,6 @@ public sealed class SharedLineTests : IAsyncLifetime
         await speaker.SendAsync("goes on").WaitAsync(Limit);
     }
 
-    /// <summary>X8.</summary>
     [Fact]
     public async Task All_members_learn_that_their_node_has_ended_and_can_join_again()
     {

@@ -4,7 +4,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>GM9: a new member whose donor of the state lives and never reads.</summary>
+/// <summary>A new member whose donor of the state lives and never reads.</summary>
 public sealed class StateWaitTests : IDisposable
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);

@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class StragglerTests : ChangingCluster
 {
-    /// <summary>BA5. Both cases share one cluster, because its start takes most of the time.</summary>
+    /// <summary>Both cases share one cluster, because its start takes most of the time.</summary>
     [Fact]
     public async Task The_others_pass_when_a_straggler_is_off_and_not_if_its_fencing_is_refused()
     {

@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>TX11: a transaction of a cluster is a branch of a superior transaction.</summary>
+/// <summary>A transaction of a cluster is a branch of a superior transaction.</summary>
 public sealed class SubordinateTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
@@ -36,7 +36,7 @@ public sealed class SubordinateTests : IDisposable
         Assert.DoesNotContain(await Transactions.ListAsync(), each => each.Progress != TransactionProgress.Open);
     }
 
-    /// <summary>TX6, TX11: the program is gone after its vote. An administrator may decide first.</summary>
+    /// <summary>The program is gone after its vote. An administrator may decide first.</summary>
     [Fact]
     public async Task A_prepared_subordinate_waits_for_its_superior()
     {

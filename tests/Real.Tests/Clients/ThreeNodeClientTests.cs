@@ -23,7 +23,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
         await RunOnAllAsync("Events", said => said.All(lines => lines.Count(line => line.EndsWith("is live")) == 3));
     }
 
-    /// <summary>X8: what programs hold on a node that leaves ends. GQ2, GS10: the last node has no quorum.</summary>
+    /// <summary>What programs hold on a node that leaves ends. The last node has no quorum.</summary>
     [Fact]
     public async Task Clients_learn_that_their_node_leaves_and_that_their_group_has_lost_its_quorum()
     {

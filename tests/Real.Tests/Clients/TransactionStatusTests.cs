@@ -4,7 +4,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>TX13: what <c>ocf status</c> says of transactions that are in doubt.</summary>
+/// <summary>What <c>ocf status</c> says of transactions that are in doubt.</summary>
 public sealed class TransactionStatusTests : IDisposable
 {
     private const string Age = "age of the oldest in doubt in seconds";

@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>TX2: the state tables of X/Open XA, with the store of a real node as the resource manager.</summary>
+/// <summary>The state tables of X/Open XA, with the store of a real node as the resource manager.</summary>
 public sealed class XaStateTests : IDisposable
 {
     private static readonly string[] Calls =
@@ -79,7 +79,7 @@ public sealed class XaStateTests : IDisposable
         Assert.Equal(XaCode.HeuristicHazard, await CallAsync(new XaResourceManager(mixed.As("m")).Open(), call, xid));
     }
 
-    /// <summary>TX7: the cluster's own recovery leaves the branch to its transaction manager.</summary>
+    /// <summary>The cluster's own recovery leaves the branch to its transaction manager.</summary>
     [Fact]
     public async Task A_prepared_branch_outlives_its_client_and_its_node()
     {

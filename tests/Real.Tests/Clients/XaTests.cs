@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>TX1: what a transaction makes of each code that a resource manager of X/Open XA can return.</summary>
+/// <summary>What a transaction makes of each code that a resource manager of X/Open XA can return.</summary>
 public sealed class XaTests : IDisposable
 {
     private const string RolledBack = "100 101 102 103 104 105 106 107";
@@ -55,7 +55,7 @@ public sealed class XaTests : IDisposable
         Assert.Equal(Enum.GetValues<XaCode>().Order(), tried.Order());
     }
 
-    /// <summary>TX1, TX7: the branch of another format has the same name, and stays.</summary>
+    /// <summary>The branch of another format has the same name, and stays.</summary>
     [Fact]
     public async Task A_commit_that_has_to_be_repeated_is_repeated_by_recovery()
     {
@@ -66,7 +66,7 @@ public sealed class XaTests : IDisposable
         Assert.Equal(["commit"], resource.Calls);
     }
 
-    /// <summary>TX2: the program overlooks the exception, and its work may have gone elsewhere.</summary>
+    /// <summary>The program overlooks the exception, and its work may have gone elsewhere.</summary>
     [Theory]
     [InlineData("join")]
     [InlineData("suspend")]

@@ -10,7 +10,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE2, FE4: Debian's own fence agents, unmodified, switch a machine through management boards, a power switch
+/// Debian's own fence agents, unmodified, switch a machine through management boards, a power switch
 /// and a network switch, all on the loopback. They need the packages that <c>./test</c> installs. With
 /// <c>OCF_FIGURES=1</c> each device is also measured for the simulator.
 /// </summary>
@@ -101,7 +101,7 @@ public sealed class DebianFenceAgentTests : IDisposable
         Assert.Equal(PowerOutcome.Failed, (await Ask(wrong, PowerAction.Off)).Outcome);
     }
 
-    /// <summary>FE1: the switch is a network namespace with an SNMP agent, and its port is a real interface.</summary>
+    /// <summary>The switch is a network namespace with an SNMP agent, and its port is a real interface.</summary>
     [Fact]
     [Needs(Need.Namespaces, Need.NetworkTools)]
     public async Task Fence_ifmib_shuts_the_port_of_a_network_switch()

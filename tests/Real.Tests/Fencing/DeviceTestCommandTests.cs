@@ -2,7 +2,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>FE14: the modes of <c>ocf fence device test</c>, with a switch whose plugs end processes.</summary>
+/// <summary>The modes of <c>ocf fence device test</c>, with a switch whose plugs end processes.</summary>
 [Slow]
 public sealed class DeviceTestCommandTests : ChangingCluster
 {

@@ -63,7 +63,7 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Contains("/nowhere/fence_x", reply.Reason);
     }
 
-    /// <summary>FE11: a file that cannot reset the machine must not pass for its watchdog.</summary>
+    /// <summary>A file that cannot reset the machine must not pass for its watchdog.</summary>
     [Theory]
     [InlineData("/nowhere/watchdog", "Could not find")]
     [InlineData("/dev/null", "it cannot be set to 90 s")]

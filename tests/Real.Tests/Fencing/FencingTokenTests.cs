@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE13: three real nodes, and a resource that writes to the reference storage with its fencing token.
+/// Three real nodes, and a resource that writes to the reference storage with its fencing token.
 /// <c>./test --release</c> keeps the first node frozen for a minute.
 /// </summary>
 [Collection(typeof(AloneCollection))]

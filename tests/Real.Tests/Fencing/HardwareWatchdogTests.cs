@@ -4,7 +4,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE11: the watchdog of a machine, which is a virtual one with a kernel of its own. Needs the packages that
+/// The watchdog of a machine, which is a virtual one with a kernel of its own. Needs the packages that
 /// <c>./test</c> installs.
 /// </summary>
 [Slow(BeginsFirst = true)]

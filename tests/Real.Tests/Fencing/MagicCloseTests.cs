@@ -6,7 +6,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>FE11: a watchdog must outlive the process of its node. A plain file stands for the device.</summary>
+/// <summary>A watchdog must outlive the process of its node. A plain file stands for the device.</summary>
 public sealed class MagicCloseTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>FE11: the disk on which nodes tell each other to end.</summary>
+/// <summary>The disk on which nodes tell each other to end.</summary>
 public sealed class PoisonPillFileTests : IDisposable
 {
     private static readonly NodeId Alice = new(0);

@@ -13,7 +13,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>FE2, FE4: two machines, whose power is switched over IPMI.</summary>
+    /// <summary>Two machines, whose power is switched over IPMI.</summary>
     [Fact]
     public async Task A_frozen_machine_is_switched_off_by_its_board_before_its_resource_is_taken_over()
     {
@@ -29,7 +29,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("fencing n1 confirmed", File.ReadAllText(_folder.At("2/console")).Split("start app")[0]);
     }
 
-    /// <summary>FE1, FE4, FE9: Debian's <c>fence_scsi</c>, unmodified, against the kernel's iSCSI target.</summary>
+    /// <summary>Debian's <c>fence_scsi</c>, unmodified, against the kernel's iSCSI target.</summary>
     [Fact]
     public async Task A_frozen_node_cannot_write_to_the_shared_disk_until_it_has_stopped_its_resource()
     {
@@ -40,7 +40,6 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("after alice has stopped the resource: alice writes, bob writes", console);
     }
 
-    /// <summary>RA8, RW4, RI6.</summary>
     [Fact]
     public async Task A_node_is_a_service_of_systemd_and_manages_another_service()
     {

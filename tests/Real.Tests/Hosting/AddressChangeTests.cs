@@ -5,7 +5,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10: each node takes other addresses up at a moment of its own.</summary>
+/// <summary>Each node takes other addresses up at a moment of its own.</summary>
 [Slow(BeginsFirst = true)]
 [Needs(Need.Ipv6)]
 public sealed class AddressChangeTests

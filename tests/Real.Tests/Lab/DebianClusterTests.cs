@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>
-/// RA1 to RA4, RA10: Debian's unmodified agents under the manager, all in one cluster of two machines made of
+/// Debian's unmodified agents under the manager, all in one cluster of two machines made of
 /// namespaces. Needs root, and the packages that <c>./test</c> installs.
 /// </summary>
 [Collection(typeof(AloneCollection))]

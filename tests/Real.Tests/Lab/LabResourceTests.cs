@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
 public sealed class LabResourceTests(ITestOutputHelper output)
 {
-    /// <summary>RA4: with the agent <c>Stateful</c> of resource-agents, unmodified.</summary>
+    /// <summary>With the agent <c>Stateful</c> of resource-agents, unmodified.</summary>
     [Fact]
     public async Task An_instance_is_promoted_for_real_where_another_one_was_lost()
     {
@@ -17,7 +17,6 @@ public sealed class LabResourceTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>RM1.</summary>
     [Fact, ReleaseOnly]
     public async Task The_instances_of_a_unique_clone_leave_a_remote_node_once_that_is_fenced()
     {
@@ -27,7 +26,6 @@ public sealed class LabResourceTests(ITestOutputHelper output)
         Assert.Matches("edge +is cut off by", run.Output);
     }
 
-    /// <summary>FE9.</summary>
     [Fact]
     public async Task A_real_node_without_its_storage_gets_it_back_when_nothing_is_left_there()
     {
@@ -37,7 +35,7 @@ public sealed class LabResourceTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>RM12: with the agent <c>Dummy</c> of resource-agents, unmodified.</summary>
+    /// <summary>With the agent <c>Dummy</c> of resource-agents, unmodified.</summary>
     [Fact]
     public async Task A_resource_moves_alive_for_real_and_a_broken_migration_ends_with_one_copy()
     {

@@ -46,7 +46,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>GS2, CF1, EV4, VO6, VO8, BA8, GS12: the programs and checkers of the simulator for real.</summary>
+    /// <summary>The programs and checkers of the simulator for real.</summary>
     [Fact]
     public async Task Clients_of_all_kinds_are_told_for_real_what_the_invariants_say()
     {
@@ -58,7 +58,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
             Assert.Matches($"held +[a-z]+ +{claim} ", run.Output);
     }
 
-    /// <summary>LV10: real pings, which a filter drops.</summary>
+    /// <summary>Real pings, which a filter drops.</summary>
     [Fact]
     public async Task An_address_leaves_a_node_that_its_router_does_not_answer()
     {
@@ -122,7 +122,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>CM1, LV1.</summary>
     [Fact]
     public async Task Each_of_two_networks_fails_and_no_member_is_lost()
     {

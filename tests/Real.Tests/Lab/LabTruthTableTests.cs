@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE2, FE3, FE5 on real nodes: each fault of the fence devices, on the first level or on both, with quorum or without.
+/// Fencing on real nodes: each fault of the fence devices, on the first level or on both, with quorum or without.
 /// <c>./test --release</c> runs all rows, which takes minutes.
 /// </summary>
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]

@@ -2,7 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10: two nodes replace the key of their cluster, and their session goes on.</summary>
+/// <summary>Two nodes replace the key of their cluster, and their session goes on.</summary>
 public sealed class KeyReplacementTests
 {
     private readonly Wire _wire = new(2);

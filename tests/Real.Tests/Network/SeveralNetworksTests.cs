@@ -7,7 +7,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CM1: a node sends each packet on all its networks.</summary>
+/// <summary>A node sends each packet on all its networks.</summary>
 public sealed class SeveralNetworksTests
 {
     private static readonly IPAddress Second = IPAddress.Parse("127.0.0.4");

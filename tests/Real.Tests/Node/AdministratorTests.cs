@@ -3,7 +3,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>RM7: an administrator changes what the cluster runs with commands, each in one place.</summary>
+/// <summary>An administrator changes what the cluster runs with commands, each in one place.</summary>
 [Slow]
 public sealed class AdministratorTests : ChangingCluster
 {
@@ -28,7 +28,6 @@ public sealed class AdministratorTests : ChangingCluster
         Assert.False(File.Exists(Folder.At("fenced")));
     }
 
-    /// <summary>RM15.</summary>
     [Fact]
     [Needs(Need.ResourceAgents)]
     public async Task The_cluster_says_why_a_resource_moved_and_what_a_lost_node_would_mean()
@@ -102,7 +101,7 @@ public sealed class AdministratorTests : ChangingCluster
     }
 
     [Fact]
-    public async Task X12_An_order_to_fence_names_the_incarnation_of_its_target()
+    public async Task An_order_to_fence_names_the_incarnation_of_its_target()
     {
         await StartAsync("alice bob");
         // The usual agent never says that a node is off. A running agent keeps its file, because this one is renamed.
@@ -188,7 +187,7 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("* web\t(ocf:test:still):\t Started alice");
     }
 
-    /// <summary>RA9: only parameters that the agent can take up while the resource runs spare it a stop.</summary>
+    /// <summary>Only parameters that the agent can take up while the resource runs spare it a stop.</summary>
     [Fact]
     public async Task A_changed_parameter_need_not_stop_the_resource()
     {

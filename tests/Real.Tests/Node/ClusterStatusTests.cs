@@ -49,7 +49,6 @@ public sealed class ClusterStatusTests : ChangingCluster
         Assert.Equal(7, await restart.EndAsync(1));
     }
 
-    /// <summary>LV2.</summary>
     [Fact]
     public async Task A_client_and_the_status_say_why_a_peer_counts_as_dead()
     {

@@ -4,9 +4,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>
-/// CF4, CF9 and CF10: an administrator changes the configuration of a running cluster with <c>ocf config</c>.
-/// </summary>
+/// <summary>An administrator changes the configuration of a running cluster with <c>ocf config</c>.</summary>
 [Slow(BeginsFirst = true)]
 public sealed class ConfigurationChangeTests : ChangingCluster
 {
@@ -41,7 +39,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
             await RunAsync("config", "history"));
     }
 
-    /// <summary>MB10, MB14: the members agree on each change of the nodes, and programs go on.</summary>
+    /// <summary>The members agree on each change of the nodes, and programs go on.</summary>
     [Fact]
     public async Task Nodes_come_and_go_while_the_cluster_runs()
     {

@@ -111,7 +111,7 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task An_endless_line_is_cut_off() => Assert.Equal("", await Send(new string('x', 70_000)));
 
-    /// <summary>GM10. <see cref="ManyGroupsTests"/> opens the connections of an administrator.</summary>
+    /// <summary><see cref="ManyGroupsTests"/> opens the connections of an administrator.</summary>
     [Theory]
     [InlineData(ClientAccess.Use, 1023, 0, false)]
     [InlineData(ClientAccess.Use, 1024, 9000, true)]

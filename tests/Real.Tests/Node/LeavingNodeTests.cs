@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests;
 
-/// <summary>MB8, MB9: clients, such as that of the manual, are asked before real nodes leave.</summary>
+/// <summary>Clients, such as that of the manual, are asked before real nodes leave.</summary>
 [Slow]
 public sealed class LeavingNodeTests : ChangingCluster
 {

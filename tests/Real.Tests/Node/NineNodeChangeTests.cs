@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10 in a large lab. Five changes of nine nodes take minutes.</summary>
+/// <summary>Live changes in a large lab. Five changes of nine nodes take minutes.</summary>
 [Needs(Need.Namespaces, Need.NetworkTools)]
 public sealed class NineNodeChangeTests : ChangingCluster
 {

@@ -6,7 +6,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF8, CF10, MB9: a node is removed only when it is known to be off.</summary>
+/// <summary>A node is removed only when it is known to be off.</summary>
 [Slow]
 public sealed class NodeRemovalTests : ChangingCluster
 {

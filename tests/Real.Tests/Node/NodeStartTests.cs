@@ -93,7 +93,7 @@ public sealed class NodeStartTests : IDisposable
         Assert.Equal("enable still: nothing to change\n", other.Output);
     }
 
-    /// <summary>MB9, NO_OP: scripts give an order without looking first, so it is no error.</summary>
+    /// <summary>Scripts give an order without looking first, so it is no error.</summary>
     [Fact]
     public async Task A_command_that_finds_nothing_to_change_says_so_and_succeeds()
     {

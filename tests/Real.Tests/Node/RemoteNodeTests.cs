@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>RM1, RM7: an administrator of a cluster with a remote node and a globally unique clone.</summary>
+/// <summary>An administrator of a cluster with a remote node and a globally unique clone.</summary>
 [Slow]
 public sealed class RemoteNodeTests : ChangingCluster
 {

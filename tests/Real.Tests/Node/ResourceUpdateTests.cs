@@ -5,7 +5,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RM7, CF4: a change of resources is one request, and the command says what became of it.</summary>
+/// <summary>A change of resources is one request, and the command says what became of it.</summary>
 [Slow]
 public sealed class ResourceUpdateTests : ChangingCluster
 {

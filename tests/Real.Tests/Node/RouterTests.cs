@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests;
 
-/// <summary>LV10: a real node pings an address of this machine.</summary>
+/// <summary>A real node pings an address of this machine.</summary>
 [Needs(Need.Root)]
 public sealed class RouterTests : ChangingCluster
 {

@@ -16,7 +16,6 @@ public sealed class SwitchPortTests : ChangingCluster
         await UntilMembersAsync("a b c");
     }
 
-    /// <summary>MB1, MB3, MB5.</summary>
     [Fact]
     public async Task The_sequence_of_memberships_goes_on_over_a_loss_of_quorum()
     {

@@ -14,7 +14,7 @@ public sealed class PollerTests : IDisposable
         foreach (var each in _owned.Append(_poller)) each.Dispose();
     }
 
-    /// <summary>LV7: programs cannot keep a node from hearing its peers.</summary>
+    /// <summary>Programs cannot keep a node from hearing its peers.</summary>
     [Fact]
     public void The_first_socket_is_served_however_many_others_are_ready()
     {

@@ -5,7 +5,7 @@ using static Ocf.Tests.ThreadPriorities;
 
 namespace Ocf.Tests;
 
-/// <summary>LV7: a busy node shares the processors with its programs, and they cannot hold up its heartbeats.</summary>
+/// <summary>A busy node shares the processors with its programs, and they cannot hold up its heartbeats.</summary>
 [Collection(typeof(AloneCollection))]
 [Needs(Need.Realtime)]
 public sealed class SporadicPriorityTests

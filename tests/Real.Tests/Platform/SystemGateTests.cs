@@ -3,7 +3,7 @@ using static Ocf.Tests.ThreadPriorities;
 
 namespace Ocf.Tests;
 
-/// <summary>LV7: an ordinary thread of a node cannot hold up its heartbeats on a busy machine.</summary>
+/// <summary>An ordinary thread of a node cannot hold up its heartbeats on a busy machine.</summary>
 [Needs(Need.Realtime)]
 public sealed class SystemGateTests
 {

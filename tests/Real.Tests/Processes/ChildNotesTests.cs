@@ -54,7 +54,7 @@ public sealed class ChildNotesTests : IDisposable
     }
 
     [Fact]
-    public async Task RI6_What_is_left_is_killed_with_its_whole_session()
+    public async Task What_is_left_is_killed_with_its_whole_session()
     {
         var pids = _folder.At("pids");
 
@@ -67,7 +67,7 @@ public sealed class ChildNotesTests : IDisposable
     }
 
     [Fact]
-    public async Task RI6_A_service_that_a_finished_action_left_is_not_touched()
+    public async Task A_service_that_a_finished_action_left_is_not_touched()
     {
         var pid = _folder.At("pid");
         var action = await LeaveAsync($"setsid sleep 600 & echo $! > {pid}.new; mv {pid}.new {pid}");

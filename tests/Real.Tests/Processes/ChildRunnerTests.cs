@@ -130,7 +130,7 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task RI4_No_child_waits_for_the_end_of_others()
+    public async Task No_child_waits_for_the_end_of_others()
     {
         const int many = 70;
         var (begun, end) = (Directory.CreateDirectory(_folder.At("begun")), _folder.At("end"));

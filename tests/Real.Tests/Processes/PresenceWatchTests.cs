@@ -10,7 +10,7 @@ public sealed class PresenceWatchTests
     [Theory]
     [InlineData("127.0.0.1")]
     [InlineData("::")]
-    public async Task RW4_A_port_is_gone_when_its_listener_is_although_a_connection_lasts(string address)
+    public async Task A_port_is_gone_when_its_listener_is_although_a_connection_lasts(string address)
     {
         if (address == "::") TestMachine.Require(Need.Ipv6);
         using var listener = new TcpListener(IPAddress.Parse(address), 0);
@@ -23,7 +23,7 @@ public sealed class PresenceWatchTests
     }
 
     [Fact]
-    public async Task RW4_A_file_is_missed_only_after_it_was_there()
+    public async Task A_file_is_missed_only_after_it_was_there()
     {
         using var folder = new TemporaryFolder();
         using var never = PresenceWatch.OfFile(folder.At("never")).Begin(() => { });
@@ -34,7 +34,7 @@ public sealed class PresenceWatchTests
 
     [Fact]
     [Needs(Need.Cgroups)]
-    public async Task RW4_A_control_group_is_gone_with_its_last_process()
+    public async Task A_control_group_is_gone_with_its_last_process()
     {
         var group = Cgroup.Own?.Below($"ocf-test-{Guid.NewGuid():N}");
         Assert.True(group?.TryCreate());

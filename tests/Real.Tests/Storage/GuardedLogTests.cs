@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>FE13: the verbs of the reference storage. The storage starts anew for each request.</summary>
+/// <summary>The verbs of the reference storage. The storage starts anew for each request.</summary>
 public sealed class GuardedLogTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

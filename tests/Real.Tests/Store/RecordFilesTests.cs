@@ -7,7 +7,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>
-/// TX10: what was confirmed outlives any crash; what the disk damaged is refused, not guessed. The tests cover the
+/// What was confirmed outlives any crash; what the disk damaged is refused, not guessed. The tests cover the
 /// checksums and checkpoints of the journal, its repeated replay, and its refusal of another version.
 /// </summary>
 public sealed class RecordFilesTests : IDisposable

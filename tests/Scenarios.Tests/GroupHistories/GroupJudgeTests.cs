@@ -2,7 +2,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>GS2: each property of group communication, with a history that breaks it and no other.</summary>
+/// <summary>Each property of group communication, with a history that breaks it and no other.</summary>
 public sealed class GroupJudgeTests
 {
     private const string Both = "a view 1 ab, b view 1 ab, ";

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>
-/// TX9: each kind of anomaly is found and called by its name, and a history that has none is not blamed. A line is a
+/// Each kind of anomaly is found and called by its name, and a history that has none is not blamed. A line is a
 /// transaction: what it has read in each list, and a plus where it appends its own number.
 /// </summary>
 public sealed class SerialHistoryTests

@@ -47,7 +47,6 @@ public sealed class ScenarioSchemaTests
     public void An_editor_notices_what_a_schema_can_notice(string name) => Assert.NotNull(Checker.Check(
         Parse(File.ReadAllText(Path.Combine(Repository.Root, "tests", "Scenarios.Tests", "Bad", name + ".yaml")))));
 
-    /// <summary>CF5.</summary>
     [Theory]
     [InlineData("", true)]
     [InlineData("ocf: 1\nformer-key-file: old.key\naccess: {read: a, use: b, administer: c}", true)]

@@ -2,7 +2,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests;
 
-/// <summary>RM4. Finds the unique resources that a plan makes active twice, at its end or for a moment.</summary>
+/// <summary>Finds the unique resources that a plan makes active twice, at its end or for a moment.</summary>
 internal static class DoubleActivity
 {
     /// <summary>A resource that was found on two nodes, and that the plan only leaves so, is none of them.</summary>

@@ -2,7 +2,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests;
 
-/// <summary>RM4. The check of the suite finds a start that does not wait for the stop, or has none.</summary>
+/// <summary>The check of the suite finds a start that does not wait for the stop, or has none.</summary>
 public sealed class DoubleActivityTests
 {
     private static readonly PlannedAction Stop = new("stop", "A", "n1", 0, false, "", []);

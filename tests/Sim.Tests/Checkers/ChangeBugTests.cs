@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>CF10: a component that misses a change of the configuration is found by the checkers.</summary>
+/// <summary>A component that misses a change of the configuration is found by the checkers.</summary>
 public sealed class ChangeBugTests
 {
     private const string Changing = """

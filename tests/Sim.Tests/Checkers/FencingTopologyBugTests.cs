@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Mistakes with levels of fence devices (FE3), and the checker that finds them.</summary>
+/// <summary>Mistakes with levels of fence devices, and the checker that finds them.</summary>
 public sealed class FencingTopologyBugTests
 {
     private const string TwoSupplies = """

@@ -30,7 +30,7 @@ public sealed class HealthyNodeTests
             Planting.Hears<Heartbeat>("liveness", beat => beat with { Round = 0, Doubts = NodeSet.Empty }),
             "L2");
 
-    /// <summary>LV7: the network is that of the swarm.</summary>
+    /// <summary>The network is that of the swarm.</summary>
     [Fact]
     public void No_node_is_left_out_in_a_day_of_loss_and_long_delays()
     {

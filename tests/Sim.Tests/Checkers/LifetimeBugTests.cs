@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>RM7. A manager that ends a move too early, or never, is caught by the scenario.</summary>
+/// <summary>A manager that ends a move too early, or never, is caught by the scenario.</summary>
 public sealed class LifetimeBugTests
 {
     [Theory]

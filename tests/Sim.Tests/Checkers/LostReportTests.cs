@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// RM4. The link can lose messages and deliver later ones before the view is renewed. Here the coordinator misses
+/// The link can lose messages and deliver later ones before the view is renewed. Here the coordinator misses
 /// reports without any renewal, which is worse: it may wait for ever, but must start nothing twice.
 /// </summary>
 public sealed class LostReportTests

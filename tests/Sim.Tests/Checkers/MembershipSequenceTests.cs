@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>MB3: under random faults S9 catches a membership that has two numbers, or none.</summary>
+/// <summary>Under random faults S9 catches a membership that has two numbers, or none.</summary>
 public sealed class MembershipSequenceTests
 {
     private static readonly string Swarm = File.ReadAllText(

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>FE11: mistakes of nodes that share a disk to tell each other to end are found.</summary>
+/// <summary>Mistakes of nodes that share a disk to tell each other to end are found.</summary>
 public sealed class PoisonPillBugTests
 {
     [Fact]

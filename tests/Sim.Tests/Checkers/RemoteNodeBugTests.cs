@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>RM4. Mistakes in the handling of remote nodes are caught by their scenarios.</summary>
+/// <summary>Mistakes in the handling of remote nodes are caught by their scenarios.</summary>
 public sealed class RemoteNodeBugTests
 {
     private static readonly NodeSet Edge = NodeSet.Of(new NodeId(3));

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>FE11: a node must be reset before the others cease to wait. Mistakes with these times are found.</summary>
+/// <summary>A node must be reset before the others cease to wait. Mistakes with these times are found.</summary>
 public sealed class SelfFencingBugTests
 {
     private const string CutOff = """

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>FE9: what a node ran must have ended there before the node gets its storage back.</summary>
+/// <summary>What a node ran must have ended there before the node gets its storage back.</summary>
 public sealed class UnfencingBugTests
 {
     private const string CutOff = """
@@ -28,7 +28,7 @@ public sealed class UnfencingBugTests
     public void Storage_that_is_given_back_too_early_is_caught() => PlantedBugTests.AssertCaught(
         CutOff, Planting.In("unfencing", site => new Hasty(site)), "S1");
 
-    /// <summary>FE1: the device of the database fails, so the node loses only the path of another resource.</summary>
+    /// <summary>The device of the database fails, so the node loses only the path of another resource.</summary>
     [Fact]
     public void A_resource_that_counts_as_stopped_although_its_path_is_open_is_caught() => PlantedBugTests.AssertCaught(
         CutOff.Replace("resources: [", """resources: [{id: other, agent: "ocf:heartbeat:Dummy"}, """)

@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>RW3, RW4: a resource without a monitor stays dead if its watch does not work.</summary>
+/// <summary>A resource without a monitor stays dead if its watch does not work.</summary>
 public sealed class WatchBugTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>TX9: bugs in the stores of nodes, each of which lets through another anomaly.</summary>
+/// <summary>Bugs in the stores of nodes, each of which lets through another anomaly.</summary>
 internal static class StoreBugs
 {
     public static IEnumerable<PlantedBug> All =>

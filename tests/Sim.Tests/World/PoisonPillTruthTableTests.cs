@@ -4,7 +4,7 @@ using Ocf.Tests;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// FE11, a poison pill on a shared disk: what becomes of a node that is cut off from the others, and of its resource,
+/// A poison pill on a shared disk: what becomes of a node that is cut off from the others, and of its resource,
 /// for each fault of the disk, for the node alone or for all, in a partition with quorum or without.
 /// </summary>
 [Slow]

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The keys of the last requests to say something that this life of a node has taken (X12).</summary>
+/// <summary>The keys of the last requests to say something that this life of a node has taken.</summary>
 /// <remarks>
 /// Groups write nothing and work in every partition, so no other life or node can know whether a message was heard.
 /// A request with a key therefore names the life that keeps the key.

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The keys of the last branches that a store has committed at once. They outlast a crash (X12).</summary>
+/// <summary>The keys of the last branches that a store has committed at once. They outlast a crash.</summary>
 internal sealed class CommitKeys
 {
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);

@@ -140,7 +140,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         return _waiting.Count == MaxWaiting ? $"{MaxWaiting} commands wait on this node already" : null;
     }
 
-    /// <summary>An order acts on the life that it names, and only until that life is off (X12).</summary>
+    /// <summary>An order acts on the life that it names, and only until that life is off.</summary>
     private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
     {
         if (request.Life is not { } incarnation)

@@ -5,7 +5,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 namespace Ocf.Tests.Groups;
 
 /// <summary>
-/// GM6, GM7: a program waits to be let in while partitions meet that have made its group with different rules. The
+/// A program waits to be let in while partitions meet that have made its group with different rules. The
 /// program is on n1, the member that it has asked on n0, and the member whose rules win on n2.
 /// </summary>
 public sealed class ApplicantTests

@@ -7,7 +7,7 @@ namespace Ocf.Tests.Groups;
 /// <summary>Paper 4.3.3: messages that are under way when the network is cut.</summary>
 public sealed class GroupPartitionTests
 {
-    /// <summary>GS10: no sender has asked for quorum. GS2: no message is heard in a later view.</summary>
+    /// <summary>No sender has asked for quorum. No message is heard in a later view.</summary>
     [Fact]
     public void In_a_primary_only_group_the_minority_hears_nothing()
     {
@@ -24,7 +24,7 @@ public sealed class GroupPartitionTests
         Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[2], c));
     }
 
-    /// <summary>GS2, GQ5: the sender is cut off while its turn is on the way to it.</summary>
+    /// <summary>The sender is cut off while its turn is on the way to it.</summary>
     [Theory]
     [InlineData(false, GroupOutcome.Done)]
     [InlineData(true, GroupOutcome.Unknown)]
@@ -41,7 +41,7 @@ public sealed class GroupPartitionTests
         Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[0], a));
     }
 
-    /// <summary>GM5, GQ5, GS10: the join that makes the group is on its way to the node of the sender.</summary>
+    /// <summary>The join that makes the group is on its way to the node of the sender.</summary>
     [Theory]
     [InlineData(true, false, false, GroupOutcome.NoMember)]
     [InlineData(false, true, false, GroupOutcome.NoQuorum)]
@@ -60,7 +60,7 @@ public sealed class GroupPartitionTests
         Assert.Equal(outcome == GroupOutcome.Done ? ["+a", "early"] : ["+a"], Heard(cluster.Nodes[0], a));
     }
 
-    /// <summary>GQ2, GM11: both members go among the last items of a view, before the first loss is decided.</summary>
+    /// <summary>Both members go among the last items of a view, before the first loss is decided.</summary>
     [Fact]
     public void A_decision_on_the_quorum_of_a_group_that_is_gone_does_not_count_for_the_next_of_its_name()
     {
@@ -78,7 +78,7 @@ public sealed class GroupPartitionTests
         Assert.Equal([new GroupQuorumTold(IsQuorate: false)], listener.Told.OfType<GroupQuorumTold>());
     }
 
-    /// <summary>GQ2, GM11: among the last items of a view a group gains quorum, goes, and is made anew.</summary>
+    /// <summary>Among the last items of a view a group gains quorum, goes, and is made anew.</summary>
     [Fact]
     public void A_new_group_is_not_told_the_quorum_of_the_last_one_of_its_name()
     {
@@ -94,7 +94,6 @@ public sealed class GroupPartitionTests
         Assert.Equal([new GroupQuorumTold(false)], cluster.Nodes[0].Told<ClientAnswer>(next).OfType<GroupQuorumTold>());
     }
 
-    /// <summary>GQ5.</summary>
     [Fact]
     public void A_group_has_no_quorum_in_a_partition_without_its_members()
     {
@@ -106,7 +105,7 @@ public sealed class GroupPartitionTests
         Assert.Equal(GroupOutcome.NoQuorum, outsider.Last<SaidInGroup>().Outcome);
     }
 
-    /// <summary>GM5, GS5: the group is made between the parts.</summary>
+    /// <summary>The group is made between the parts.</summary>
     [Fact]
     public void A_long_message_of_an_outsider_is_abandoned_when_its_group_turns_out_closed()
     {
@@ -118,7 +117,7 @@ public sealed class GroupPartitionTests
         Assert.Single(outsider.Told.OfType<MessageAbandoned>());
     }
 
-    /// <summary>GQ5, GS9: the request needs two turns, and its node is cut off after the first.</summary>
+    /// <summary>The request needs two turns, and its node is cut off after the first.</summary>
     [Fact]
     public void The_outcome_of_a_request_that_was_said_in_part_is_unknown()
     {
@@ -133,7 +132,6 @@ public sealed class GroupPartitionTests
         Assert.Equal(GroupOutcome.Unknown, Outcome(cluster.Nodes[2], said, cluster));
     }
 
-    /// <summary>GS10, GS11.</summary>
     [Fact]
     public void A_reply_in_a_primary_only_group_needs_quorum()
     {
@@ -149,7 +147,7 @@ public sealed class GroupPartitionTests
             client.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
     }
 
-    /// <summary>GM7, GQ2: the first node makes a group of the same name without rules, while it is cut off.</summary>
+    /// <summary>The first node makes a group of the same name without rules, while it is cut off.</summary>
     [Theory]
     [InlineData(GroupQuorumRule.Majority)]
     [InlineData(GroupQuorumRule.LastView)]
@@ -175,7 +173,7 @@ public sealed class GroupPartitionTests
             cluster.Nodes[node].Told<ClientAnswer>(member).OfType<GroupQuorumTold>().Last().IsQuorate;
     }
 
-    /// <summary>GM5, GM7: the member speaks again and again while the partitions meet.</summary>
+    /// <summary>The member speaks again and again while the partitions meet.</summary>
     [Fact]
     public void A_member_that_is_put_out_is_not_heard_in_a_closed_group()
     {
@@ -199,7 +197,7 @@ public sealed class GroupPartitionTests
         Assert.Contains(new SaidInGroup(GroupOutcome.NoMember), outcomes);
     }
 
-    /// <summary>GM7: both partitions have named a quorum, so the rules of the first member stay.</summary>
+    /// <summary>Both partitions have named a quorum, so the rules of the first member stay.</summary>
     [Fact]
     public void No_member_goes_on_under_the_quorum_of_another_partition()
     {
@@ -214,7 +212,7 @@ public sealed class GroupPartitionTests
         Assert.DoesNotContain(new GroupQuorumTold(IsQuorate: true), cluster.Nodes[0].Told<ClientAnswer>(a));
     }
 
-    /// <summary>GS2: a safe message that a lost node lacks comes only after the transitional view.</summary>
+    /// <summary>A safe message that a lost node lacks comes only after the transitional view.</summary>
     [Fact]
     public void A_transitional_view_comes_before_the_messages_that_lost_nodes_may_lack()
     {
@@ -234,7 +232,7 @@ public sealed class GroupPartitionTests
         Assert.Single(cluster.Nodes[0].Told<ClientAnswer>(a).OfType<GroupViewEnds>());
     }
 
-    /// <summary>GS2, GS5: a program would join the beginning and the end to a message that was never sent.</summary>
+    /// <summary>A program would join the beginning and the end to a message that was never sent.</summary>
     [Fact]
     public void The_end_of_a_long_message_is_not_told_where_its_middle_is_missing()
     {

@@ -11,7 +11,7 @@ public sealed class GroupViewTests
 
     private MiniNode First => _cluster.Nodes[0];
 
-    /// <summary>GQ2: a safe message waits for a lost node, with which the quorum of the group may go.</summary>
+    /// <summary>A safe message waits for a lost node, with which the quorum of the group may go.</summary>
     [Theory]
     [InlineData(GroupQuorumRule.Majority, 2, "ends no message gone")]
     [InlineData(GroupQuorumRule.Majority, 3, "ends message gone")]
@@ -25,7 +25,7 @@ public sealed class GroupViewTests
         Assert.Equal(told, SinceTheEnd(calls[0]));
     }
 
-    /// <summary>GQ2: a member goes among the last items, and the lost node has none.</summary>
+    /// <summary>A member goes among the last items, and the lost node has none.</summary>
     [Theory]
     [InlineData(false, "ends gone no message")]
     [InlineData(true, "ends gone no message gone out")]
@@ -43,7 +43,7 @@ public sealed class GroupViewTests
         Assert.Equal(told, SinceTheEnd(staying));
     }
 
-    /// <summary>GM8: the group has no member on the lost node.</summary>
+    /// <summary>The group has no member on the lost node.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -59,7 +59,7 @@ public sealed class GroupViewTests
             member.Told.Skip(1).Cast<GroupViewBegins>().Select(view => $"{view.View}: {string.Join(' ', view.Nodes)}"));
     }
 
-    /// <summary>GM8: the order of a view begins only when a program needs it.</summary>
+    /// <summary>The order of a view begins only when a program needs it.</summary>
     [Fact]
     public void The_first_listener_is_told_the_present_view()
     {

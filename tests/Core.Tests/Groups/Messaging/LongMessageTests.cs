@@ -5,7 +5,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GS5: a message in parts that cannot be said to its end.</summary>
+/// <summary>A message in parts that cannot be said to its end.</summary>
 public sealed class LongMessageTests
 {
     private readonly MiniCluster _cluster = Formed(3);

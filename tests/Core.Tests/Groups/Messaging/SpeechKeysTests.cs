@@ -4,7 +4,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>X12: a message with a key is not heard twice.</summary>
+/// <summary>A message with a key is not heard twice.</summary>
 public sealed class SpeechKeysTests
 {
     private static readonly SayInGroup Hello =

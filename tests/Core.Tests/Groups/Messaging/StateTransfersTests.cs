@@ -4,9 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>
-/// GM9: a new member asks a donor that is cut off and comes back, and so asks twice.
-/// </summary>
+/// <summary>A new member asks a donor that is cut off and comes back, and so asks twice.</summary>
 public sealed class StateTransfersTests
 {
     private static readonly ProgramCall Donor = new(new NodeId(0), 1, 1);

@@ -16,7 +16,7 @@ public sealed class TurnTests
 
     public static MatrixTheoryData<int, int> Cuts => new([0, 1, 2], Enumerable.Range(0, 7));
 
-    /// <summary>GS2, GS4, GS9: a node is cut off at each step of the turns, while all nodes speak.</summary>
+    /// <summary>A node is cut off at each step of the turns, while all nodes speak.</summary>
     [Theory]
     [MemberData(nameof(Cuts))]
     public void Partitions_hear_beginnings_of_one_order_and_no_message_in_two_views(int cut, int hops)
@@ -40,7 +40,7 @@ public sealed class TurnTests
             TextsAt(node.Id.Index).Where(text => text.EndsWith($" of {node.Id.Index}"))));
     }
 
-    /// <summary>GS2: the first batch is lost on its way to the last node, and comes again after the second.</summary>
+    /// <summary>The first batch is lost on its way to the last node, and comes again after the second.</summary>
     [Fact]
     public void A_batch_that_passes_an_earlier_turn_waits_for_it()
     {
@@ -56,7 +56,6 @@ public sealed class TurnTests
         Assert.Equal(["first", "second"], TextsAt(2));
     }
 
-    /// <summary>GS6.</summary>
     [Fact]
     public void No_turn_is_given_while_a_member_is_far_behind()
     {
@@ -73,7 +72,7 @@ public sealed class TurnTests
         Assert.Equal(400, TextsAt(2).Length);
     }
 
-    /// <summary>GS3: a turn has at most 32 batches, and each of these long messages fills one.</summary>
+    /// <summary>A turn has at most 32 batches, and each of these long messages fills one.</summary>
     [Fact]
     public void A_node_with_much_to_send_leaves_turns_to_the_others()
     {

@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GS12: durable queues that give each message to one of several programs.</summary>
+/// <summary>Durable queues that give each message to one of several programs.</summary>
 public sealed class WorkQueueTests
 {
     private MiniCluster _cluster = TestClient.Formed(3);

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>X12: a change in a client session takes effect at most once.</summary>
+/// <summary>A change in a client session takes effect at most once.</summary>
 public sealed class ClientSessionTests
 {
     private MiniCluster _cluster = TestClient.Formed(3);

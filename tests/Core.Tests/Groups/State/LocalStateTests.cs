@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>CF4: entries whose scope is one node.</summary>
+/// <summary>Entries whose scope is one node.</summary>
 public sealed class LocalStateTests
 {
     private static readonly StateWrite Count = new("local/n", null, Integer: 1, IsAdded: true);
@@ -68,7 +68,7 @@ public sealed class LocalStateTests
         Assert.Equal(StateOutcome.Invalid, Node.Told<HoldTold>(hold).Single().Outcome);
     }
 
-    /// <summary>CF5: the earlier release must still be able to read the store.</summary>
+    /// <summary>The earlier release must still be able to read the store.</summary>
     [Fact]
     public void None_is_written_before_the_upgrade_is_over()
     {

@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>CF3: a node that gets a snapshot tells it to all watches, and to no more than a few in one step.</summary>
+/// <summary>A node that gets a snapshot tells it to all watches, and to no more than a few in one step.</summary>
 public sealed class ManyWatchesTests
 {
     [Fact]

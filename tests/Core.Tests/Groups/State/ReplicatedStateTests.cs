@@ -9,7 +9,6 @@ namespace Ocf.Tests.Groups;
 /// <summary>Paper 4.7: what the members of a cluster keep in common.</summary>
 public sealed class ReplicatedStateTests
 {
-    /// <summary>CF1.</summary>
     [Fact]
     public void What_one_node_writes_every_node_reads()
     {
@@ -35,7 +34,6 @@ public sealed class ReplicatedStateTests
         Assert.All(cluster.Nodes, node => Assert.Equal("a=1 b=2", node.Read()));
     }
 
-    /// <summary>CF1.</summary>
     [Fact]
     public void A_minority_writes_nothing()
     {
@@ -50,7 +48,7 @@ public sealed class ReplicatedStateTests
         Assert.All(cluster.Nodes, node => Assert.Equal("", node.Read()));
     }
 
-    /// <summary>CF6: programs that may not administer the cluster neither see nor change them.</summary>
+    /// <summary>Programs that may not administer the cluster neither see nor change them.</summary>
     [Fact]
     public void The_entries_of_the_cluster_itself_are_for_administrators()
     {
@@ -67,7 +65,6 @@ public sealed class ReplicatedStateTests
         Assert.All(requests, request => Assert.Equal(ClientAccess.Administer, request.Needs));
     }
 
-    /// <summary>CF2.</summary>
     [Fact]
     public void A_change_whose_condition_is_not_met_changes_nothing()
     {
@@ -81,7 +78,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("a=1", node.Read());
     }
 
-    /// <summary>X12: a program that does not know what became of its command may repeat it.</summary>
+    /// <summary>A program that does not know what became of its command may repeat it.</summary>
     [Fact]
     public void A_repeated_command_is_done_once()
     {
@@ -97,7 +94,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("a=2", cluster.Nodes[0].Read());
     }
 
-    /// <summary>VO8: an election is such an entry.</summary>
+    /// <summary>An election is such an entry.</summary>
     [Fact]
     public void Clients_hold_an_exclusive_entry_one_after_the_other()
     {
@@ -113,7 +110,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("lock=y", cluster.Nodes[2].Read());
     }
 
-    /// <summary>VO8: the loss of the leader.</summary>
+    /// <summary>The loss of the leader.</summary>
     [Fact]
     public void An_exclusive_entry_of_a_lost_node_is_free_only_when_that_node_is_off()
     {
@@ -193,7 +190,7 @@ public sealed class ReplicatedStateTests
         Assert.All(cluster.Nodes, node => Assert.Equal(expected, node.Read()));
     }
 
-    /// <summary>CF1: a linearizable read, also on a leader that does not know yet that it is cut off.</summary>
+    /// <summary>A linearizable read, also on a leader that does not know yet that it is cut off.</summary>
     [Fact]
     public void A_node_that_is_cut_off_answers_only_the_read_that_may_be_old()
     {
@@ -213,7 +210,6 @@ public sealed class ReplicatedStateTests
         Assert.Equal("2", cluster.Nodes[0].Told<StateTold>(read).Single().Entries.Single().Value);
     }
 
-    /// <summary>CF1.</summary>
     [Fact]
     public void A_read_of_the_newest_state_waits_for_what_was_done_before_it()
     {
@@ -226,7 +222,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("1", cluster.Nodes[2].Told<StateTold>(read).Single().Entries.Single().Value);
     }
 
-    /// <summary>CF3: a watch goes on where it was, without a gap.</summary>
+    /// <summary>A watch goes on where it was, without a gap.</summary>
     [Fact]
     public void A_client_that_comes_back_is_told_what_it_has_missed()
     {
@@ -246,7 +242,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal(["a"], told.SelectMany(each => each.Gone).Select(entry => entry.Key));
     }
 
-    /// <summary>CF3: the client makes an error of that mark.</summary>
+    /// <summary>The client makes an error of that mark.</summary>
     [Fact]
     public void A_client_that_comes_back_too_late_is_told_that_it_gets_everything_anew()
     {
@@ -263,7 +259,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal((true, "1000"), (told.IsWhole, told.Entries.Single().Value));
     }
 
-    /// <summary>CF3: the node has applied nothing since its start, and the program has missed nothing.</summary>
+    /// <summary>The node has applied nothing since its start, and the program has missed nothing.</summary>
     [Fact]
     public void A_watch_from_the_present_revision_has_no_gap_after_a_restart()
     {

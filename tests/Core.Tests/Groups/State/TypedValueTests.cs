@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>CF2: values are texts, bytes or integers.</summary>
+/// <summary>Values are texts, bytes or integers.</summary>
 public sealed class TypedValueTests
 {
     private readonly MiniCluster _cluster = TestClient.Formed(3);

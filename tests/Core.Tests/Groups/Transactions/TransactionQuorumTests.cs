@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GQ5: a transaction that names a voting group commits only while that group has quorum.</summary>
+/// <summary>A transaction that names a voting group commits only while that group has quorum.</summary>
 public sealed class TransactionQuorumTests
 {
     private static readonly JoinVoting Join = new("g", "", 1, GroupQuorumRule.Majority);

@@ -23,7 +23,7 @@ public sealed class TransactionalStoreTests
         Assert.Equal("2", Read("a").Value);
     }
 
-    /// <summary>TX9: nobody changes what a prepared branch has read, or uses what it writes.</summary>
+    /// <summary>Nobody changes what a prepared branch has read, or uses what it writes.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -40,7 +40,7 @@ public sealed class TransactionalStoreTests
         Assert.Equal(BranchState.Prepared, Prepare("5", [], [new StoreWrite("a", "5")]).State);
     }
 
-    /// <summary>TX10: a version is never used twice, also if the entry that had it is gone.</summary>
+    /// <summary>A version is never used twice, also if the entry that had it is gone.</summary>
     [Fact]
     public void An_entry_that_is_made_anew_is_another_one()
     {
@@ -65,7 +65,7 @@ public sealed class TransactionalStoreTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void X12_A_repeated_commit_is_done_once(bool isCrashed)
+    public void A_repeated_commit_is_done_once(bool isCrashed)
     {
         Commit("1", [new StoreRead("a", 0)], [new StoreWrite("a", "1")], once: "first");
         Commit("2", [], [new StoreWrite("a", "2")], once: "second");

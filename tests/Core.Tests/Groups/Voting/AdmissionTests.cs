@@ -3,7 +3,7 @@ using static Ocf.Groups.Vote;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>GM6: the voters of a group decide on each new one, in as many phases as they want.</summary>
+/// <summary>The voters of a group decide on each new one, in as many phases as they want.</summary>
 public sealed class AdmissionTests
 {
     private static readonly Admission Rule = new(TimeSpan.FromSeconds(20));
@@ -49,7 +49,7 @@ public sealed class AdmissionTests
             told.OfType<VoteDecided>().Select(each => each.Proposal.Text).Distinct();
     }
 
-    /// <summary>VO1: a change of the members takes precedence.</summary>
+    /// <summary>A change of the members takes precedence.</summary>
     [Fact]
     public void Applicants_wait_for_the_vote_under_way_and_each_votes_on_the_next()
     {

@@ -5,7 +5,7 @@ namespace Ocf.Tests.Groups;
 /// <summary>An election is an exclusive entry of the replicated state.</summary>
 public sealed class ElectionTests
 {
-    /// <summary>VO8: neither the number of a node nor the text of a candidate breaks a tie.</summary>
+    /// <summary>Neither the number of a node nor the text of a candidate breaks a tie.</summary>
     [Theory]
     [InlineData(2, 0, 1)]
     [InlineData(1, 2, 0)]

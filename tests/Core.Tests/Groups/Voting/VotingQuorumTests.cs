@@ -3,7 +3,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>VO10, GQ5: a vote is valid only with the quorum rule of its group.</summary>
+/// <summary>A vote is valid only with the quorum rule of its group.</summary>
 public sealed class VotingQuorumTests
 {
     private static readonly Proposal Lenient = new("", TimeSpan.FromSeconds(20), "v2", ApprovesByDefault: true);

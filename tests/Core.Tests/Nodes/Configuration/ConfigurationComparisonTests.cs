@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>CF7: whole nodes of which one was given another configuration: both sides say where they differ.</summary>
+/// <summary>Whole nodes of which one was given another configuration: both sides say where they differ.</summary>
 public sealed class ConfigurationComparisonTests
 {
     private static readonly ClusterConfiguration Usual = TestConfiguration.Of(3, new QuorumOptions()) with

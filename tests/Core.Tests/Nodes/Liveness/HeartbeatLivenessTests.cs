@@ -48,7 +48,7 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal(isHeard, _liveness.Hears.Contains(Peer));
     }
 
-    /// <summary>LV5: its own delay counts against no other node.</summary>
+    /// <summary>Its own delay counts against no other node.</summary>
     [Fact]
     public void A_node_that_was_stalled_does_not_suspect_its_peers()
     {
@@ -107,7 +107,6 @@ public sealed class HeartbeatLivenessTests
         Assert.Contains("slow disk", Assert.Single(_liveness.Warnings));
     }
 
-    /// <summary>LV5.</summary>
     [Fact]
     public void A_node_says_that_its_processor_is_slow_while_many_timers_are_late()
     {
@@ -121,7 +120,7 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal((4, 23), (said.IndexOf(true), said.LastIndexOf(true)));
     }
 
-    /// <summary>LV2. The peer has held the question of round 2, which left at 1000 ms, for 300 ms.</summary>
+    /// <summary>The peer has held the question of round 2, which left at 1000 ms, for 300 ms.</summary>
     [Theory]
     [InlineData(2, 300_000, 40_000L)]
     [InlineData(2, 400_000, null)]
@@ -150,7 +149,7 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal(isHeard, _liveness.Hears.Contains(Peer));
     }
 
-    /// <summary>MB12: a link that comes and goes makes no view with each swing.</summary>
+    /// <summary>A link that comes and goes makes no view with each swing.</summary>
     [Fact]
     public void A_flapping_link_must_hold_longer_each_time()
     {
@@ -163,7 +162,7 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal(NodeSet.Empty, Returning());
     }
 
-    /// <summary>LV6: a new life refutes what was held against the old one.</summary>
+    /// <summary>A new life refutes what was held against the old one.</summary>
     [Fact]
     public void A_restarted_peer_need_not_wait_for_the_flaps_of_its_earlier_incarnation()
     {
@@ -217,7 +216,7 @@ public sealed class HeartbeatLivenessTests
         Assert.False(_liveness.Hears.Contains(Peer));
     }
 
-    /// <summary>LV9: a peer that missed the goodbye would take this node for lost.</summary>
+    /// <summary>A peer that missed the goodbye would take this node for lost.</summary>
     [Fact]
     public void A_node_that_leaves_says_goodbye_until_its_peer_has_heard_it()
     {

@@ -5,7 +5,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>LV11: how long a peer may be silent is decided for each link.</summary>
+/// <summary>How long a peer may be silent is decided for each link.</summary>
 public sealed class LinkDetectorTests
 {
     private static readonly TimingOptions Timing = TimingOptions.Default;
@@ -47,7 +47,7 @@ public sealed class LinkDetectorTests
         }
     }
 
-    /// <summary>LV5: what the peer said may wait unread behind the late alarm.</summary>
+    /// <summary>What the peer said may wait unread behind the late alarm.</summary>
     [Theory]
     [InlineData(0, false)]
     [InlineData(100, true)]

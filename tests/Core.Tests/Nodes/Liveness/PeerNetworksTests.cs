@@ -4,7 +4,7 @@ using static Ocf.Nodes.NetworkCondition;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>LV1, LV2: each of several networks to a peer has a condition and evidence of its own.</summary>
+/// <summary>Each of several networks to a peer has a condition and evidence of its own.</summary>
 public sealed class PeerNetworksTests
 {
     private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(200);

@@ -7,7 +7,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>CF10: the members start again with other votes, and keep out those that have not yet done so.</summary>
+/// <summary>The members start again with other votes, and keep out those that have not yet done so.</summary>
 public sealed class ChangeoverTests
 {
     private readonly MiniCluster _cluster = new MiniCluster(5).BootAll();

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-    /// <summary>LV4, MB12: a node listens before it judges, and all join at once.</summary>
+    /// <summary>A node listens before it judges, and all join at once.</summary>
 public sealed class MembershipTests
 {
     [Theory]
@@ -54,7 +54,7 @@ public sealed class MembershipTests
         Assert.Equal(new NodeId(1), cluster.Nodes[0].View?.Coordinator);
     }
 
-    /// <summary>MB4, MB11: concurrent views have different numbers.</summary>
+    /// <summary>Concurrent views have different numbers.</summary>
     [Fact]
     public void Two_halves_have_views_of_their_own_and_merge_into_one()
     {
@@ -69,7 +69,6 @@ public sealed class MembershipTests
         Assert.Equal(new NodeId(2), cluster.Nodes[0].View?.Coordinator); // From the larger half.
     }
 
-    /// <summary>LV8.</summary>
     [Fact]
     public void A_one_way_link_ends_alike_on_both_sides()
     {
@@ -94,7 +93,7 @@ public sealed class MembershipTests
         AssertViewsAgree(cluster);
     }
 
-    /// <summary>MB6: a view that is not agreed on is told to no component.</summary>
+    /// <summary>A view that is not agreed on is told to no component.</summary>
     [Fact]
     public void A_member_that_missed_the_install_is_told_again_and_not_left_behind()
     {
@@ -109,7 +108,7 @@ public sealed class MembershipTests
         Assert.Single(whole.Select(installed => installed.View.Id).Distinct());
     }
 
-    /// <summary>MB13: whatever crashes, two nodes in one view name the same members.</summary>
+    /// <summary>Whatever crashes, two nodes in one view name the same members.</summary>
     [Fact, Slow]
     public void A_node_crashed_at_any_step_never_breaks_agreement_and_comes_back()
     {

@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests;
 
-/// <summary>QU5, QU6, QU13: no rule, and no change between rules, has two winners or loses a write.</summary>
+/// <summary>No rule, and no change between rules, has two winners or loses a write.</summary>
 public sealed class ElectorateTests
 {
     private static readonly string[] Names =

@@ -27,7 +27,6 @@ public sealed class NodeQuorumTests
         Assert.DoesNotContain(cluster.Nodes, node => node.IsQuorate);
     }
 
-    /// <summary>QU3.</summary>
     [Fact]
     public void Either_of_two_nodes_goes_on_alone()
     {
@@ -37,7 +36,6 @@ public sealed class NodeQuorumTests
         Assert.All(cluster.Nodes, node => Assert.True(node.IsQuorate));
     }
 
-    /// <summary>QU4.</summary>
     [Fact]
     public void A_node_that_starts_alone_waits_for_all()
     {
@@ -92,7 +90,7 @@ public sealed class NodeQuorumTests
         Assert.Equal(quorate, bench.Take<PastIsKnown>() is [var known] && known.View == view.Id);
     }
 
-    /// <summary>QU14: a node that was off may have run since, and only the members of the next view know.</summary>
+    /// <summary>A node that was off may have run since, and only the members of the next view know.</summary>
     [Fact]
     public void What_was_off_for_an_earlier_view_does_not_end_the_wait_in_the_next()
     {
@@ -106,7 +104,7 @@ public sealed class NodeQuorumTests
         Assert.True(Assert.Single(bench.Take<QuorumDecided>()).Quorate);
     }
 
-    /// <summary>QU14: no quorate view has told these members that the third node came back.</summary>
+    /// <summary>No quorate view has told these members that the third node came back.</summary>
     [Fact]
     public void What_members_without_the_votes_know_to_be_off_ends_no_wait()
     {
@@ -118,7 +116,7 @@ public sealed class NodeQuorumTests
         Assert.DoesNotContain(bench.Take<QuorumDecided>(), decided => decided.Quorate);
     }
 
-    /// <summary>QU17: first the members, then whether they have quorum.</summary>
+    /// <summary>First the members, then whether they have quorum.</summary>
     [Fact]
     public void Quorum_is_told_for_a_view_that_was_told_before()
     {

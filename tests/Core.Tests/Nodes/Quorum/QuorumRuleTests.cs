@@ -6,7 +6,7 @@ namespace Ocf.Tests.Nodes;
 
 public sealed class QuorumRuleTests
 {
-    /// <summary>QU2: every split of up to eight nodes, with equal and with unequal votes.</summary>
+    /// <summary>Every split of up to eight nodes, with equal and with unequal votes.</summary>
     [Fact]
     public void No_two_disjoint_sets_have_a_majority()
     {
@@ -24,7 +24,6 @@ public sealed class QuorumRuleTests
             }
     }
 
-    /// <summary>QU1.</summary>
     [Theory]
     [InlineData(1, 1)]
     [InlineData(2, 2)]

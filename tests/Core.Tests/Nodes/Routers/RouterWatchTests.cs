@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>LV10: a router is judged by the answers to pings.</summary>
+/// <summary>A router is judged by the answers to pings.</summary>
 public sealed class RouterWatchTests
 {
     private readonly RouterWatch _watch = new(With("192.0.2.1"));

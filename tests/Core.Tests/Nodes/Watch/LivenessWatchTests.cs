@@ -24,7 +24,6 @@ public sealed class LivenessWatchTests
         where peer.Node == "n2"
         select peer.Condition;
 
-    /// <summary>LV1, LV3.</summary>
     [Fact]
     public void A_silent_peer_is_suspect_before_it_is_dead_and_on_trial_before_it_is_alive()
     {
@@ -36,7 +35,6 @@ public sealed class LivenessWatchTests
         Assert.Empty(_cluster.Nodes[0].Stack?.Of<LivenessWatch>().Status ?? [new("no node")]);
     }
 
-    /// <summary>LV2, LV6.</summary>
     [Fact]
     public void Suspicion_grows_with_the_silence_and_ends_with_a_heartbeat()
     {
@@ -51,7 +49,6 @@ public sealed class LivenessWatchTests
         Assert.Equal(views, _cluster.Views.Count);
     }
 
-    /// <summary>LV2.</summary>
     [Fact]
     public void Both_ends_of_a_lossy_link_name_it()
     {
@@ -63,7 +60,7 @@ public sealed class LivenessWatchTests
         Assert.Equal("n2", _cluster.Nodes[0].Stack?.Of<LivenessWatch>().Status.Single().Name);
     }
 
-    /// <summary>LV2. Each packet takes a millisecond.</summary>
+    /// <summary>Each packet takes a millisecond.</summary>
     [Fact]
     public void The_round_trip_to_each_peer_is_known_while_that_peer_is_heard()
     {
@@ -74,7 +71,6 @@ public sealed class LivenessWatchTests
         Assert.Equal([new("microseconds to n1 and back", 2000)], _cluster.Nodes[0].Stack?.Liveness.Status ?? []);
     }
 
-    /// <summary>LV8.</summary>
     [Fact]
     public void A_link_that_works_one_way_is_named()
     {
@@ -84,7 +80,6 @@ public sealed class LivenessWatchTests
         Assert.True(Get(2, "n0") is { Condition: Dead, Suspicion: 100 });
     }
 
-    /// <summary>LV9.</summary>
     [Fact]
     public void A_peer_that_leaves_is_not_called_dead()
     {

@@ -5,12 +5,12 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Paper 4.2.3, MB8: what programs on a node are told of the membership.</summary>
+/// <summary>Paper 4.2.3: what programs on a node are told of the membership.</summary>
 public sealed class MembershipWatchTests
 {
     private static readonly ClientCall Call = new(7, 3);
 
-    /// <summary>MB1, MB7: the whole membership each time.</summary>
+    /// <summary>The whole membership each time.</summary>
     [Fact]
     public void A_client_is_told_the_membership_at_once_and_with_every_change()
     {
@@ -25,7 +25,7 @@ public sealed class MembershipWatchTests
         Assert.Equal("n0, no quorum", Told(cluster.Nodes[0])[^1]);
     }
 
-    /// <summary>MB2: the same members in the same order, and the same number, on each of them.</summary>
+    /// <summary>The same members in the same order, and the same number, on each of them.</summary>
     [Fact]
     public void Clients_on_all_nodes_are_told_the_same()
     {
@@ -62,7 +62,7 @@ public sealed class MembershipWatchTests
         Assert.Equal(["n0, no quorum", "n0, quorum"], Told(cluster.Nodes[0])[^2..]);
     }
 
-    /// <summary>MB1: the last word to a program, as EVICTED.</summary>
+    /// <summary>The last word to a program, as EVICTED.</summary>
     [Fact]
     public void A_node_that_has_left_names_no_members()
     {

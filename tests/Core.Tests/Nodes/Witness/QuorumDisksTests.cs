@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>QU12: rivals that do not wait for each other race on the disks, one sector at a time.</summary>
+/// <summary>Rivals that do not wait for each other race on the disks, one sector at a time.</summary>
 public sealed class QuorumDisksTests
 {
     private const int Rivals = 3;

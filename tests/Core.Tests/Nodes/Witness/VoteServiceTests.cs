@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>QU9 and QU10: which side of a split gets the vote, and when.</summary>
+/// <summary>Which side of a split gets the vote, and when.</summary>
 [Slow]
 public sealed class VoteServiceTests
 {

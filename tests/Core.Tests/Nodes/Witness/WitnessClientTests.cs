@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>QU8 and QU11: the side of the node.</summary>
+/// <summary>The side of the node.</summary>
 public sealed class WitnessClientTests
 {
     private static readonly View Alone = new(new ViewId(2, default), [new Member(default, 1, 1)], [1], 3);

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE11: which time of earlier views counts in the wait for a watchdog. A period is one second.</summary>
+/// <summary>Which time of earlier views counts in the wait for a watchdog. A period is one second.</summary>
 public sealed class AbsencesTests
 {
     private static readonly NodeId Peer = new(1);

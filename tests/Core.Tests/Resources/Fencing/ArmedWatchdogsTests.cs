@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE11: when the wait for a watchdog proves a reset. The last incarnation of the lost node is 5.</summary>
+/// <summary>When the wait for a watchdog proves a reset. The last incarnation of the lost node is 5.</summary>
 public sealed class ArmedWatchdogsTests
 {
     private const string NotReported = "has not reported that its watchdog is armed";

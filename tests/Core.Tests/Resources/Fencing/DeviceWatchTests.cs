@@ -7,7 +7,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE14: fence devices are asked before they are needed.</summary>
+/// <summary>Fence devices are asked before they are needed.</summary>
 public sealed class DeviceWatchTests
 {
     [Fact]
@@ -43,7 +43,7 @@ public sealed class DeviceWatchTests
     [Theory]
     [InlineData(0, 1)]
     [InlineData(1, 0)]
-    public void FE7_A_member_whose_check_of_the_device_failed_is_asked_last(int doubter, int other)
+    public void A_member_whose_check_of_the_device_failed_is_asked_last(int doubter, int other)
     {
         var cluster = new MiniCluster(TestResources.Cluster(3, 1));
         var asked = new List<int>();

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE8, FE12, MB9: what operators ask of fencing, and what all nodes keep of it.</summary>
+/// <summary>What operators ask of fencing, and what all nodes keep of it.</summary>
 public sealed class FenceCommandsTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -74,7 +74,7 @@ public sealed class FenceCommandsTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void X12_A_repeated_order_is_carried_out_once_and_spares_the_next_incarnation(bool isOff)
+    public void A_repeated_order_is_carried_out_once_and_spares_the_next_incarnation(bool isOff)
     {
         var cluster = Cluster();
         if (isOff)

@@ -7,7 +7,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE12: the history of fencing is a part of the replicated state, and fencing does not wait for it.</summary>
+/// <summary>The history of fencing is a part of the replicated state, and fencing does not wait for it.</summary>
 public sealed class FenceHistoryTests
 {
     private static readonly FenceLine Fenced = new("n2", "n0", "n0", "switch", 1, "confirmed", "off");
@@ -122,7 +122,6 @@ public sealed class FenceHistoryTests
         Assert.Equal("jane says that it is off", Assert.Single(cluster.Nodes[1].Stack?.Fencings ?? []).Text);
     }
 
-    /// <summary>FE15.</summary>
     [Fact]
     public void A_member_that_has_fenced_no_node_knows_which_one_is_unsteady()
     {

@@ -97,7 +97,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void FE7_Another_member_fences_the_coordinator_and_all_learn_it()
+    public void Another_member_fences_the_coordinator_and_all_learn_it()
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(3);
@@ -109,7 +109,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void FE6_A_fenced_member_is_not_fenced_again_before_its_silence_is_noticed()
+    public void A_fenced_member_is_not_fenced_again_before_its_silence_is_noticed()
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(3);
@@ -119,7 +119,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void FE5_A_partition_without_quorum_does_not_fence()
+    public void A_partition_without_quorum_does_not_fence()
     {
         var cluster = Split();
         cluster.Nodes[2].Raise(new FenceWanted(NodeSet.FirstNodes(2), "test"));
@@ -128,7 +128,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void FE6_The_coordinator_crashed_at_any_step_of_fencing_never_makes_a_living_node_count_as_off()
+    public void The_coordinator_crashed_at_any_step_of_fencing_never_makes_a_living_node_count_as_off()
     {
         for (var after = 0; after < 40; after++)
         {
@@ -153,7 +153,7 @@ public sealed class FencerTests
         }
     }
 
-    /// <summary>FE3: else a node stays lost whose only sound device is reached by the other member alone.</summary>
+    /// <summary>Else a node stays lost whose only sound device is reached by the other member alone.</summary>
     [Fact]
     public void In_time_every_member_tries_every_device()
     {
@@ -172,7 +172,7 @@ public sealed class FencerTests
         Assert.Equal(4, tried.Count);
     }
 
-    /// <summary>FE3, FE4: of two power supplies both are cut before either is asked for the state.</summary>
+    /// <summary>Of two power supplies both are cut before either is asked for the state.</summary>
     [Fact]
     public void All_devices_of_a_level_cut_the_node_before_any_is_asked_for_its_state()
     {
@@ -209,7 +209,7 @@ public sealed class FencerTests
     [Theory]
     [InlineData(PowerOutcome.Failed, "Off Off Status Status On On")]
     [InlineData(PowerOutcome.On, "Off Off Status Status")]
-    public void FE4_A_reboot_counts_by_its_off_half_and_gives_no_power_before(PowerOutcome fault, string expected)
+    public void A_reboot_counts_by_its_off_half_and_gives_no_power_before(PowerOutcome fault, string expected)
     {
         var usual = TwoSupplies();
         FencingDevice[] devices = [.. usual.Fencing.Select(device => device with { Reboots = true })];

@@ -7,7 +7,6 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE11.</summary>
 public sealed class SelfFencingTests
 {
     private static readonly NodeId Self = new(0);

@@ -7,7 +7,6 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE9.</summary>
 public sealed class UnfencingTests
 {
     private static readonly NodeId Self = new(0);

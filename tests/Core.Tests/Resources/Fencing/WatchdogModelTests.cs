@@ -3,7 +3,7 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// FE11, T_self &lt; T_wait: a model of self-fencing with three nodes, all of whose runs are looked at. Time passes in
+/// T_self &lt; T_wait: a model of self-fencing with three nodes, all of whose runs are looked at. Time passes in
 /// periods. A lease may be on its way for any time, and each member may change to the new view at any moment.
 /// </summary>
 public sealed class WatchdogModelTests

@@ -13,7 +13,7 @@ public sealed class ExecutorMonitorTests
     [Theory]
     [InlineData(0)]
     [InlineData(8)]
-    public void RI3_A_healthy_resource_is_checked_again_and_again_without_a_word(int code)
+    public void A_healthy_resource_is_checked_again_and_again_without_a_word(int code)
     {
         var bench = ExecutorBench.Running(One);
         var due = Assert.Single(bench.Timers);
@@ -55,7 +55,7 @@ public sealed class ExecutorMonitorTests
     }
 
     [Fact]
-    public void RI3_An_timer_of_an_earlier_start_is_stale()
+    public void An_timer_of_an_earlier_start_is_stale()
     {
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);

@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM3. What a node asks of the cluster after a failure, by the <c>on-fail</c> of the resource.</summary>
+/// <summary>What a node asks of the cluster after a failure, by the <c>on-fail</c> of the resource.</summary>
 public sealed class ExecutorOnFailTests
 {
     [Fact]

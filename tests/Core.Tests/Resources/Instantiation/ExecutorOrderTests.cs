@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM6. Whose orders an executor obeys, when, and how often.</summary>
+/// <summary>Whose orders an executor obeys, when, and how often.</summary>
 public sealed class ExecutorOrderTests
 {
     private static ClusterConfiguration One => TestResources.Cluster(3, 1);
@@ -40,7 +40,7 @@ public sealed class ExecutorOrderTests
     }
 
     [Fact]
-    public void RI9_An_order_that_arrives_after_the_next_view_is_void()
+    public void An_order_that_arrives_after_the_next_view_is_void()
     {
         var bench = ExecutorBench.Ready(One);
         bench.Deliver(new QuorumDecided(View(2, 0, 1), true));
@@ -74,7 +74,7 @@ public sealed class ExecutorOrderTests
     }
 
     [Fact]
-    public void RI2_An_order_told_twice_is_carried_out_once()
+    public void An_order_told_twice_is_carried_out_once()
     {
         var bench = ExecutorBench.Ready(One);
         var order = bench.Order(0, AgentAction.Start);
@@ -121,7 +121,7 @@ public sealed class ExecutorOrderTests
     [InlineData(AgentOutcome.Exited, 7, ResourceBan.Here)]
     [InlineData(AgentOutcome.TimedOut, 0, ResourceBan.Here)]
     [InlineData(AgentOutcome.Broken, 0, ResourceBan.Here)]
-    public void RI7_A_failed_start_is_final_here_and_must_be_stopped(AgentOutcome outcome, int code, ResourceBan ban)
+    public void A_failed_start_is_final_here_and_must_be_stopped(AgentOutcome outcome, int code, ResourceBan ban)
     {
         var bench = ExecutorBench.Ready(One);
         bench.Order(0, AgentAction.Start);
@@ -136,7 +136,7 @@ public sealed class ExecutorOrderTests
     [InlineData(AgentOutcome.Exited, 7)]
     [InlineData(AgentOutcome.TimedOut, 0)]
     [InlineData(AgentOutcome.Broken, 0)]
-    public void RI7_Only_a_stop_that_exits_with_success_proves_a_stop(AgentOutcome outcome, int code)
+    public void Only_a_stop_that_exits_with_success_proves_a_stop(AgentOutcome outcome, int code)
     {
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);

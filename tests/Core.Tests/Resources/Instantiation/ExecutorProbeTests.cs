@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// RM5. What a node finds out about its resources when it starts, and what it tells the coordinator of a view.
+/// What a node finds out about its resources when it starts, and what it tells the coordinator of a view.
 /// </summary>
 public sealed class ExecutorProbeTests
 {

@@ -6,7 +6,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM8. What a node does by itself when there is no coordinator to decide for it.</summary>
+/// <summary>What a node does by itself when there is no coordinator to decide for it.</summary>
 public sealed class ExecutorStopAloneTests
 {
     private static readonly QuorumDecided Lost = new(ExecutorBench.First, false);

@@ -42,7 +42,7 @@ public sealed class ClientCommandTests
             Assert.Single(cluster.Nodes[0].Answers).Answer);
     }
 
-    /// <summary>X12: another order came in between, and the node that hears the repetition is another one.</summary>
+    /// <summary>Another order came in between, and the node that hears the repetition is another one.</summary>
     [Fact]
     public void A_repetition_is_answered_and_changes_nothing()
     {
@@ -68,7 +68,7 @@ public sealed class ClientCommandTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)] // The node itself.
-    public void X12_A_repeated_order_to_leave_spares_the_next_incarnation(int asked)
+    public void A_repeated_order_to_leave_spares_the_next_incarnation(int asked)
     {
         var cluster = Formed();
         Give(cluster, asked, OperatorAction.Leave, "n1", "", incarnation: 1);

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>CF5. At protocol level 1 no order is confirmed that the members cannot keep.</summary>
+/// <summary>At protocol level 1 no order is confirmed that the members cannot keep.</summary>
 public sealed class CommandsDuringUpgradeTests
 {
     private readonly ResourceCluster _cluster = new(TestResources.Cluster(3, 1));
@@ -36,7 +36,7 @@ public sealed class CommandsDuringUpgradeTests
         Assert.Equal(new NodeId(2), _cluster.Where(0));
     }
 
-    /// <summary>MB9: level 1 has no word for NO_OP.</summary>
+    /// <summary>Level 1 has no word for NO_OP.</summary>
     [Fact]
     public void An_order_that_finds_nothing_to_change_is_only_done()
     {

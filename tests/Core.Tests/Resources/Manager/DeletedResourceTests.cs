@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7. What operators have said of a resource ends with it.</summary>
+/// <summary>What operators have said of a resource ends with it.</summary>
 public sealed class DeletedResourceTests
 {
     [Fact]

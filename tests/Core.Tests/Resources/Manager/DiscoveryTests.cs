@@ -4,7 +4,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM5. A node that does not look for a resource never calls its agent, whatever it is told.</summary>
+/// <summary>A node that does not look for a resource never calls its agent, whatever it is told.</summary>
 public sealed class DiscoveryTests
 {
     private static readonly NodeId Blind = new(1);

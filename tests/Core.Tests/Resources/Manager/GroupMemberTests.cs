@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7: commands about one member of a group, and about all of them.</summary>
+/// <summary>Commands about one member of a group, and about all of them.</summary>
 public sealed class GroupMemberTests
 {
     private static readonly ClusterConfiguration Group = TestResources.Cluster(3, 3);

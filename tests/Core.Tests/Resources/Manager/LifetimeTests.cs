@@ -6,7 +6,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7. A move or a ban with a lifetime ends by itself. The clocks of these nodes begin at zero.</summary>
+/// <summary>A move or a ban with a lifetime ends by itself. The clocks of these nodes begin at zero.</summary>
 public sealed class LifetimeTests
 {
     private readonly ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM12: a resource with <c>allow-migrate</c> moves to another node while it runs.</summary>
+/// <summary>A resource with <c>allow-migrate</c> moves to another node while it runs.</summary>
 public sealed class LiveMigrationTests
 {
     private static readonly ClusterConfiguration Three = TestResources.Cluster(

@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7: a new resource starts where its dry run said, in whatever order the nodes restart.</summary>
+/// <summary>A new resource starts where its dry run said, in whatever order the nodes restart.</summary>
 public sealed class NewResourceTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7, MB9. Operators' commands: from any node, kept through any crash.</summary>
+/// <summary>Operators' commands: from any node, kept through any crash.</summary>
 public sealed class OperatorTests
 {
     private static ClusterConfiguration Three => TestResources.Cluster(3, 2, 1, 1);

@@ -5,7 +5,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RA10. The agents of a clone with <c>notify</c> hear of each change before and after it.</summary>
+/// <summary>The agents of a clone with <c>notify</c> hear of each change before and after it.</summary>
 public sealed class PeerNewsTests
 {
     private static readonly CloneTransition AllActive = new(Set(0, 1, 2), default, default, default, default, default);

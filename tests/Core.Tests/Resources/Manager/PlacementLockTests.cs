@@ -6,13 +6,13 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM13: shutdown locks and the draining of a node. RM5: what follows when a resource runs twice.</summary>
+/// <summary>Shutdown locks and the draining of a node. What follows when a resource runs twice.</summary>
 public sealed class PlacementLockTests
 {
     private const int Home = 4;
 
     [Fact]
-    public void RM13_without_a_lock_a_node_is_drained_before_it_leaves()
+    public void Without_a_lock_a_node_is_drained_before_it_leaves()
     {
         var cluster = Up(ClusterProperties.Default);
         Leave(cluster).AssertAllRun();
@@ -20,7 +20,7 @@ public sealed class PlacementLockTests
     }
 
     [Fact]
-    public void RM13_the_lock_holds_wherever_the_coordinator_dies()
+    public void The_lock_holds_wherever_the_coordinator_dies()
     {
         for (var effect = 1; effect < 100; effect++)
         {
@@ -34,7 +34,7 @@ public sealed class PlacementLockTests
     }
 
     [Fact]
-    public void RM13_the_lock_ends_with_its_limit()
+    public void The_lock_ends_with_its_limit()
     {
         var cluster = Up(Locking with { ShutdownLockLimit = TimeSpan.FromSeconds(15) });
         Assert.True(Leave(cluster).Agents.ActiveOn(0).IsEmpty);
@@ -42,7 +42,7 @@ public sealed class PlacementLockTests
     }
 
     [Fact]
-    public void RM13_a_refresh_ends_the_lock()
+    public void A_refresh_ends_the_lock()
     {
         var cluster = Leave(Up());
         var refresh = OperatorActionKind.Of(OperatorAction.Refresh);
@@ -52,7 +52,7 @@ public sealed class PlacementLockTests
     }
 
     [Fact]
-    public void RM13_a_node_that_is_fenced_while_it_leaves_keeps_no_lock()
+    public void A_node_that_is_fenced_while_it_leaves_keeps_no_lock()
     {
         var cluster = Up();
         cluster.Agents.Fault = (node, call) =>
@@ -65,7 +65,7 @@ public sealed class PlacementLockTests
     [InlineData(MultipleActivePolicy.StopStart, 1, 1)]
     [InlineData(MultipleActivePolicy.StopOnly, 0, 1)]
     [InlineData(MultipleActivePolicy.Block, 2, 2)]
-    public void RM5_a_resource_that_runs_twice_is_treated_by_its_policy(
+    public void A_resource_that_runs_twice_is_treated_by_its_policy(
         MultipleActivePolicy policy, int copies, int afterCleanup)
     {
         var cluster = ResourceCluster.Up(TestResources.Cluster(

@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>CF10: the cluster itself stops, restarts or reloads what a change deletes or redefines.</summary>
+/// <summary>The cluster itself stops, restarts or reloads what a change deletes or redefines.</summary>
 public sealed class ReconcileTests
 {
     private static readonly ClusterConfiguration Group = TestResources.Cluster(3, 3);

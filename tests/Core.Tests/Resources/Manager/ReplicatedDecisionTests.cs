@@ -8,7 +8,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7. The decisions of operators live in the replicated state, and nowhere else.</summary>
+/// <summary>The decisions of operators live in the replicated state, and nowhere else.</summary>
 public sealed class ReplicatedDecisionTests
 {
     private static readonly ClusterProperties Unfenced = ClusterProperties.Default with { FencingEnabled = false };

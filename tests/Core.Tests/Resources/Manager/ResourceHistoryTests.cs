@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM15: each order is published with its date, and with the failure that led to it.</summary>
+/// <summary>Each order is published with its date, and with the failure that led to it.</summary>
 public sealed class ResourceHistoryTests : CoordinatorBench
 {
     [Fact]

@@ -6,7 +6,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM7: an operator has a resource started anew, or keeps it off a node.</summary>
+/// <summary>An operator has a resource started anew, or keeps it off a node.</summary>
 public sealed class RestartTests
 {
     private static readonly CloneOptions Replicated = new(2, 1, false, false);
@@ -27,7 +27,7 @@ public sealed class RestartTests
         Assert.Equal(OperatorOutcome.Done, Assert.Single(cluster[2].Raised.OfType<OperatorAnswer>()).Outcome);
     }
 
-    /// <summary>X12: the repetitions come while the first order is under way, and to the next coordinator.</summary>
+    /// <summary>The repetitions come while the first order is under way, and to the next coordinator.</summary>
     [Fact]
     public void A_restart_that_is_repeated_with_its_key_stops_the_resource_once()
     {
@@ -48,7 +48,7 @@ public sealed class RestartTests
             cluster[2].Raised.OfType<OperatorAnswer>().Select(answer => answer.Outcome));
     }
 
-    /// <summary>X12: a key that outlived the lost order would confirm a restart that never happens.</summary>
+    /// <summary>A key that outlived the lost order would confirm a restart that never happens.</summary>
     [Fact]
     public void A_restart_that_was_lost_with_its_coordinator_is_ordered_by_the_next_one()
     {

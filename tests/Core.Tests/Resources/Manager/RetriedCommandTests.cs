@@ -5,7 +5,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>X12: the cluster keeps the keys of 100 commands, and repeats none whose key it has forgotten.</summary>
+/// <summary>The cluster keeps the keys of 100 commands, and repeats none whose key it has forgotten.</summary>
 public sealed class RetriedCommandTests
 {
     private static readonly OrderGiven Disable =

@@ -2,13 +2,13 @@ using Ocf.Configuration;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM9: two nodes, even halves and clusters without fencing do what docs/operate/quorum.md says.</summary>
+/// <summary>Two nodes, even halves and clusters without fencing do what docs/operate/quorum.md says.</summary>
 public sealed class SplitClusterTests
 {
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public void RM9_of_two_nodes_the_one_with_the_important_resource_survives(int home)
+    public void Of_two_nodes_the_one_with_the_important_resource_survives(int home)
     {
         var properties = ClusterProperties.Default with { PriorityFencingDelay = TimeSpan.FromSeconds(3) };
         var pair = TestResources.Cluster(
@@ -22,7 +22,7 @@ public sealed class SplitClusterTests
     [Theory]
     [InlineData(1, 0)]
     [InlineData(2, 1)]
-    public void RM9_half_of_the_nodes_go_on_only_with_a_further_vote(int votes, int copies)
+    public void Half_of_the_nodes_go_on_only_with_a_further_vote(int votes, int copies)
     {
         var four = TestResources.Cluster(4, 1);
         var cluster = ResourceCluster.Up(
@@ -32,7 +32,7 @@ public sealed class SplitClusterTests
     }
 
     [Fact]
-    public void RM9_without_fencing_a_resource_may_run_twice()
+    public void Without_fencing_a_resource_may_run_twice()
     {
         var cluster = ResourceCluster.Up(
             TestResources.Cluster(3, ClusterProperties.Default with { FencingEnabled = false }, 1));

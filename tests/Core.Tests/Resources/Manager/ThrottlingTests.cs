@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM6: a plan is carried out within the limits for a node, for the cluster and for migrations.</summary>
+/// <summary>A plan is carried out within the limits for a node, for the cluster and for migrations.</summary>
 public sealed class ThrottlingTests
 {
     [Theory]
@@ -55,7 +55,7 @@ public sealed class ThrottlingTests
     [InlineData("ocf:test:same", 2)]
     [InlineData("systemd:ID", 2)]
     [InlineData("ocf:test:ID", 5)]
-    public void RI4_No_more_actions_of_a_class_of_agents_are_under_way_than_allowed(string agent, int expected)
+    public void No_more_actions_of_a_class_of_agents_are_under_way_than_allowed(string agent, int expected)
     {
         var limited = ProcessOptions.None with { AtOnce = 2 };
         var cluster = new ResourceCluster(TestResources.Cluster(

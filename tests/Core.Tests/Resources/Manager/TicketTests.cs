@@ -6,7 +6,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM1. What may run only while the cluster holds a ticket.</summary>
+/// <summary>What may run only while the cluster holds a ticket.</summary>
 public sealed class TicketTests
 {
     private static ClusterConfiguration Site => TestResources.Cluster(2, 1, 1) with

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM4 for clones: orders that leave together count against <c>clone-max</c> together.</summary>
+/// <summary>Clones: orders that leave together count against <c>clone-max</c> together.</summary>
 public sealed class CloneRoomTests
 {
     [Fact]

@@ -9,7 +9,7 @@ using static Ocf.Tests.TestViews;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// RM6: whatever depends on what, and however the cluster came to be as it is: once its orders are carried out, it has
+/// Whatever depends on what, and however the cluster came to be as it is: once its orders are carried out, it has
 /// come to rest. A plan that undoes what the last one did would stop and start resources for ever.
 /// </summary>
 public sealed class ConvergenceTests

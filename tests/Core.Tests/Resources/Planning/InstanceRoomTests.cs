@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM1. The scheduler and the last check of a start count the instances on a node by one rule.</summary>
+/// <summary>The scheduler and the last check of a start count the instances on a node by one rule.</summary>
 public sealed class InstanceRoomTests
 {
     /// <summary>Two instances, of which a node may have one. Both prefer n0.</summary>

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// RM4. The coordinator makes each plan in place of the last one, whose schedule may still hold. The plan must be the
+/// The coordinator makes each plan in place of the last one, whose schedule may still hold. The plan must be the
 /// one that a coordinator without a past would make.
 /// </summary>
 public sealed class LastScheduleTests

@@ -20,7 +20,6 @@ public sealed class PlannerCareTests
         Assert.Empty(table.Actions());
     }
 
-    /// <summary>RM7.</summary>
     [Fact]
     public void What_is_unmanaged_is_neither_started_nor_stopped()
     {
@@ -35,7 +34,6 @@ public sealed class PlannerCareTests
         Assert.True(table.Plan().IsSettled);
     }
 
-    /// <summary>RM7.</summary>
     [Fact]
     public void A_failed_resource_stays_as_it_is_while_it_is_unmanaged()
     {
@@ -45,7 +43,6 @@ public sealed class PlannerCareTests
         Assert.Empty(table.Actions());
     }
 
-    /// <summary>RM7.</summary>
     [Fact]
     public void On_a_node_under_maintenance_nothing_is_started_or_stopped()
     {
@@ -57,7 +54,6 @@ public sealed class PlannerCareTests
         Assert.Equal(["start r0 n2", "start r1 n2"], table.Actions());
     }
 
-    /// <summary>RM7.</summary>
     [Fact]
     public void In_maintenance_mode_nothing_is_done_and_no_node_fenced()
     {
@@ -67,7 +63,6 @@ public sealed class PlannerCareTests
         Assert.Equal(NodeSet.Empty, table.Plan().Fence);
     }
 
-    /// <summary>RM2.</summary>
     [Fact]
     public void Where_there_is_not_room_for_all_the_most_important_runs()
     {

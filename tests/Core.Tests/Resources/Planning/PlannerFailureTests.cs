@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM3, RM14. What follows from failures: restart in place, move, block.</summary>
+/// <summary>What follows from failures: restart in place, move, block.</summary>
 public sealed class PlannerFailureTests
 {
     private static ClusterConfiguration One => TestResources.Cluster(3, 1);

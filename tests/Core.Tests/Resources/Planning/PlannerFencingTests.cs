@@ -5,7 +5,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM3. Which nodes must be fenced, when, and what waits for it.</summary>
+/// <summary>Which nodes must be fenced, when, and what waits for it.</summary>
 public sealed class PlannerFencingTests
 {
     private static ClusterConfiguration One => TestResources.Cluster(3, 1);

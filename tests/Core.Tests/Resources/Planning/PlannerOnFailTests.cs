@@ -5,7 +5,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM3. What the coordinator makes of a failure, by the <c>on-fail</c> of the resource.</summary>
+/// <summary>What the coordinator makes of a failure, by the <c>on-fail</c> of the resource.</summary>
 public sealed class PlannerOnFailTests
 {
     private static ClusterConfiguration Two => TestResources.Cluster(3, 1, 1);

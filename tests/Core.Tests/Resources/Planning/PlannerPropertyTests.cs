@@ -5,9 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>
-/// RM4, RM11. Whatever the situation, however absurd: what a plan may never contain (S1 and S2 of every plan).
-/// </summary>
+/// <summary>Whatever the situation, however absurd: what a plan may never contain (S1 and S2 of every plan).</summary>
 public sealed class PlannerPropertyTests
 {
     private const int NodeCount = 4;

@@ -5,7 +5,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM12. What is said of the nodes decides where resources run.</summary>
+/// <summary>What is said of the nodes decides where resources run.</summary>
 public sealed class PlannerRuleTests
 {
     private static ClusterConfiguration Ruled

@@ -6,9 +6,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>
-/// RM1, RM2, RM5. When a resource may be started, and in which order: the rules on which exclusivity rests.
-/// </summary>
+/// <summary>When a resource may be started, and in which order: the rules on which exclusivity rests.</summary>
 public sealed class PlannerStartTests
 {
     private static ClusterConfiguration One => TestResources.Cluster(3, 1);

@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// RM1, RM2, RM15. The next steps where resources depend on each other: a database r0 with replicas, and its address
+/// The next steps where resources depend on each other: a database r0 with replicas, and its address
 /// r1.
 /// </summary>
 public sealed class ScheduledPlanTests

@@ -2,7 +2,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM12. A rule over dates is looked at again when it may say something else, and not before.</summary>
+/// <summary>A rule over dates is looked at again when it may say something else, and not before.</summary>
 public sealed class DateChangesTests
 {
     [Theory]

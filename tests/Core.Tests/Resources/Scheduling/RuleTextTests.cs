@@ -2,7 +2,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM12. Rules as administrators write them.</summary>
+/// <summary>Rules as administrators write them.</summary>
 public sealed class RuleTextTests
 {
     [Theory]

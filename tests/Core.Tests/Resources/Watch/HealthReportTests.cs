@@ -16,7 +16,7 @@ public sealed class HealthReportTests
     [Theory]
     [InlineData(ResourceHealth.Failed, true)]
     [InlineData(ResourceHealth.FailedHere, false)]
-    public void RW2_A_reported_failure_is_recovered_at_once_as_recommended(ResourceHealth health, bool stays)
+    public void A_reported_failure_is_recovered_at_once_as_recommended(ResourceHealth health, bool stays)
     {
         var cluster = new WatchedCluster(Reports);
         Assert.Equal(HealthOutcome.Accepted, cluster.Report(health));
@@ -26,7 +26,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW2_A_resource_is_degraded_until_its_program_says_otherwise()
+    public void A_resource_is_degraded_until_its_program_says_otherwise()
     {
         var cluster = new WatchedCluster(Reports);
         cluster.Report(ResourceHealth.Degraded);
@@ -36,7 +36,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW2_A_report_needs_the_consent_of_the_configuration()
+    public void A_report_needs_the_consent_of_the_configuration()
     {
         var cluster = new WatchedCluster(WatchOptions.None);
         Assert.Equal(HealthOutcome.NotAllowed, cluster.Report(ResourceHealth.Failed));
@@ -45,7 +45,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW2_Failures_that_are_reported_during_a_start_count_once_when_it_has_ended()
+    public void Failures_that_are_reported_during_a_start_count_once_when_it_has_ended()
     {
         var bench = ExecutorBench.Ready(Configured(Reports));
         var token = bench.Order(0, AgentAction.Start).Token;
@@ -55,7 +55,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW3_A_late_heartbeat_is_a_warning_and_a_missing_one_a_failure()
+    public void A_late_heartbeat_is_a_warning_and_a_missing_one_a_failure()
     {
         var cluster = new WatchedCluster(Beats);
         Assert.Equal("", cluster.Run(1.8).Remark);
@@ -67,7 +67,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW3_A_resource_that_hangs_while_its_node_restarts_is_recovered()
+    public void A_resource_that_hangs_while_its_node_restarts_is_recovered()
     {
         var cluster = new WatchedCluster(Beats);
         cluster.Home.Crash();
@@ -76,7 +76,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW3_Nothing_fails_under_maintenance()
+    public void Nothing_fails_under_maintenance()
     {
         var cluster = new WatchedCluster(Beats);
         cluster.Cluster.Command(0, OperatorAction.Maintenance, cluster.Home.Id.Index);
@@ -87,7 +87,7 @@ public sealed class HealthReportTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void RM7_A_resource_under_maintenance_is_probed_and_then_left_alone(bool isUnderMaintenance)
+    public void A_resource_under_maintenance_is_probed_and_then_left_alone(bool isUnderMaintenance)
     {
         var cluster = new ResourceCluster(TestResources.Cluster(
             1, Configuration.ClusterProperties.Default, resource => resource with { Monitor = TimeSpan.FromSeconds(1) },
@@ -101,7 +101,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW4_RW8_The_end_of_a_process_counts_only_against_its_own_instance()
+    public void The_end_of_a_process_counts_only_against_its_own_instance()
     {
         var cluster = new WatchedCluster(new() { PidFile = "/run/r0.pid" });
         var ended = new ResourceProcessEnded("r0", cluster.Calls(AgentAction.Start)[0].Id);
@@ -111,7 +111,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW8_A_report_of_a_replaced_instance_is_ignored()
+    public void A_report_of_a_replaced_instance_is_ignored()
     {
         var cluster = new WatchedCluster(Reports);
         var token = cluster.Calls(AgentAction.Start)[0].Token;
@@ -123,7 +123,7 @@ public sealed class HealthReportTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void X12_A_repeated_failure_spares_the_next_instance(bool isNodeRestarted)
+    public void A_repeated_failure_spares_the_next_instance(bool isNodeRestarted)
     {
         var cluster = new WatchedCluster(Reports);
         var report = new ReportHealth("r0", 0, ResourceHealth.Failed, "", "", Instance: 0);
@@ -143,7 +143,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW10_The_evidence_of_the_first_failure_outlasts_later_ones_until_a_cleanup()
+    public void The_evidence_of_the_first_failure_outlasts_later_ones_until_a_cleanup()
     {
         var cluster = new WatchedCluster(Reports).Monitors([.. Enumerable.Repeat(1, 20)]);
         cluster.Report(ResourceHealth.Failed);
@@ -156,7 +156,7 @@ public sealed class HealthReportTests
     }
 
     [Fact]
-    public void RW10_A_follower_hears_every_action_until_it_ends_its_call()
+    public void A_follower_hears_every_action_until_it_ends_its_call()
     {
         var (cluster, call) = (new WatchedCluster(WatchOptions.None), new ClientCall(1, 1));
         cluster.Ask<ResourceTraced>(new TraceResource("r0", true) { Call = call });

@@ -13,7 +13,7 @@ public sealed class MonitorTests
         new() { Monitors = [new(Seconds(2), Seconds(5), Role: MonitorRole.Stopped)] };
 
     [Fact]
-    public void RW1_RI3_Each_monitor_has_its_interval_timeout_and_depth()
+    public void Each_monitor_has_its_interval_timeout_and_depth()
     {
         var cluster = new WatchedCluster(new() { Monitors = [new(Seconds(5), Seconds(60), 10)] }).Run(20.5);
         var counts = cluster.Calls(AgentAction.Monitor).Where(call => call.Interval > TimeSpan.Zero)
@@ -22,7 +22,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW1_A_monitor_runs_in_its_role_only()
+    public void A_monitor_runs_in_its_role_only()
     {
         RecurringMonitor[] monitors =
         [
@@ -39,7 +39,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW6_RI4_Monitors_that_are_always_due_take_turns_and_never_overlap()
+    public void Monitors_that_are_always_due_take_turns_and_never_overlap()
     {
         RecurringMonitor[] monitors = [new(Seconds(1), Seconds(5), 10), new(Seconds(1), Seconds(5), 20)];
         var bench = ExecutorBench.Running(Configured(new() { Monitors = monitors }));
@@ -54,7 +54,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW5_A_degraded_resource_runs_on_and_the_coordinator_is_told_once()
+    public void A_degraded_resource_runs_on_and_the_coordinator_is_told_once()
     {
         var bench = ExecutorBench.Running(Configured(WatchOptions.None));
         foreach (var code in (int[])[190, 190, 0, 0])
@@ -75,7 +75,7 @@ public sealed class MonitorTests
     [InlineData(1, 1, 1, 1)] // The next instance counts anew.
     [InlineData(1, 7)]
     [InlineData(1, 5)]
-    public void RW5_RW6_Two_bad_results_out_of_three_are_a_failure_and_so_is_one_that_is_certain(
+    public void Two_bad_results_out_of_three_are_a_failure_and_so_is_one_that_is_certain(
         int failures, params int[] codes)
     {
         var cluster = new WatchedCluster(new() { Failures = 2, Window = 3 }).Monitors(codes);
@@ -83,7 +83,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW6_Failures_count_only_after_the_start_grace()
+    public void Failures_count_only_after_the_start_grace()
     {
         var cluster = new WatchedCluster(new() { StartGrace = Seconds(3.5) });
         Assert.Equal(0, cluster.Monitors(1, 7, -1).Failures);
@@ -91,7 +91,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW6_Jitter_makes_a_monitor_early_and_never_late()
+    public void Jitter_makes_a_monitor_early_and_never_late()
     {
         var cluster = new WatchedCluster(new() { Jitter = Seconds(0.5) });
         var ends = new List<Instant>();
@@ -107,7 +107,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW7_A_resource_that_was_started_by_hand_on_another_node_is_found_and_stopped()
+    public void A_resource_that_was_started_by_hand_on_another_node_is_found_and_stopped()
     {
         var watched = new WatchedCluster(OfStopped).Run(5);
         var (cluster, other) = (watched.Cluster, new NodeId((byte)((watched.Home.Id.Index + 1) % 3)));
@@ -120,7 +120,7 @@ public sealed class MonitorTests
     [InlineData(7, false, ResourceState.Starting)]
     [InlineData(7, true, ResourceState.Stopped)]
     [InlineData(1, false, ResourceState.Unknown)]
-    public void RW7_RI9_A_start_waits_for_the_monitor_of_the_stopped_resource_and_is_judged_anew(
+    public void A_start_waits_for_the_monitor_of_the_stopped_resource_and_is_judged_anew(
         int code, bool isViewOver, ResourceState expected)
     {
         var bench = ExecutorBench.Running(Configured(OfStopped));
@@ -135,7 +135,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
-    public void RW9_A_node_that_finds_many_resources_running_spreads_their_monitors()
+    public void A_node_that_finds_many_resources_running_spreads_their_monitors()
     {
         var executor = new Executor(Configured(WatchOptions.None, resources: 100), ExecutorBench.Self);
         var bench = new ComponentBench(executor, ExecutorBench.Self).Deliver(new Started(1, []));

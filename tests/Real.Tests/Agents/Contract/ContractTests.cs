@@ -2,9 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>
-/// RA1, RA3, RA4: what the test of an agent finds. Each rule is proved by an agent with one mistake.
-/// </summary>
+/// <summary>What the test of an agent finds. Each rule is proved by an agent with one mistake.</summary>
 public sealed class ContractTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

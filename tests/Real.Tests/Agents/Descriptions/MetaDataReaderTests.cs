@@ -2,7 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>RA5: the meta-data of an agent is read and checked.</summary>
+/// <summary>The meta-data of an agent is read and checked.</summary>
 public sealed class MetaDataReaderTests
 {
     [Fact]
@@ -34,7 +34,7 @@ public sealed class MetaDataReaderTests
     [InlineData("<version>1.1", "<version>2.0", "it follows version 2.0 of the standard, and this program follows 1.1")]
     [InlineData("timeout=\"100s\"", "timeout=\"soon\"", "line 26: timeout=\"soon\" is no length of time")]
     [InlineData("<actions>", "<actions><step/>", "line 25: <step> does not belong into <actions>")]
-    public void RA7_What_is_wrong_is_told_with_its_line(string right, string wrong, string fault)
+    public void What_is_wrong_is_told_with_its_line(string right, string wrong, string fault)
     {
         var faults = new List<string>();
         Assert.NotNull(MetaDataReader.Read(ModelAgent.MetaData.Replace(right, wrong), faults));
