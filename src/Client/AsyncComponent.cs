@@ -46,8 +46,8 @@ public abstract class AsyncComponent : IComponent
         else if (_work is not null && _wait is null) throw Escaped();
     }
 
-    /// <summary>The work of one life of the node. A crash ends it at any await, and runs no finally.</summary>
-    /// <param name="started">Has the records that earlier lives have written.</param>
+    /// <summary>The work of one incarnation of the node. A crash ends it at any await, and runs no finally.</summary>
+    /// <param name="started">Has the records that earlier incarnations have written.</param>
     protected abstract Task RunAsync(Started started);
 
     /// <summary>Takes each input for which the work does not wait. No input is kept for a later wait.</summary>

@@ -47,7 +47,7 @@ public sealed class Cluster : ICluster
     /// <summary>Reports and failures of the resources on this node.</summary>
     public ClusterHealth Health => field ??= new ClusterHealth(this);
 
-    /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
+    /// <summary>Fences nodes, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 
     /// <summary>The tickets that arbiters lease to one of several sites.</summary>

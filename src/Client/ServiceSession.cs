@@ -6,13 +6,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Client;
 
-/// <summary>The connection by which a program is at a barrier, voting group or queue, and its requests there.</summary>
+/// <summary>The connection by which a client is at a barrier, voting group or queue, and its requests there.</summary>
 internal sealed class ServiceSession : IAsyncDisposable
 {
-    /// <summary>The call by which the program has joined.</summary>
+    /// <summary>The call by which the client has joined.</summary>
     public const ulong Place = 1;
 
-    /// <summary>The most answers that wait for the program. Beyond that its news end as lost.</summary>
+    /// <summary>The most answers that wait for the client. Beyond that its news end as lost.</summary>
     private const int MaxWaiting = 4096;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -64,7 +64,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     public Task<Message> NextAsync(CancellationToken stop) => NextAsync(_news, stop);
 
     /// <summary>Asks for something, and withdraws the request if the wait ends before its last answer.</summary>
-    /// <param name="request">What the program asks for in its session.</param>
+    /// <param name="request">What the client asks for in its session.</param>
     /// <param name="stop">Ends the wait.</param>
     /// <param name="goesOn">Deals with an answer, and says whether another one follows.</param>
     /// <param name="onSent">Is given the number of the call.</param>
@@ -104,7 +104,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         await _hearing.ConfigureAwait(false);
     }
 
-    /// <summary>Without a word the others would take the program for dead.</summary>
+    /// <summary>Without a word the others would take the client for dead.</summary>
     private static async Task LeaveAsync(Connection connection)
     {
         await connection.AskAsync(null, default, Place).ConfigureAwait(false);
@@ -163,7 +163,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         }
         catch (ObjectDisposedException)
         {
-            // The program leaves.
+            // The client leaves.
         }
 
         _end ??= new ProgramRefused(RefusalReason.Lost, _connection.WhyUnanswered);

@@ -47,7 +47,7 @@ internal sealed class SocketTransport : ITransport
                     };
                 if (fault.SocketErrorCode == SocketError.AddressNotAvailable)
                     throw new NodeUnavailableException($"{path}: no node answers there: the socket does not exist");
-                // The node's queue of new connections is full: the kernel refuses at once, though the node is well.
+                // The node's queue of new connections is full: the kernel refuses at once, though the node is healthy.
                 if (fault.SocketErrorCode != SocketError.WouldBlock)
                     throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");
             }

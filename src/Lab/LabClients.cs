@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>
-/// Plays the programs of workloads on the local sockets of real nodes. All run on the lab's thread, so the checkers see
+/// Plays the clients of workloads on the local sockets of real nodes. All run on the lab's thread, so the checkers see
 /// each request before the node does, and each answer after the node gave it.
 /// </summary>
 internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
@@ -17,7 +17,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
 
     public SortedDictionary<string, List<EntryHolder>> Holders { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The first thing that a program was told and that is not so, in a sentence.</summary>
+    /// <summary>The first thing that a client was told and that is not so, in a sentence.</summary>
     public string? Offence { get; private set; }
 
     public ClusterConfiguration Cluster => lab.Cluster;
@@ -59,7 +59,7 @@ internal sealed class LabClients(LabCluster lab) : IClientStage, IDisposable
     }
 
     /// <summary>
-    /// Tells all programs what has come; false if nothing has. It reads until no socket has more, or a leader could
+    /// Tells all clients what has come; false if nothing has. It reads until no socket has more, or a leader could
     /// seem to overlap the one before, whose node had told it of its end in time.
     /// </summary>
     public bool Check()

@@ -16,7 +16,7 @@ public static class LabLauncher
         ("/usr/sbin/nft", "nftables"), ("/usr/lib/ocf/resource.d/heartbeat/Dummy", "resource-agents"),
     ];
 
-    /// <summary>What this machine lacks for a lab, in words with the cure; null if nothing.</summary>
+    /// <summary>What this machine lacks for a lab, in words with the remedy; null if nothing.</summary>
     public static string? Missing()
     {
         if (!OperatingSystem.IsLinux()) return "a lab needs Linux: its nodes live in namespaces";

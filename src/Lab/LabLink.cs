@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Lab;
 
-/// <summary>The connection of a program to a real node. Nothing here waits, because the node may be frozen.</summary>
+/// <summary>The connection of a client to a real node. Nothing here waits, because the node may be frozen.</summary>
 /// <param name="blame">Is told of an answer that the node must not give.</param>
 internal sealed class LabLink(LabNode node, ulong session, IClient client, Action<string> blame) : IClientLink
 {
@@ -47,11 +47,11 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         _socket.Dispose();
     }
 
-    /// <summary>Tells the program what has come; false if nothing has.</summary>
+    /// <summary>Tells the client what has come; false if nothing has.</summary>
     public bool Check()
     {
         if (IsClosed) return false;
-        // A program ends with its machine, before the kernel has closed anything.
+        // A client ends with its machine, before the kernel has closed anything.
         if (_isBroken || node.Incarnation != _incarnation || node.Daemon == 0)
         {
             Close();

@@ -55,7 +55,7 @@ internal sealed class LabNetwork
 
     /// <summary>Plugs a machine in: one end of each cable in its network namespace, the other in a bridge.</summary>
     public void Plug(NodeId node, int process) => RunForEach(network =>
-        // The kernel may not have removed the cable of the last life yet.
+        // The kernel may not have removed the cable of the last incarnation yet.
         $"ip link del {PortOf(node, network)} 2> /dev/null || true; " +
         $"ip link add {PortOf(node, network)} type veth peer name eth{network} netns {process}; " +
         $"ip link set {PortOf(node, network)} master lab{network} {StateOf(node)}; " +

@@ -51,10 +51,12 @@ internal sealed class LabNode(
     /// <summary>The program that the last start of the daemon ran.</summary>
     public LabProgram Runs { get; private set; } = installed;
 
-    /// <summary>How often the daemon was started, so that what is late about an earlier life is recognised.</summary>
+    /// <summary>
+    /// How often the daemon was started, so that what is late about an earlier incarnation is recognised.
+    /// </summary>
     public int Incarnation => _incarnation;
 
-    /// <summary>How the daemon of the last life ended; -1 while it lives, or was killed.</summary>
+    /// <summary>How the daemon of the last incarnation ended; -1 while it lives, or was killed.</summary>
     public int LastExitCode { get; private set; } = -1;
 
     /// <summary>Called, on some thread, when the daemon is gone.</summary>

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>What a scenario came to in the lab.</summary>
-/// <param name="Promises">The standing promises that the scenario expects.</param>
+/// <param name="Promises">The standing invariants that the scenario expects.</param>
 /// <param name="Named">Those that it names: where one of them cannot be judged, the run is undecided.</param>
 /// <param name="Values">What was measured, by the name of the metric: microseconds or counts.</param>
 /// <param name="Replaced">The resources for which another agent ran, as <c>vip (ocf:heartbeat:IPaddr2)</c>.</param>

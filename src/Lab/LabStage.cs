@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>The lab as the stage of a scenario's steps.</summary>
-/// <param name="excuse">Is told what is done: some promises cannot be kept then.</param>
+/// <param name="excuse">Is told what is done: some invariants cannot be kept then.</param>
 internal sealed class LabStage(LabCluster lab, Action<Verb> excuse, Action<string> fail, Action stop) : IStage
 {
     public ClusterConfiguration Cluster => lab.Cluster;

@@ -17,7 +17,7 @@ internal sealed class LabSwitch : IDisposable
 
     /// <param name="handle">
     /// Carries an order out and gives the fence agent's exit code. Cancelled when the agent is gone: a node that loses
-    /// its power while its agent still talks to the device has not cut off another.
+    /// its power while its agent still talks to the device has not fenced another.
     /// </param>
     public LabSwitch(string path, Func<SwitchOrder, CancellationToken, Task<int>> handle)
     {

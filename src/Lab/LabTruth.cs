@@ -26,7 +26,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     private readonly long?[] _seenPausedAt = new long?[lab.Nodes.Length];
     private readonly ulong[] _lastIncarnations = new ulong[lab.Nodes.Length];
 
-    // By node: on each disk that it had, the first life that was possible there.
+    // By node: on each disk that it had, the first incarnation that was possible there.
     private readonly List<ulong>[] _firstIncarnations = [.. lab.Nodes.Select(_ => new List<ulong> { 0 })];
     private readonly bool[] _wasBroken = new bool[lab.Cluster.Resources.Count];
     private readonly List<InstalledView> _installed = [];

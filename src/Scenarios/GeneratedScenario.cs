@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A file whose cluster is drawn. The drawn cluster takes the place of <c>drawn</c> in the tree of the file, which is
-/// then read like any other: so the reader checks each drawn cluster, and all that follows sees a plain scenario.
+/// A file whose cluster is generated. The generated cluster takes the place of <c>drawn</c> in the tree of the file,
+/// which is then read like any other: so the reader checks each generated cluster, and all that follows sees a plain
+/// scenario.
 /// </summary>
 internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, SourceText source, Testbed? testbed)
 {

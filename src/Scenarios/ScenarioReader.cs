@@ -82,7 +82,7 @@ public static class ScenarioReader
         };
     }
 
-    /// <summary>The words and promises that come with the plug-ins which this cluster runs.</summary>
+    /// <summary>The words and invariants that come with the plug-ins which this cluster runs.</summary>
     private static Testbed WithPlugins(Testbed testbed, ClusterParts parts, ValueReader values, Place cluster)
     {
         if (parts.Plugins.Count == 0) return testbed;

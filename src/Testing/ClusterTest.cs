@@ -27,7 +27,7 @@ public sealed class ClusterTest
 
     /// <summary>Runs a scenario with all its seeds, on all processors.</summary>
     /// <param name="scenario">The text of the file: <c>docs/reference/scenarios.md</c> explains it.</param>
-    /// <exception cref="ScenarioException">The scenario cannot be read. The message has place and cure.</exception>
+    /// <exception cref="ScenarioException">The scenario cannot be read. The message has place and remedy.</exception>
     /// <exception cref="ClusterTestException">
     /// A claim of the scenario, or a promise of a component, does not hold. The message has the causes, and the
     /// smallest scenario that still fails.

@@ -69,7 +69,7 @@ internal static class ProtoFile
         lines.Add("}");
     }
 
-    /// <summary>What programs ask their node, as calls of gRPC.</summary>
+    /// <summary>What clients ask their node, as calls of gRPC.</summary>
     private static void AddCalls(List<string> lines)
     {
         lines.Add("");
@@ -81,7 +81,7 @@ internal static class ProtoFile
         foreach (var type in DeclaredAs("ClientAnswer"))
             lines.Add($"    {type.Name} {Words.Snake(type.Name)} = {type.Tag};");
         lines.AddRange(["  }", "}", ""]);
-        lines.Add("// What programs ask their node. All calls of one connection are those of one program.");
+        lines.Add("// What clients ask their node. All calls of one connection are those of one client.");
         lines.Add("service Node {");
         foreach (var type in DeclaredAs("ClientRequest"))
             lines.Add($"  rpc {type.Name}(ocf.{type.Name}) returns (stream Answer);");

@@ -9,7 +9,7 @@ internal static class ProtocolPage
     private const string Head = """
         # The protocol
 
-        What the nodes of a cluster say to each other, and what they keep on their disks. This page and
+        What the nodes of a cluster send each other, and what they keep on their disks. This page and
         [ocf.proto](../ocf.proto), which is normative, are made from the declarations in `src/Core`; a test holds them
         together.
 
@@ -25,7 +25,7 @@ internal static class ProtocolPage
         **Bounds.** A message with a longer list or text, or a larger number, than its field may have is dropped whole,
         as is one that cannot be read.
 
-        **Programs on a node** talk to it over its local socket. They send frames with a `ClientAsk`, and get frames
+        **Clients on a node** talk to it over its local socket. They send frames with a `ClientAsk`, and get frames
         with a `ClientTold`. Each frame begins with its length in four bytes, the highest first. `WatchMembership` is
         such a request.
 

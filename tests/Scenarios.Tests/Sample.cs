@@ -44,7 +44,7 @@ internal static class Sample
         """;
 
     /// <summary>
-    /// Nodes alice, bob and carol; resource vip (0), group web of store (1) and httpd (2); steps cut and mend.
+    /// Nodes alice, bob and carol; resource vip (0), group web of store (1) and httpd (2); steps cut and fix.
     /// </summary>
     public static string Text(
         string expect = "always:\n    - {that: \"true\"}", string steps = "", string cluster = "", string top = "") =>

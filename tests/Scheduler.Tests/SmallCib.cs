@@ -3,7 +3,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests;
 
-/// <summary>A cluster as Pacemaker writes it, with two members, n1 and n2, that are well.</summary>
+/// <summary>A cluster as Pacemaker writes it, with two members, n1 and n2, that are healthy.</summary>
 internal sealed class SmallCib
 {
     private readonly List<(string Node, string Record)> _records = [];

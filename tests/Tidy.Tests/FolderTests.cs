@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// The folders of a project use each other in one direction only, so that each can be read, and changed, without those
-/// above it. Namespaces are flat: a type that closes a circle moves to another folder without a change of code.
+/// above it. Namespaces are flat: a type that closes a cycle moves to another folder without a change of code.
 /// </summary>
 [Slow]
 public sealed class FolderTests

@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// <summary>A condition in the language of scenarios, asked of the live cluster through this machine's node.</summary>
 internal sealed class LiveCondition(string text, string? socket)
 {
-    /// <summary>The values of its parts at the last look.</summary>
+    /// <summary>The values of its parts at the last check.</summary>
     public string Explanation { get; private set; } = "";
 
     public static Argument<string> Argument() => new("CONDITION")

@@ -18,7 +18,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
         return isReached;
     }
 
-    /// <summary>Each order that would cut a node off, and the state of the plug that the order names.</summary>
+    /// <summary>Each order that would fence a node, and the state of the plug that the order names.</summary>
     public async Task<bool> DryAsync(FencingDevice device)
     {
         if (ReportMachine(device) is { } isHealthy) return isHealthy;

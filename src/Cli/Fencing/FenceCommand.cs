@@ -3,7 +3,7 @@ using Ocf.Client;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf fence</c>: cuts nodes off, and looks after the devices that do it (paper 4.4.3).</summary>
+/// <summary><c>ocf fence</c>: fences nodes, and looks after the devices that do it (paper 4.4.3).</summary>
 internal static class FenceCommand
 {
     public static Command Create(Terminal terminal)

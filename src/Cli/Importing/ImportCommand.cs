@@ -26,7 +26,7 @@ internal static class ImportCommand
                 ? ImportedFile.UnderPacemaker(cluster, terminal)
                 : ImportedFile.Of(cluster);
             terminal.Output.Write(text);
-            // What an administrator has to mend by hand is said here, and not when the node starts.
+            // What an administrator has to fix by hand is said here, and not when the node starts.
             var again = ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
             InputFiles.Show(again.Diagnostics, terminal);
             return again.Value is null ? ExitCode.BadConfiguration : ExitCode.Success;

@@ -4,9 +4,10 @@ using Ocf.Resources;
 namespace Ocf.Client;
 
 /// <summary>
-/// What an operator can tell the cluster. Each method ends when the cluster has carried the order out. If the node ends
-/// meanwhile, the order is retried, and the outcome is unknown where the cluster cannot rule out a repetition. The node
-/// itself repeats a restart, reload, cleanup or refresh if the view changes before the cluster has confirmed it.
+/// What an operator can tell the cluster. Each method ends when the cluster has carried the command out. If the node
+/// ends meanwhile, the command is retried, and the outcome is unknown where the cluster cannot rule out a repetition.
+/// The node itself repeats a restart, reload, cleanup or refresh if the view changes before the cluster has confirmed
+/// it.
 /// </summary>
 /// <remarks>
 /// A method with a result gives false if it was so already, as for a standby of a node in standby. It gives true if it
@@ -27,18 +28,18 @@ public sealed class Orders : IOrders
 
     internal Orders(Cluster cluster) => (_cluster, Patience) = (cluster, cluster.Options.CommandTimeout);
 
-    /// <summary>The time within which an order is answered: at most an hour.</summary>
+    /// <summary>The time within which a command is answered: at most an hour.</summary>
     public TimeSpan Patience { get; init; }
 
     /// <summary>Moves everything off a node and starts nothing there.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> StandbyAsync(string? node = null, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Standby, "", node, cancellation);
 
     /// <summary>Lets a node run resources again.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unstandby, "", node, cancellation);
 
@@ -46,69 +47,69 @@ public sealed class Orders : IOrders
     /// Has a node leave the cluster, now and after each start. A node stays, and runs nothing, while quorum needs it.
     /// </summary>
     /// <param name="node">Its name.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> LockNodeAsync(string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Lock, "", node, cancellation);
 
     /// <summary>Lets a locked node be a member again. This does not start a node that has left.</summary>
     /// <param name="node">Its name.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnlockNodeAsync(string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unlock, "", node, cancellation);
 
     /// <summary>Lets a resource or group run.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> EnableAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Enable, resource, null, cancellation);
 
     /// <summary>Stops a resource or group and keeps it stopped.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> DisableAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Disable, resource, null, cancellation);
 
     /// <summary>Prefers a node for a resource or group, until <see cref="UnmoveAsync"/>.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where to.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> MoveAsync(string resource, string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Move, resource, node, cancellation);
 
     /// <summary>Keeps a resource or group off a node, until <see cref="UnmoveAsync"/>.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where it must not run.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> BanAsync(string resource, string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Ban, resource, node, cancellation);
 
     /// <summary>Lets a moved or banned resource or group go where its scores say.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task<bool> UnmoveAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unmove, resource, null, cancellation);
 
     /// <summary>Forgets the failures of a resource.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task CleanupAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Cleanup, resource, null, cancellation);
 
     /// <summary>Forgets the failures of a resource, and has every node look how it is.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RefreshAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Refresh, resource, null, cancellation);
 
     /// <summary>Stops a resource and starts it again where it runs.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task RestartAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Restart, resource, null, cancellation);
 
-    /// <summary>Has the agent of a resource take up changed parameters while it runs.</summary>
+    /// <summary>Has the agent of a resource apply changed parameters while it runs.</summary>
     /// <param name="resource">Its id.</param>
-    /// <param name="cancellation">Ends the wait, not the order.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
     public Task ReloadAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Reload, resource, null, cancellation);
 

@@ -3,15 +3,15 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// How a program uses a barrier. All parties name the same <see cref="Parties"/>, <see cref="Nodes"/> and
-/// <see cref="OnLoss"/>. With neither a number nor nodes the barrier waits for all programs that have joined.
+/// How a client uses a barrier. All parties name the same <see cref="Parties"/>, <see cref="Nodes"/> and
+/// <see cref="OnLoss"/>. With neither a number nor nodes the barrier waits for all clients that have joined.
 /// </summary>
 public sealed record BarrierOptions
 {
-    /// <summary>How many programs pass together, from 1 to 256.</summary>
+    /// <summary>How many clients pass together, from 1 to 256.</summary>
     public int? Parties { get; init; }
 
-    /// <summary>The names of the nodes on each of which one program must enter.</summary>
+    /// <summary>The names of the nodes on each of which one client must enter.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
     /// <summary>What happens when a party dies or loses its node. By default the barrier breaks.</summary>

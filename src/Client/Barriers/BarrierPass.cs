@@ -4,7 +4,7 @@ namespace Ocf.Client;
 
 /// <summary>All parties have reached a barrier.</summary>
 /// <param name="Generation">How many times the barrier has released its parties, this time included.</param>
-/// <param name="IsSerial">True for exactly one of the parties, for what only one program is to do.</param>
+/// <param name="IsSerial">True for exactly one of the parties, for what only one client is to do.</param>
 /// <param name="Parties">All of them, with what each has said, in the order in which they entered.</param>
 public sealed record BarrierPass(ulong Generation, bool IsSerial, IReadOnlyList<BarrierParty> Parties);
 

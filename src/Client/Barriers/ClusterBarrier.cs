@@ -3,7 +3,7 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// A program's place at a barrier (paper 4.3.5), which it can pass again and again. A program that enters before its
+/// A client's place at a barrier (paper 4.3.5), which it can pass again and again. A client that enters before its
 /// work and once more after it has a double barrier.
 /// </summary>
 public sealed class ClusterBarrier : IClusterBarrier

@@ -19,7 +19,7 @@ public sealed class EventFeed : IDisposable
     private TaskCompletionSource? _done;
     private Task _acknowledged = Task.CompletedTask;
 
-    // The event that waits for the program, and the one that the program has.
+    // The event that waits for the client, and the one that the client has.
     private TopicEvent? _pending;
     private TopicEvent? _given;
 
@@ -78,7 +78,7 @@ public sealed class EventFeed : IDisposable
             }
     }
 
-    /// <summary>The program has dealt with the event. A cursor moves on, unless the subscription has ended.</summary>
+    /// <summary>The client has dealt with the event. A cursor moves on, unless the subscription has ended.</summary>
     /// <exception cref="ArgumentException">This feed has not given the event, or it is done already.</exception>
     public void Done(TopicEvent given)
     {
@@ -174,7 +174,7 @@ public sealed class EventFeed : IDisposable
         }
         catch (Exception other)
         {
-            fault = other; // The program gets it in the place of the next event.
+            fault = other; // The client gets it in the place of the next event.
         }
 
         lock (_inbox.Gate)

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// Events for a program with a loop of its own, by the rules of the drafts of the OCF event interface (paper 4.8.3).
+/// Events for a client with a loop of its own, by the rules of the drafts of the OCF event interface (paper 4.8.3).
 /// Handlers run only within <see cref="HandlePending"/> and <see cref="Run"/>, one at a time. Any thread may use it.
 /// </summary>
 public sealed class EventInbox(Cluster cluster) : IDisposable

@@ -7,7 +7,7 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A topic (paper 4.8.3): programs publish events, which the cluster keeps, and others read them in the same order
+/// A topic (paper 4.8.3): clients publish events, which the cluster keeps, and others read them in the same order
 /// everywhere, also later. The errors of all changes are those of a change of the <see cref="ClusterState"/>.
 /// </summary>
 public sealed class Topic : ITopic
@@ -34,14 +34,14 @@ public sealed class Topic : ITopic
         UseAsync(TopicAct.Create, "", null, cancellation);
 
     /// <summary>
-    /// An administrator gives the name to a new, empty topic, and drops the cursors. Programs that read or have opened
+    /// An administrator gives the name to a new, empty topic, and drops the cursors. Clients that read or have opened
     /// the old topic go on with it among themselves.
     /// </summary>
     public Task UnlinkAsync(CancellationToken cancellation = default) =>
         UseAsync(TopicAct.Unlink, "", null, cancellation);
 
     /// <summary>Adds an event, once, also if this node ends meanwhile.</summary>
-    /// <returns>Its number, when the event is on the disks of most nodes.</returns>
+    /// <returns>Its number, when the event is on the disks of a majority.</returns>
     /// <exception cref="RequestRefusedException">There is no such topic, and this user is no administrator.</exception>
     public Task<ulong> PublishAsync(string text, CancellationToken cancellation = default) =>
         PublishAsync(new NewEvent(text), cancellation);
@@ -77,7 +77,7 @@ public sealed class Topic : ITopic
     public Task ForgetAsync(string cursor, CancellationToken cancellation = default) =>
         UseAsync(TopicAct.Forget, cursor, null, cancellation);
 
-    /// <summary>Drops all events and cursors. Programs that read go on, and so do the numbers.</summary>
+    /// <summary>Drops all events and cursors. Clients that read go on, and so do the numbers.</summary>
     public Task RemoveAsync(CancellationToken cancellation = default) =>
         UseAsync(TopicAct.Remove, "", null, cancellation);
 

@@ -2,15 +2,15 @@ using System.Text;
 
 namespace Ocf.Client;
 
-/// <summary>Something that a program or the cluster has published.</summary>
+/// <summary>Something that a client or the cluster has published.</summary>
 /// <param name="Number">Each event of a topic has the next number.</param>
 /// <param name="Text">What was published; empty if that was bytes.</param>
 /// <param name="Missed">
-/// So many events came between the last one that the program got and this one, and are not kept any more.
+/// So many events came between the last one that the client got and this one, and are not kept any more.
 /// </param>
 /// <param name="Subject">What filters look at.</param>
 /// <param name="Priority">From 0, the highest, to 3.</param>
-/// <param name="Publisher">The name that the program gave itself; empty or an id for the cluster.</param>
+/// <param name="Publisher">The name that the client gave itself; empty or an id for the cluster.</param>
 /// <param name="Node">The node on which the event was published.</param>
 /// <param name="At">When, to the second, by the clock of that node; null if that is not known.</param>
 public sealed record TopicEvent(
@@ -54,22 +54,22 @@ public sealed record NewEvent(string Text = "")
     /// <summary>The event is dropped after this time; null to keep it while the topic has room.</summary>
     public TimeSpan? Retention { get; init; }
 
-    /// <summary>At most 128 bytes; by default the name of this program.</summary>
+    /// <summary>At most 128 bytes; by default the name of this client.</summary>
     public string Publisher { get; init; } = AppDomain.CurrentDomain.FriendlyName;
 }
 
-/// <summary>Which events of a topic a program reads.</summary>
+/// <summary>Which events of a topic a client reads.</summary>
 public sealed record Subscription
 {
     /// <summary>
-    /// The number of the last event that the program knows. Zero for all that are kept, null for those that are
+    /// The number of the last event that the client knows. Zero for all that are kept, null for those that are
     /// published from now on. With a cursor it counts only while the cursor is new.
     /// </summary>
     public ulong? After { get; init; }
 
     /// <summary>
-    /// A name under which the cluster remembers how far the program has come, so that it can go on there on any node.
-    /// An event counts as done when the program asks for the next one. So after a crash one event can come again.
+    /// A name under which the cluster remembers how far the client has come, so that it can go on there on any node.
+    /// An event counts as done when the client asks for the next one. So after a crash one event can come again.
     /// </summary>
     public string Cursor { get; init; } = "";
 

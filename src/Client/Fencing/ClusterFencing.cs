@@ -9,7 +9,7 @@ namespace Ocf.Client;
 /// <param name="Problem">Why this node cannot rely on it; empty if it can.</param>
 public sealed record DeviceTest(string Device, string Target, string Problem);
 
-/// <summary>Cuts nodes off, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
+/// <summary>Fences nodes, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
 public sealed class ClusterFencing : IClusterFencing
 {
     private readonly Cluster _cluster;
@@ -20,8 +20,8 @@ public sealed class ClusterFencing : IClusterFencing
     public TimeSpan Patience { get; init; }
 
     /// <summary>
-    /// The newest life of a node. An order that names it can be given again after an unknown outcome, because the order
-    /// spares every later life.
+    /// The newest incarnation of a node. An order that names it can be given again after an unknown outcome, because
+    /// the order spares every later incarnation.
     /// </summary>
     /// <exception cref="RequestRefusedException">This node can give no order about that node.</exception>
     public Task<ulong> LifeOfAsync(string node, CancellationToken cancellation = default) =>
@@ -35,16 +35,18 @@ public sealed class ClusterFencing : IClusterFencing
         return told.Life ?? throw new RequestRefusedException(told.Why);
     }
 
-    /// <summary>Has a node cut off, and ends when a device has confirmed that it is off.</summary>
-    /// <param name="node">Its name. No node cuts off itself.</param>
+    /// <summary>Has a node fenced, and ends when a device has confirmed that it is off.</summary>
+    /// <param name="node">Its name. No node fences itself.</param>
     /// <param name="by">Who wants it, for the history.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
     /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be.</exception>
-    /// <exception cref="OutcomeUnknownException">The node may be off, or may yet be cut off.</exception>
+    /// <exception cref="OutcomeUnknownException">The node may be off, or may yet be fenced.</exception>
     public Task FenceAsync(string node, string by, CancellationToken cancellation = default) =>
         OrderAsync(new FenceNode(node, by, IsOff: false, Patience), cancellation);
 
-    /// <summary>Has one life of a node cut off (<see cref="LifeOfAsync"/>). Refused once a later life joins.</summary>
+    /// <summary>
+    /// Has one incarnation of a node fenced (<see cref="LifeOfAsync"/>). Refused once a later incarnation joins.
+    /// </summary>
     public Task FenceAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
         OrderAsync(new FenceNode(node, by, IsOff: false, Patience, life), cancellation);
 
@@ -59,7 +61,7 @@ public sealed class ClusterFencing : IClusterFencing
     public Task ConfirmOffAsync(string node, string by, CancellationToken cancellation = default) =>
         OrderAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
 
-    /// <summary>Says that one life of a node is off (<see cref="LifeOfAsync"/>). Refused once a later one joins.
+    /// <summary>Says that one incarnation of a node is off (<see cref="LifeOfAsync"/>). Refused once a later one joins.
     /// </summary>
     public Task ConfirmOffAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
         OrderAsync(new FenceNode(node, by, IsOff: true, Patience, life), cancellation);

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// The frame of a <see cref="SayInGroup"/> as a list of buffers for one system call. The kernel reads the messages
-/// from the memory of the program. Protocol Buffers allow fields in any order, so the messages come last.
+/// from the memory of the client. Protocol Buffers allow fields in any order, so the messages come last.
 /// </summary>
 internal sealed class GatheredFrame
 {

@@ -7,8 +7,8 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A program's place in a group (paper 4.3.1 and 4.3.3): it hears what all members hear, in the same order. Members
-/// that stay together in a view of the cluster hear exactly the same of it.
+/// A client's place in a group (paper 4.3.1 and 4.3.3): it receives what all members receive, in the same order.
+/// Members that stay together in a view of the cluster receive exactly the same of it.
 /// </summary>
 public sealed class Group : IGroup
 {
@@ -45,7 +45,7 @@ public sealed class Group : IGroup
         hearing.Start(TaskScheduler.Default);
     }
 
-    /// <summary>This program as the others see it; null before its first event, and if it only listens.</summary>
+    /// <summary>This client as the others see it; null before its first event, and if it only listens.</summary>
     public GroupMember? Own => _reader.Own;
 
     /// <summary>The last word of the node on the quorum of the group; false before that, and without a rule.</summary>
@@ -57,13 +57,13 @@ public sealed class Group : IGroup
         SendAsync(Encoding.UTF8.GetBytes(text), how);
 
     /// <summary>
-    /// Says something to the group. When the task ends, the members that stay with this node will hear it. A safe
+    /// Says something to the group. When the task ends, the members that stay with this node will receive it. A safe
     /// message with quorum has then reached all nodes of that quorum. Messages keep their order, also without waiting
     /// for each other, and travel together. The content is not copied, so it must stay as it is until the task ends.
     /// </summary>
     /// <exception cref="NodeUnavailableException">The node has ended, and with it this place in the group.</exception>
     /// <exception cref="RequestRefusedException">
-    /// Nothing was said: the node has too much under way, or the group has no quorum or other members by now.
+    /// Nothing was sent: the node has too much under way, or the group has no quorum or other members by now.
     /// </exception>
     /// <exception cref="OutcomeUnknownException">
     /// It was to be sent with quorum, and the members changed while it was under way.
@@ -72,11 +72,12 @@ public sealed class Group : IGroup
         SendOneAsync(new ReadOnlySequence<byte>(content), how);
 
     /// <summary>
-    /// Says something of at most 32 KiB, unless a message with this key was said in the group before. The task then
+    /// Says something of at most 32 KiB, unless a message with this key was sent in the group before. The task then
     /// ends as the first one did, or would have. A message that was refused is tried anew.
     /// </summary>
     /// <exception cref="OutcomeUnknownException">
-    /// Also: the key is that of another node or life, so nothing was said now. Or a repetition has taken over the wait.
+    /// Also: the key is that of another node or incarnation, so nothing was sent now. Or a repetition has taken over
+    /// the wait.
     /// </exception>
     public Task SendAsync(ReadOnlyMemory<byte> content, MessageKey key, GroupSend how = GroupSend.Agreed)
     {
@@ -149,14 +150,14 @@ public sealed class Group : IGroup
     public Task ExpelAsync(GroupMember member, CancellationToken cancellation) =>
         IfCancelled(cancellation) ?? ExpelAsync(member).WaitAsync(cancellation);
 
-    /// <summary>Lets a program in that wants to join.</summary>
+    /// <summary>Lets a client in that wants to join.</summary>
     public Task AdmitAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Allowed);
 
     /// <summary>The same with a token, which ends only the wait.</summary>
     public Task AdmitAsync(GroupMember program, CancellationToken cancellation) =>
         IfCancelled(cancellation) ?? AdmitAsync(program).WaitAsync(cancellation);
 
-    /// <summary>Does not let a program in.</summary>
+    /// <summary>Does not let a client in.</summary>
     public Task RefuseAsync(GroupMember program) => AboutAsync(program, GroupItemKind.Refused);
 
     /// <summary>The same with a token, which ends only the wait.</summary>
@@ -165,10 +166,10 @@ public sealed class Group : IGroup
 
     /// <summary>What happens in the group, in order.</summary>
     /// <exception cref="NodeUnavailableException">
-    /// The node has ended, or this program did not read for so long that something was lost.
+    /// The node has ended, or this client did not read for so long that something was lost.
     /// </exception>
     /// <exception cref="RequestRefusedException">
-    /// The program cannot join, has waited for the state in vain, or was sent away.
+    /// The client cannot join, has waited for the state in vain, or was sent away.
     /// </exception>
     public async IAsyncEnumerable<GroupEvent> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -214,7 +215,7 @@ public sealed class Group : IGroup
             throw new ArgumentException("a member with a State or Handler cannot be IsSendOnly", nameof(options));
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
-        // A program that only listens has no options, and accepts all rules.
+        // A client that only listens has no options, and accepts all rules.
         var rules = options is null
             ? default
             : new GroupRules(
@@ -252,11 +253,11 @@ public sealed class Group : IGroup
     private Task AboutAsync(GroupMember member, GroupItemKind kind) =>
         _sender.SendAsync(ReadOnlySequence<byte>.Empty, kind, member.Call);
 
-    /// <summary>False if the event is for the program itself.</summary>
+    /// <summary>False if the event is for the client itself.</summary>
     private bool TryAnswer(GroupEvent happened)
     {
         if (happened is not StateAsked asked) return false;
-        // Sent in parts, which are answered while the program goes on.
+        // Sent in parts, which are answered while the client goes on.
         if (_state is not null) _ = GiveStateAsync(asked, _state());
         return true;
     }
@@ -269,7 +270,7 @@ public sealed class Group : IGroup
         }
         catch (Exception fault)
         {
-            // To the others the program has died.
+            // To the others the client has died.
             _inbox.Complete(fault);
             _place.Break();
             throw new OperationCanceledException();
@@ -285,7 +286,7 @@ public sealed class Group : IGroup
         }
         catch (Exception end) when (end is NodeUnavailableException or RequestRefusedException)
         {
-            // This program is no member any more, and the other one asks the next.
+            // This client is no member any more, and the other one asks the next.
         }
     }
 
@@ -313,7 +314,7 @@ public sealed class Group : IGroup
         }
         catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)
         {
-            // The program leaves.
+            // The client leaves.
         }
         catch (RequestRefusedException refused)
         {

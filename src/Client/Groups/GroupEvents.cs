@@ -31,7 +31,7 @@ public sealed record GroupMembers(
 /// (<see cref="GroupMessage.IsTransitional"/>), and then the members on those nodes go.
 /// </summary>
 /// <param name="View">The view that ends.</param>
-/// <param name="Together">The members that go on with this program. They hear exactly the same of that view.</param>
+/// <param name="Together">The members that go on with this client. They receive exactly the same of that view.</param>
 public sealed record GroupTransition(ulong View, IReadOnlyList<GroupMember> Together) : GroupEvent;
 
 /// <summary>
@@ -42,10 +42,10 @@ public sealed record GroupTransition(ulong View, IReadOnlyList<GroupMember> Toge
 /// <param name="Nodes">The names of its nodes, oldest first.</param>
 public sealed record GroupView(ulong View, IReadOnlyList<string> Nodes) : GroupEvent;
 
-/// <summary>A program that is no member any more.</summary>
+/// <summary>A client that is no member any more.</summary>
 public sealed record GoneMember(GroupMember Member, GoneBecause Because);
 
-/// <summary>Why a program is no member any more.</summary>
+/// <summary>Why a client is no member any more.</summary>
 public enum GoneBecause
 {
     /// <summary>It has left the group.</summary>
@@ -68,7 +68,7 @@ public enum GoneBecause
 public sealed record GroupState(ReadOnlyMemory<byte> Content) : GroupEvent;
 
 /// <summary>
-/// A program wants to join (<see cref="GroupOptions.AsksMembers"/>). The first answer of a member counts:
+/// A client wants to join (<see cref="GroupOptions.AsksMembers"/>). The first answer of a member counts:
 /// <see cref="Group.AdmitAsync(GroupMember)"/> or <see cref="Group.RefuseAsync(GroupMember)"/>.
 /// </summary>
 public sealed record GroupApplication(GroupMember Program) : GroupEvent;
@@ -86,13 +86,13 @@ public enum GroupSend
     /// <summary>In one order for all.</summary>
     Agreed = 0,
 
-    /// <summary>Nobody hears it before all nodes have it.</summary>
+    /// <summary>Nobody receives it before all nodes have it.</summary>
     Safe = 1,
 
     /// <summary>Only while the group has quorum.</summary>
     WithQuorum = 2,
 
-    /// <summary>After everything that its sender had heard or said.</summary>
+    /// <summary>After everything that its sender had received or said.</summary>
     Causal = 4,
 
     /// <summary>After everything that its sender had said.</summary>
@@ -105,7 +105,7 @@ public enum GroupSend
     Unreliable = 32,
 }
 
-/// <summary>A member, or a program from outside, has said something.</summary>
+/// <summary>A member, or a client from outside, has said something.</summary>
 /// <param name="From">Null if it is no member.</param>
 /// <param name="Content">What it has said.</param>
 public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Content) : GroupEvent
@@ -117,15 +117,15 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     public string Group { get; init; } = "";
 
     /// <summary>
-    /// The program with its node and process, also if it is no member. Null only if it was sent away while the message
-    /// was under way, and before this program joined.
+    /// The client with its node and process, also if it is no member. Null only if it was sent away while the message
+    /// was under way, and before this client joined.
     /// </summary>
     public GroupMember? Sender { get; init; }
 
     /// <summary>Grows with each message of its sender, though not always by one.</summary>
     public ulong Number { get; init; }
 
-    /// <summary>The view of the cluster in which the message is heard (<see cref="Membership.View"/>).</summary>
+    /// <summary>The view of the cluster in which the message is received (<see cref="Membership.View"/>).</summary>
     public ulong View { get; init; }
 
     /// <summary>Whether the message was sent as <see cref="GroupSend.Safe"/>.</summary>
@@ -142,12 +142,12 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     internal ProgramCall Call { get; init; }
 }
 
-/// <summary>A member has answered a message of this program. No other program hears the reply.</summary>
+/// <summary>A member has answered a message of this client. No other client receives the reply.</summary>
 /// <param name="Number">The <see cref="GroupMessage.Number"/> of that message.</param>
 /// <param name="Answer">What the member has said.</param>
 public sealed record GroupReply(ulong Number, GroupMessage Answer) : GroupEvent;
 
-/// <summary>A program in a group.</summary>
+/// <summary>A client in a group.</summary>
 /// <param name="Id">Tells it from all others.</param>
 /// <param name="Node">The node on which it runs.</param>
 /// <param name="Text">What it says about itself.</param>

@@ -4,7 +4,7 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>
-/// A connection with the places of a program in one group or in several. It writes one frame at a time, and ends with
+/// A connection with the places of a client in one group or in several. It writes one frame at a time, and ends with
 /// its last place. If it is shared, it passes each answer to its place and waits for no reader.
 /// </summary>
 internal sealed class GroupLine

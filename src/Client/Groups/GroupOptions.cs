@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Client;
 
-/// <summary>How a program joins a group. The first member decides the rules. Others name the same, or none.</summary>
+/// <summary>How a client joins a group. The first member decides the rules. Others name the same, or none.</summary>
 public sealed record GroupOptions
 {
     /// <summary>What the others are told about this member, such as where it can be reached.</summary>
@@ -11,7 +11,7 @@ public sealed record GroupOptions
     /// <summary>Only members speak in this group.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>A program joins this group only when a member lets it in (<see cref="GroupApplication"/>).</summary>
+    /// <summary>A client joins this group only when a member lets it in (<see cref="GroupApplication"/>).</summary>
     public bool AsksMembers { get; init; }
 
     /// <summary>Only for a <see cref="VotingGroup"/>: its voters decide on each new one, in several phases.</summary>
@@ -39,7 +39,7 @@ public sealed record GroupOptions
     /// </summary>
     public bool IsPrimaryOnly { get; init; }
 
-    /// <summary>This program does not hear its own messages. That is its own choice, and no rule.</summary>
+    /// <summary>This client does not receive its own messages. That is its own choice, and no rule.</summary>
     public bool SkipsOwnMessages { get; init; }
 
     /// <summary>
@@ -47,11 +47,11 @@ public sealed record GroupOptions
     /// </summary>
     public bool IsSendOnly { get; init; }
 
-    /// <summary>This program is told each <see cref="GroupView"/>, also if no member comes or goes with it.</summary>
+    /// <summary>This client is told each <see cref="GroupView"/>, also if no member comes or goes with it.</summary>
     public bool WantsViews { get; init; }
 
     /// <summary>
-    /// The members keep a state that follows from what they hear. A new member gets it as a <see cref="GroupState"/>
+    /// The members keep a state that follows from what they receive. A new member gets it as a <see cref="GroupState"/>
     /// before its first message, from a member that is asked for it here. The function is called by the loop that reads
     /// the events, after the event before has been dealt with.
     /// </summary>

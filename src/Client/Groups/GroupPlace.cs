@@ -19,7 +19,7 @@ internal sealed class GroupPlace(GroupLine line)
     private bool _hasLeft;
     private volatile bool _isEvicted;
 
-    /// <summary>The call by which the program is in the group.</summary>
+    /// <summary>The call by which the client is in the group.</summary>
     public ulong Call { get; private set; }
 
     public bool IsOver => _ending.IsCancellationRequested;
@@ -65,7 +65,7 @@ internal sealed class GroupPlace(GroupLine line)
         _ = LeaveAsync(hasFailed: true);
         while (_answers.Reader.TryRead(out _))
         {
-            // The program may keep the group for long, and never read.
+            // The client may keep the group for long, and never read.
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class GroupPlace(GroupLine line)
         _ = _ending.CancelAsync();
     }
 
-    /// <summary>Ends a line that is not shared, as the death of the program would.</summary>
+    /// <summary>Ends a line that is not shared, as the death of the client would.</summary>
     public void Break() => line.Connection.Break();
 
     public Task LeaveAsync(bool hasFailed)

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// Makes events of what the node tells: keeps the members, puts long messages together, and keeps events back until
-/// the program has the state that they change.
+/// the client has the state that they change.
 /// </summary>
 internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
@@ -29,7 +29,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private List<GroupEvent>? _early;
     private ulong _endedView;
 
-    /// <summary>The program itself, once it is in the group: the first one that was not there before.</summary>
+    /// <summary>The client itself, once it is in the group: the first one that was not there before.</summary>
     public GroupMember? Own { get; private set; }
 
     public bool HasQuorum { get; private set; }
@@ -48,7 +48,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         if (answer is GroupStateTold told) return TakeState(told);
         var events = EventsOf(answer);
         if (_early is null) return events;
-        // A reply is for this program alone, and changes no state of the group.
+        // A reply is for this client alone, and changes no state of the group.
         foreach (var happened in events.Where(happened => happened is not GroupReply))
         {
             _early.Add(happened);
@@ -58,7 +58,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         return events.OfType<GroupReply>();
     }
 
-    /// <summary>The state will never come, and the program may keep the group for long.</summary>
+    /// <summary>The state will never come, and the client may keep the group for long.</summary>
     public void DropBacklog()
     {
         TakeEarly();

@@ -211,7 +211,7 @@ internal sealed class GroupSender(GroupPlace place, string group, Action? onWait
         return [.. items];
     }
 
-    /// <summary>What is said, or a part of it. A message fails with any part, and is done with the last.</summary>
+    /// <summary>What is sent, or a part of it. A message fails with any part, and is done with the last.</summary>
     private sealed record Item(
         ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
         ulong About, MessageKey? Key, bool IsPart = false);

@@ -4,11 +4,11 @@ namespace Ocf.Client;
 
 /// <summary>What the node on this machine can do with messages, and its flow control at the time of asking.</summary>
 /// <param name="LargestAtomic">
-/// A message of up to so many bytes has one place in the order. A longer one is sent in parts, and heard as a whole.
+/// A message of up to so many bytes has one place in the order. A longer one is sent in parts, and received as a whole.
 /// </param>
 /// <param name="MaxWaiting">The node takes no more when so many bytes of all groups wait for their place.</param>
 /// <param name="Waiting">So many bytes do.</param>
-/// <param name="IsBusy">A message would be refused now. The program can try again.</param>
+/// <param name="IsBusy">A message would be refused now. The client can try again.</param>
 public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiting, bool IsBusy)
 {
     /// <summary>Each level that a message can ask for, and the level by which it is served.</summary>

@@ -3,19 +3,19 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// Names a message to a group, so that the message is heard once however often it is sent. A program can keep the key,
-/// and send again after it has lost its place or was restarted.
+/// Names a message to a group, so that the message is received once however often it is sent. A client can keep the
+/// key, and send again after it has lost its place or was restarted.
 /// </summary>
 /// <remarks>
-/// Groups write nothing, so only the life of the node that was asked first can know whether the message was heard. That
-/// life remembers its last 1,000 keys.
+/// Groups write nothing, so only the incarnation of the node that was asked first can know whether the message was
+/// received. That incarnation remembers its last 1,000 keys.
 /// </remarks>
 /// <param name="Text">Tells the message from all others in its group.</param>
 /// <param name="Node">The node on this machine.</param>
 /// <param name="Life">The <see cref="Member.Incarnation"/> of that node before the first attempt.</param>
 public sealed record MessageKey(string Text, string Node, ulong Life)
 {
-    /// <summary>A key for the present life of the node. Waits until that node is a member.</summary>
+    /// <summary>A key for the present incarnation of the node. Waits until that node is a member.</summary>
     /// <remarks>Further keys need no request: <c>key with { Text = "order 18" }</c>.</remarks>
     public static async Task<MessageKey> CreateAsync(
         Cluster cluster, string text, CancellationToken cancellation = default)

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Ocf.Client;
 
 /// <summary>
-/// A quorum rule that is code (paper 4.3.2). The code is asked about every set of nodes before the program joins. So
+/// A quorum rule that is code (paper 4.3.2). The code is asked about every set of nodes before the client joins. So
 /// it never runs in a node, cannot hang a change of the view, and is proved not to let two partitions act at once.
 /// </summary>
 public static class QuorumRule

@@ -9,7 +9,7 @@ internal sealed class StateWait(GroupReader reader, GroupOptions options, Action
     // Null unless the member waits. Each step of the transfer has a timer of its own.
     private ITimer? _timer;
 
-    /// <summary>The transfer has made a step. The time that the program takes for its events does not count.</summary>
+    /// <summary>The transfer has made a step. The time that the client takes for its events does not count.</summary>
     public void Pause()
     {
         _timer?.Dispose();

@@ -14,8 +14,8 @@ public sealed class HealthReporter : IHealthReporter
         (_cluster, _resource, _token, _instance) = (cluster, resource, token, instance);
 
     /// <summary>
-    /// A heartbeat: the resource is well. Call it from the loop that does the work, not from a timer that would go on
-    /// while the work hangs. It does nothing while the node restarts, because the node then counts anew.
+    /// A heartbeat: the resource is healthy. Call it from the loop that does the work, not from a timer that would go
+    /// on while the work hangs. It does nothing while the node restarts, because the node then counts anew.
     /// </summary>
     /// <exception cref="RequestRefusedException">There is no such resource, or it takes no reports.</exception>
     public async Task BeatAsync(CancellationToken cancellation = default)

@@ -4,7 +4,7 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// Locks for programs on all nodes (paper 4.5). A program has a lock until it releases it, dies, or loses its node. The
+/// Locks for clients on all nodes (paper 4.5). A client has a lock until it releases it, dies, or loses its node. The
 /// locks of a lost node are free only when that node is known to be off.
 /// </summary>
 public sealed class ClusterLocks : LockScope, IClusterLocks
@@ -15,7 +15,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
 
     internal ClusterLocks(Cluster cluster) => _cluster = cluster;
 
-    /// <summary>Opens a lockspace, and creates it if no program has it open.</summary>
+    /// <summary>Opens a lockspace, and creates it if no client has it open.</summary>
     /// <param name="name">1 to 64 bytes.</param>
     /// <param name="options">Its rules; null for the usual ones.</param>
     /// <param name="isNew">The lockspace must not exist yet.</param>
@@ -42,7 +42,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         string name, bool asAdministrator = false, CancellationToken cancellation = default) =>
         OpenAsync(new OpenLockspace(name, null, false, asAdministrator, LockOptions.Default.Program), cancellation);
 
-    /// <summary>The locks that programs on all nodes have or want, in the order of their names.</summary>
+    /// <summary>The locks that clients on all nodes have or want, in the order of their names.</summary>
     /// <param name="name">Only those of that name, in any lockspace; null for all.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<LockList> ListAsync(string? name = null, CancellationToken cancellation = default) =>

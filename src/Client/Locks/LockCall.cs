@@ -49,7 +49,7 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
         return isFirst;
     }
 
-    /// <summary>Runs the program that waits.</summary>
+    /// <summary>Runs the client that waits.</summary>
     public void Complete(ClientTold? told) => _first.SetResult(told);
 
     /// <summary>The connection has ended.</summary>

@@ -3,15 +3,15 @@ using Ocf.Locks;
 
 namespace Ocf.Client;
 
-/// <summary>One lock that a program has or wants.</summary>
+/// <summary>One lock that a client has or wants.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Node">The node of the program.</param>
+/// <param name="Node">The node of the client.</param>
 /// <param name="Program">Its name and process.</param>
 /// <param name="Mode">What it has; null if it has nothing yet.</param>
 /// <param name="Wanted">What it waits for; null if it waits for nothing.</param>
 /// <param name="Token">See <see cref="LockHold.Token"/>.</param>
 /// <param name="Waits">For how long. Of the victim of a deadlock: how long ago it was refused.</param>
-/// <param name="Owner">The transaction for which the program takes it, or empty.</param>
+/// <param name="Owner">The transaction for which the client takes it, or empty.</param>
 public sealed record LockEntry(
     string Name,
     string Node,
@@ -31,13 +31,13 @@ public sealed record LockEntry(
     /// <summary>Tells it from all other locks of its node.</summary>
     public ulong Number { get; init; }
 
-    /// <summary>Its program has ended. The lock stays until it is adopted or purged.</summary>
+    /// <summary>Its client has ended. The lock stays until it is adopted or purged.</summary>
     public bool IsOrphan { get; init; }
 
     /// <summary>The node that decides about it.</summary>
     public string Master { get; init; } = "";
 
-    /// <summary>The value that its program has read or left; empty in a restricted lockspace.</summary>
+    /// <summary>The value that its client has read or left; empty in a restricted lockspace.</summary>
     public string Value => Encoding.UTF8.GetString(ValueBytes.Span);
 
     /// <summary>The same as bytes, for a value that is no text.</summary>

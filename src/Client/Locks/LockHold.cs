@@ -6,7 +6,7 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// A lock that this program has, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
+/// A lock that this client has, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
 /// </summary>
 public sealed class LockHold : ILockHold
 {
@@ -30,11 +30,11 @@ public sealed class LockHold : ILockHold
     /// <summary>The name of the lock.</summary>
     public string Name { get; }
 
-    /// <summary>What the program may do with it.</summary>
+    /// <summary>What the client may do with it.</summary>
     public LockMode Mode => _told.Mode;
 
     /// <summary>
-    /// Greater than that of every program that had the lock before. Storage that has seen a greater one can refuse what
+    /// Greater than that of every client that had the lock before. Storage that has seen a greater one can refuse what
     /// comes with this one.
     /// </summary>
     public ulong Token => _told.Token;
@@ -46,27 +46,27 @@ public sealed class LockHold : ILockHold
     public ReadOnlyMemory<byte> ValueBytes => _told.Value.Content.Bytes;
 
     /// <summary>
-    /// A program that could write ended without leaving a value. What the lock protects may be half changed.
+    /// A client that could write ended without leaving a value. What the lock protects may be half changed.
     /// </summary>
     public bool IsValueStale => _told.Value.IsStale;
 
     /// <summary>
     /// Cancelled when the lock is lost, because the node has ended, leaves the cluster or has lost its lease, and when
-    /// it is released. The program must then stop what it needs the lock for.
+    /// it is released. The client must then stop what it needs the lock for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
     /// <summary>
-    /// Cancelled as soon as another program waits for the lock. There is no need to release it then. After a conversion
+    /// Cancelled as soon as another client waits for the lock. There is no need to release it then. After a conversion
     /// this is a new token, if the old one was cancelled.
     /// </summary>
     public CancellationToken Wanted => _wanted.Token;
 
-    /// <summary>The lock had a weaker mode during its last conversion: what the program has read may be old.</summary>
+    /// <summary>The lock had a weaker mode during its last conversion: what the client has read may be old.</summary>
     public bool WasDemoted => _told.WasDemoted;
 
     /// <summary>
-    /// See <see cref="LockOptions.OnBlocking"/>. A program sets another callback, or none, before it converts the lock.
+    /// See <see cref="LockOptions.OnBlocking"/>. A client sets another callback, or none, before it converts the lock.
     /// </summary>
     public Action<LockHold, LockMode>? OnBlocking { get; set; }
 
@@ -79,18 +79,18 @@ public sealed class LockHold : ILockHold
     public LockOptions AsParent(LockOptions? options = null) => (options ?? LockOptions.Default) with { Parent = this };
 
     /// <summary>
-    /// Changes the mode, and may leave a value to others. While this waits, the program may rely only on what both
+    /// Changes the mode, and may leave a value to others. While this waits, the client may rely only on what both
     /// modes allow.
     /// </summary>
     /// <param name="mode">The new mode.</param>
     /// <param name="value">
-    /// A short text for those that have the lock next. Only a program that writes alone leaves one, and only with a
+    /// A short text for those that have the lock next. Only a client that writes alone leaves one, and only with a
     /// mode that is no stronger.
     /// </param>
     /// <param name="wait">How long to wait for others; null for ever.</param>
     /// <param name="flags">How the conversion deviates from the usual rules.</param>
     /// <param name="cancellation">Ends the wait, unless the conversion is granted first.</param>
-    /// <returns>False if others did not allow it in time. <see cref="Mode"/> says what the program has then.</returns>
+    /// <returns>False if others did not allow it in time. <see cref="Mode"/> says what the client has then.</returns>
     /// <exception cref="DeadlockException">Another reader wants to write too. One of them has to release.</exception>
     /// <exception cref="RequestRefusedException">The request makes no sense, or another is under way.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
@@ -100,7 +100,7 @@ public sealed class LockHold : ILockHold
         ChangeAsync(mode, value is null ? null : new Payload(Encoding.UTF8.GetBytes(value)), wait, flags, cancellation);
 
     /// <summary>Leaves bytes of any kind as the value, and changes to a mode that is no stronger.</summary>
-    /// <exception cref="RequestRefusedException">The program does not write alone, or the mode is stronger.</exception>
+    /// <exception cref="RequestRefusedException">The client does not write alone, or the mode is stronger.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public Task LeaveValueAsync(LockMode mode, ReadOnlySpan<byte> value, CancellationToken cancellation = default) =>
         ChangeAsync(mode, new Payload(value.ToArray()), null, LockFlags.None, cancellation);
@@ -119,7 +119,7 @@ public sealed class LockHold : ILockHold
         if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
         if (outcome is not (LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound))
             return outcome == LockOutcome.Granted;
-        // If only the answer is lost, the program cannot know which mode it has.
+        // If only the answer is lost, the client cannot know which mode it has.
         await DisposeAsync().ConfigureAwait(false);
         throw new NodeUnavailableException(Line.WhyFrozen ?? $"'{Name}' is lost");
     }
@@ -134,7 +134,7 @@ public sealed class LockHold : ILockHold
     }
 
     /// <summary>Leaves a value, and then releases the lock. The value stays also if the release is refused.</summary>
-    /// <exception cref="RequestRefusedException">The program does not write alone, or has child locks.</exception>
+    /// <exception cref="RequestRefusedException">The client does not write alone, or has child locks.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public async Task ReleaseAsync(ReadOnlyMemory<byte> value)
     {

@@ -41,7 +41,7 @@ internal sealed class LockLine
         lock (_calls) return _isUsed = !_isOver;
     }
 
-    /// <param name="request">What the program wants.</param>
+    /// <param name="request">What the client wants.</param>
     /// <param name="listener">Is given each answer in order, and null if the connection ends. It must not wait.</param>
     public async ValueTask<LockCall> AskAsync(ClientRequest request, Action<ClientTold?>? listener = null)
     {
@@ -61,13 +61,13 @@ internal sealed class LockLine
         }
     }
 
-    /// <summary>The program wants no more answers to that call.</summary>
+    /// <summary>The client wants no more answers to that call.</summary>
     public async ValueTask EndAsync(ulong call)
     {
         await _writing.WaitAsync().ConfigureAwait(false);
         try
         {
-            // The call keeps the line open until this is said: a closed line would count as the program's death.
+            // The call keeps the line open until this is said: a closed line would count as the client's death.
             await WriteAsync(null, call).ConfigureAwait(false);
             TryUse(); // For the request that confirms the end.
             lock (_calls) _calls.Remove(call);
@@ -119,7 +119,7 @@ internal sealed class LockLine
                 continue;
             }
 
-            // The program goes on in this thread, which saves a switch. It may block, so another one listens.
+            // The client goes on in this thread, which saves a switch. It may block, so another one listens.
             next.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => _ = ListenAsync(next));
             call.Complete(told);
             return;

@@ -7,18 +7,18 @@ public sealed record LockOptions
 {
     internal static LockOptions Default { get; } = new();
 
-    /// <summary>What others can read about this program; a longer text is cut.</summary>
+    /// <summary>What others can read about this client; a longer text is cut.</summary>
     public string Program { get; init; } =
         $"{Path.GetFileName(Environment.ProcessPath)} (process {Environment.ProcessId})";
 
     /// <summary>
-    /// The transaction for which the program takes the lock. If owners wait for each other in a circle, one of them
+    /// The transaction for which the client takes the lock. If owners wait for each other in a cycle, one of them
     /// gets a <see cref="DeadlockException"/>. Empty: the lock is left out of that search.
     /// </summary>
     public string Owner { get; init; } = "";
 
     /// <summary>
-    /// Of the requests in such a circle, one with the lowest priority is refused: that of the youngest owner.
+    /// Of the requests in such a cycle, one with the lowest priority is refused: that of the youngest owner.
     /// </summary>
     public uint Priority { get; init; }
 
@@ -29,7 +29,7 @@ public sealed record LockOptions
     public LockFlags Flags { get; init; }
 
     /// <summary>
-    /// A lock of this program below which the name lies, in the lockspace of that lock. The same name below another
+    /// A lock of this client below which the name lies, in the lockspace of that lock. The same name below another
     /// parent is another lock.
     /// </summary>
     public LockHold? Parent { get; init; }

@@ -3,7 +3,7 @@ using Ocf.Locks;
 
 namespace Ocf.Client;
 
-/// <summary>Where a program takes locks: the default lockspace of the cluster, or another one (paper 4.5).</summary>
+/// <summary>Where a client takes locks: the default lockspace of the cluster, or another one (paper 4.5).</summary>
 public abstract class LockScope : ILockScope
 {
     private protected static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -11,12 +11,12 @@ public abstract class LockScope : ILockScope
     /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
     private protected virtual LockHold? Root => null;
 
-    /// <summary>Takes a lock, and waits until the programs that have it allow that.</summary>
+    /// <summary>Takes a lock, and waits until the clients that have it allow that.</summary>
     /// <param name="name">There is no need to make a lock first. <see cref="LockName.Of"/> takes bytes.</param>
-    /// <param name="mode">What this program does with it, and what the others may do meanwhile.</param>
+    /// <param name="mode">What this client does with it, and what the others may do meanwhile.</param>
     /// <param name="options">What else can be said about it.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="DeadlockException">The program would wait for ever.</exception>
+    /// <exception cref="DeadlockException">The client would wait for ever.</exception>
     /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
     /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
     /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
@@ -37,12 +37,12 @@ public abstract class LockScope : ILockScope
 
     /// <summary>Takes a lock if it is free, or becomes free in time.</summary>
     /// <param name="name">There is no need to make a lock first.</param>
-    /// <param name="mode">What this program does with it, and what the others may do meanwhile.</param>
+    /// <param name="mode">What this client does with it, and what the others may do meanwhile.</param>
     /// <param name="wait">How long to wait for others. Zero: not at all. A recovery adds up to 30 s.</param>
     /// <param name="options">What else can be said about it.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>Null if others have it, or the cluster grants no locks.</returns>
-    /// <exception cref="DeadlockException">The program would wait for ever.</exception>
+    /// <exception cref="DeadlockException">The client would wait for ever.</exception>
     /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
     /// <exception cref="NodeUnavailableException">No node answers, or the parent or lockspace is lost.</exception>
     /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
@@ -54,7 +54,7 @@ public abstract class LockScope : ILockScope
         return TakeAsync(name, mode, wait, options, cancellation);
     }
 
-    /// <summary>Takes over a persistent lock that a program on this node has left, with its token and value.</summary>
+    /// <summary>Takes over a persistent lock that a client on this node has left, with its token and value.</summary>
     /// <param name="name">That of the orphan.</param>
     /// <param name="mode">That of the orphan.</param>
     /// <param name="options">Its parent and range. The lock is persistent again.</param>

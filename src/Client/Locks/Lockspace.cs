@@ -3,8 +3,8 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>
-/// A lockspace that this program has open (paper 4.5). Its names have nothing to do with those of other lockspaces. It
-/// exists while a program on any node has it open, or has left an orphan in it.
+/// A lockspace that this client has open (paper 4.5). Its names have nothing to do with those of other lockspaces. It
+/// exists while a client on any node has it open, or has left an orphan in it.
 /// </summary>
 public sealed class Lockspace : LockScope, ILockspace
 {
@@ -20,7 +20,7 @@ public sealed class Lockspace : LockScope, ILockspace
 
     private protected override LockHold Root => _hold;
 
-    /// <summary>Closes the lockspace, or releases the locks that this program has in it, or both.</summary>
+    /// <summary>Closes the lockspace, or releases the locks that this client has in it, or both.</summary>
     /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>
     public Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone) => _hold.ReleaseAsync(scope);
 
@@ -31,7 +31,7 @@ public sealed class Lockspace : LockScope, ILockspace
         new(_hold.Line);
 }
 
-/// <summary>The rules of a lockspace. All programs that state rules for it must state the same.</summary>
+/// <summary>The rules of a lockspace. All clients that state rules for it must state the same.</summary>
 public sealed record LockspaceOptions
 {
     /// <summary>The most bytes of a value: a multiple of 8, up to 64.</summary>

@@ -7,13 +7,13 @@ public sealed class SafLock : IAsyncDisposable
 
     internal SafLock(SafLockStatus status, LockHold? hold = null) => (Status, _hold) = (status, hold);
 
-    /// <summary>Whether the program has the lock, or why not.</summary>
+    /// <summary>Whether the client has the lock, or why not.</summary>
     public SafLockStatus Status { get; }
 
     /// <summary>See <see cref="LockHold.Token"/>; zero if the lock was not granted.</summary>
     public ulong Token => _hold?.Token ?? 0;
 
-    /// <summary>Cancelled when the program does not have the lock, or has it no more.</summary>
+    /// <summary>Cancelled when the client does not have the lock, or has it no more.</summary>
     public CancellationToken Lost => _hold?.Lost ?? new CancellationToken(canceled: true);
 
     /// <summary><c>saLckResourceUnlock</c>.</summary>
@@ -34,23 +34,23 @@ public enum SafLockMode
 [Flags]
 public enum SafLockFlags
 {
-    /// <summary>The request waits, and the lock ends with its program.</summary>
+    /// <summary>The request waits, and the lock ends with its client.</summary>
     None = 0,
 
     /// <summary>The request does not wait.</summary>
     NoQueue = 1,
 
-    /// <summary>If the program dies or closes the resource, the lock stays until it is purged.</summary>
+    /// <summary>If the client dies or closes the resource, the lock stays until it is purged.</summary>
     Orphan = 2,
 }
 
 /// <summary><c>SaLckLockStatusT</c>.</summary>
 public enum SafLockStatus
 {
-    /// <summary>The program has the lock.</summary>
+    /// <summary>The client has the lock.</summary>
     Granted = 1,
 
-    /// <summary>The program would wait for programs that wait for it.</summary>
+    /// <summary>The client would wait for clients that wait for it.</summary>
     Deadlock = 2,
 
     /// <summary>The request would have to wait, and has <see cref="SafLockFlags.NoQueue"/>.</summary>
@@ -62,6 +62,6 @@ public enum SafLockStatus
     /// <summary>The node has as many locks as it can.</summary>
     NoMore = 5,
 
-    /// <summary>The program has or wants an exclusive lock of this resource already.</summary>
+    /// <summary>The client has or wants an exclusive lock of this resource already.</summary>
     DuplicateExclusive = 6,
 }

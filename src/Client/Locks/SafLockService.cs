@@ -16,7 +16,7 @@ public sealed class SafLockService(Cluster cluster)
     /// <summary>By lockspace: the exclusive lock that the process has; null while the process waits for it.</summary>
     internal ConcurrentDictionary<string, SafLock?> Exclusive { get; } = [];
 
-    /// <summary><c>saLckResourceOpen</c>. A resource exists while a program has it open, or it has an orphan.</summary>
+    /// <summary><c>saLckResourceOpen</c>. A resource exists while a client has it open, or it has an orphan.</summary>
     /// <param name="name">Up to 60 bytes. The resource is the lockspace <c>saf/NAME</c>.</param>
     /// <param name="create"><c>SA_LCK_RESOURCE_CREATE</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>

@@ -2,7 +2,7 @@ using Ocf.Locks;
 
 namespace Ocf.Client;
 
-/// <summary>A resource of the <see cref="SafLockService"/> that this program has open.</summary>
+/// <summary>A resource of the <see cref="SafLockService"/> that this client has open.</summary>
 public sealed class SafResource : IAsyncDisposable
 {
     private const string Name = "lock";
@@ -16,8 +16,8 @@ public sealed class SafResource : IAsyncDisposable
     internal SafResource(SafLockService service, Lockspace space) => (_service, _space) = (service, space);
 
     /// <summary><c>saLckResourceLock</c> and <c>saLckResourceLockAsync</c>.</summary>
-    /// <param name="mode">What the program does with the resource.</param>
-    /// <param name="flags">Whether the request waits, and the lock outlives the program.</param>
+    /// <param name="mode">What the client does with the resource.</param>
+    /// <param name="flags">Whether the request waits, and the lock outlives the client.</param>
     /// <param name="onWaiter">
     /// <c>SaLckLockWaiterCallbackT</c>: called for each request that this lock blocks, with its mode and its signal.
     /// </param>

@@ -32,7 +32,7 @@ public sealed class ClusterLiveness : IClusterLiveness
 
     /// <summary>The last judgement of each node that was ever heard and of each router, then each change.</summary>
     /// <exception cref="NodeUnavailableException">
-    /// The node on this machine has ended, or this program did not read for so long that changes were lost.
+    /// The node on this machine has ended, or this client did not read for so long that changes were lost.
     /// </exception>
     public async IAsyncEnumerable<PeerEvidence> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)

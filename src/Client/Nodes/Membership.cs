@@ -21,7 +21,7 @@ public sealed record Membership(string Node, ulong View, bool IsQuorate, IReadOn
         : $"{string.Join(", ", Members.Select(member => member.Name))}{(IsQuorate ? "" : ", without quorum")}";
 }
 
-/// <summary>One life of a node as a member.</summary>
+/// <summary>One incarnation of a node as a member.</summary>
 /// <param name="Name">As the configuration names the node.</param>
 /// <param name="Incarnation">Grows with every start of the node, so that a node that started again is noticed.</param>
 public sealed record Member(string Name, ulong Incarnation);

@@ -11,7 +11,7 @@ public enum MembershipEvent
     /// <summary>This node is in a partition without quorum.</summary>
     NotPrimary,
 
-    /// <summary>Quorum is back, with the same lives of the same nodes that had it last.</summary>
+    /// <summary>Quorum is back, with the same incarnations of the same nodes that had it last.</summary>
     PrimaryRestored,
 
     /// <summary>This node has left the cluster, or has ended.</summary>

@@ -20,7 +20,7 @@ public sealed class NodeLeave
     /// <summary>The name of the member that is to leave; null for the node on this machine.</summary>
     public string? OtherNode { get; }
 
-    /// <summary>Has the order refused, once the program asks for the next step.</summary>
+    /// <summary>Has the order refused, once the client asks for the next step.</summary>
     /// <param name="reason">For the operator. The first 200 bytes are kept.</param>
     /// <exception cref="InvalidOperationException">The step is not <see cref="LeaveStep.Validate"/>.</exception>
     public void Veto(string reason)
@@ -31,7 +31,7 @@ public sealed class NodeLeave
 
     /// <summary>
     /// The present step and each further one, until the node on this machine has left. A node waits in the steps
-    /// Validate and Start until the program asks for the next step, for a limited time. The watch outlives a node that
+    /// Validate and Start until the client asks for the next step, for a limited time. The watch outlives a node that
     /// crashes: the step Staying then ends all steps that were open.
     /// </summary>
     /// <param name="cluster">Has the socket of the node.</param>

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 
 /// <summary>One in the sequence of memberships with quorum (paper 4.2.3). It may be over when it is read.</summary>
 /// <param name="Sequence">
-/// The same on all nodes, also after they have restarted. One for the membership in which a program first asked, and
+/// The same on all nodes, also after they have restarted. One for the membership in which a client first asked, and
 /// one more for each other set of members. Quorum that is lost and comes back to the same members changes nothing.
 /// </param>
 /// <param name="Members">In the order of their numbers in the configuration.</param>

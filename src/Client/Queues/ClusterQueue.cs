@@ -3,7 +3,7 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// A durable queue (paper 4.3.3): programs put messages into it, and each message goes to one of its workers.
+/// A durable queue (paper 4.3.3): clients put messages into it, and each message goes to one of its workers.
 /// </summary>
 public sealed class ClusterQueue : IClusterQueue
 {
@@ -20,7 +20,7 @@ public sealed class ClusterQueue : IClusterQueue
     /// <param name="text">At most 32 KiB.</param>
     /// <param name="priority">From 0, the highest, to 3.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
-    /// <returns>Its number, when the message is on the disks of most nodes.</returns>
+    /// <returns>Its number, when the message is on the disks of a majority.</returns>
     public async Task<ulong> PutAsync(
         string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default)
     {
@@ -41,7 +41,7 @@ public sealed class ClusterQueue : IClusterQueue
 
 /// <summary>
 /// A worker of a queue, which has one message at a time. Its methods throw an <see cref="OutcomeUnknownException"/>
-/// once the node has ended or lost quorum. Another worker may then get the message, and the program joins anew.
+/// once the node has ended or lost quorum. Another worker may then get the message, and the client joins anew.
 /// </summary>
 public sealed class QueueWorker : IQueueWorker
 {

@@ -6,7 +6,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// The replicated state (paper 4.7): values by key that every node has and that outlive each of them. What a method was
-/// told to be done is on the disks of most nodes. A method that gets no answer asks again until its time is over, and
+/// told to be done is on the disks of a majority. A method that gets no answer asks again until its time is over, and
 /// the cluster does the change at most once. Entries whose keys begin with <c>local/</c> are on this node only.
 /// </summary>
 public sealed class ClusterState : IClusterState
@@ -108,7 +108,7 @@ public sealed class ClusterState : IClusterState
         return result.Outcome == StateOutcome.Done ? result.Revision : null;
     }
 
-    /// <summary>Removes an entry, if there is one. If a program holds it, the next program holds it then.</summary>
+    /// <summary>Removes an entry, if there is one. If a client holds it, the next client holds it then.</summary>
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     public Task RemoveAsync(string key, CancellationToken cancellation = default) =>
@@ -123,7 +123,7 @@ public sealed class ClusterState : IClusterState
 
     /// <summary>Each change after a revision, without a gap, also across a restart of the node.</summary>
     /// <param name="prefix">What the keys begin with.</param>
-    /// <param name="after">The revision that the program knows; zero to begin with all entries.</param>
+    /// <param name="after">The revision that the client knows; zero to begin with all entries.</param>
     /// <param name="resynchronise">All entries come again in the place of the exception.</param>
     /// <param name="cancellation">Ends the wait for the next change.</param>
     /// <exception cref="RevisionCompactedException">The node does not have the next changes any more.</exception>

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// The revision that changed it last. A change can demand that it still is (<see cref="ClusterState.TrySetAsync"/>).
 /// </param>
 /// <param name="Created">The revision that made it. Of a held entry it is the token of its holder.</param>
-/// <param name="Holder">The node whose program holds it; empty if it stays by itself.</param>
+/// <param name="Holder">The node whose client holds it; empty if it stays by itself.</param>
 /// <param name="Type">That of the value that was written last.</param>
 public sealed record Entry(
     string Key, string Value, ulong Revision, ulong Created, string Holder, StateType Type = StateType.Text)
@@ -24,7 +24,7 @@ public sealed record Entry(
 
 /// <summary>What has changed in the replicated state, or all of it.</summary>
 /// <param name="Revision">Grows with each change of any entry.</param>
-/// <param name="IsWhole">The entries are all that there are. Others that the program knew are gone.</param>
+/// <param name="IsWhole">The entries are all that there are. Others that the client knew are gone.</param>
 /// <param name="Entries">As they are now.</param>
 /// <param name="Removed">The keys of entries that are gone.</param>
 public sealed record StateUpdate(

@@ -4,12 +4,12 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>
-/// What a program has for as long as it lives: the lead in an election, or its place in a group. The program gives it
+/// What a client has for as long as it lives: the lead in an election, or its place in a group. The client gives it
 /// back with <see cref="DisposeAsync"/>, and loses it if it dies.
 /// </summary>
 public sealed class Hold : IHold
 {
-    /// <summary>Without quorum a resignation is not committed, which must not hold up the end of a program.</summary>
+    /// <summary>Without quorum a resignation is not committed, which must not hold up the end of a client.</summary>
     private static readonly TimeSpan ResignationTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ElectionLines _lines;
@@ -36,7 +36,7 @@ public sealed class Hold : IHold
 
     /// <summary>
     /// Cancelled when it is lost: the node has ended or leaves the cluster, an administrator took it away, or its lease
-    /// or that of its node runs out. Also when it is given back. The program must then stop what it needs it for.
+    /// or that of its node runs out. Also when it is given back. The client must then stop what it needs it for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 

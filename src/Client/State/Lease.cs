@@ -5,7 +5,7 @@ namespace Ocf.Client;
 /// <summary>
 /// The lead in an election, for as long as it is renewed. The leader holds <c>elections/NAME</c> as any other, and
 /// writes <c>leases/NAME</c> again and again. A candidate that sees neither change for a whole lease removes both,
-/// unless one of them changes first. The cluster then gives the lead to the next program.
+/// unless one of them changes first. The cluster then gives the lead to the next client.
 /// </summary>
 /// <remarks>The rules are in <see cref="LeaseTerms"/>, so that the simulator runs them too.</remarks>
 internal sealed class Lease(Cluster cluster, string election, TimeSpan length)

@@ -6,7 +6,7 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// A transaction of this program. If it is disposed, or its program dies, before it is decided, all stores roll back.
+/// A transaction of this client. If it is disposed, or its client dies, before it is decided, all stores roll back.
 /// </summary>
 public sealed class ClusterTransaction : IClusterTransaction
 {
@@ -45,7 +45,7 @@ public sealed class ClusterTransaction : IClusterTransaction
                 $"the transaction has ended, or has {TransactionLimits.Branches} branches already");
         var name = string.Create(
             CultureInfo.InvariantCulture, $"{Id}{TransactionEntries.Separator}{_branches.Count + 1}");
-        // The provider of a database would enlist its connection in the program's scope by itself.
+        // The provider of a database would enlist its connection in the client's scope by itself.
         using var none = new TransactionScope(
             TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
         var branch = await store.BeginAsync(name, cancellation).ConfigureAwait(false);
@@ -134,7 +134,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     internal async ValueTask EndAsync()
     {
         if (Interlocked.Exchange(ref _isEnded, true)) return;
-        // A scope that takes too long ends it while the program may be opening another store.
+        // A scope that takes too long ends it while the client may be opening another store.
         lock (_branches) _isAsked = true;
         foreach (var (_, branch) in _branches.Values)
             try

@@ -5,7 +5,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// Transactions over several stores (paper 4.3.6), such as databases: all commit, or none does. What is decided lies on
-/// most nodes, so no store waits for a program or a node that was lost.
+/// a majority, so no store waits for a client or a node that was lost.
 /// </summary>
 public sealed class ClusterTransactions : IClusterTransactions
 {
@@ -44,7 +44,7 @@ public sealed class ClusterTransactions : IClusterTransactions
 
     /// <summary>Begins a transaction. Without quorum it waits until there is one.</summary>
     /// <param name="patience">The time within which it is committed, or rolled back; null for a minute.</param>
-    /// <param name="text">What an administrator can read about it; null for the name of this program.</param>
+    /// <param name="text">What an administrator can read about it; null for the name of this client.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public async Task<ClusterTransaction> BeginAsync(
         TimeSpan? patience = null, string? text = null, CancellationToken cancellation = default)
@@ -79,11 +79,11 @@ public sealed class ClusterTransactions : IClusterTransactions
     }
 
     /// <summary>
-    /// Begins a transaction that commits when the scope around it is complete, and else rolls back. Its program does
+    /// Begins a transaction that commits when the scope around it is complete, and else rolls back. Its client does
     /// not commit it.
     /// </summary>
     /// <param name="patience">The time within which it is committed, or rolled back; null for a minute.</param>
-    /// <param name="text">What an administrator can read about it; null for the name of this program.</param>
+    /// <param name="text">What an administrator can read about it; null for the name of this client.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="InvalidOperationException">There is no scope, or something else decides about it.</exception>
     public async Task<ClusterTransaction> BeginInScopeAsync(
@@ -104,7 +104,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     }
 
     /// <summary>
-    /// Looks after what programs have left prepared in some stores, until the caller stops. Some program has to do
+    /// Looks after what clients have left prepared in some stores, until the caller stops. Some client has to do
     /// this for each store, and several may.
     /// </summary>
     public async Task KeepAsync(IReadOnlyList<ITransactionStore> stores, CancellationToken cancellation)
@@ -129,7 +129,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     }
 
     /// <summary>
-    /// Ends what programs have left prepared in a store, as far as that is decided: what belongs to a transaction that
+    /// Ends what clients have left prepared in a store, as far as that is decided: what belongs to a transaction that
     /// is still open stays.
     /// </summary>
     /// <returns>How many branches it has ended.</returns>
@@ -200,7 +200,7 @@ public sealed class ClusterTransactions : IClusterTransactions
         TimeSpan? timeout, string? text, CancellationToken cancellation) =>
         await BeginInScopeAsync(timeout, text, cancellation).ConfigureAwait(false);
 
-    /// <summary>Null if the branch has to be tried again later: its program may still have it.</summary>
+    /// <summary>Null if the branch has to be tried again later: its client may still have it.</summary>
     private static async Task<BranchReport?> TryEndAsync(
         ITransactionStore store, BranchOrder order, CancellationToken cancellation)
     {

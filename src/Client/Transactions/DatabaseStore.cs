@@ -59,7 +59,7 @@ public abstract class DatabaseStore(string name, DbDataSource source) : ITransac
     protected internal abstract Task<bool> EndAsync(
         DbConnection connection, string branch, bool isCommit, CancellationToken cancellation);
 
-    /// <summary>The program closes a connection whose branch has not ended. What was prepared must stay.</summary>
+    /// <summary>The client closes a connection whose branch has not ended. What was prepared must stay.</summary>
     protected internal virtual Task LeaveAsync(DbConnection connection) => Task.CompletedTask;
 
     /// <summary>See <see cref="ITransactionStore.ListPreparedAsync"/>.</summary>

@@ -1,7 +1,7 @@
 namespace Ocf.Client;
 
 /// <summary>
-/// What a transaction does in one store, over a connection of this program. Work that was not prepared is lost when the
+/// What a transaction does in one store, over a connection of this client. Work that was not prepared is lost when the
 /// branch is disposed.
 /// </summary>
 public interface ITransactionBranch : IAsyncDisposable

@@ -19,7 +19,7 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         + "FROM pg_foreign_table JOIN pg_locks ON relation = ftrelid AND pid = pg_backend_pid() "
         + "WHERE EXISTS (SELECT FROM pg_foreign_table))";
 
-    /// <summary>By which PostgreSQL remembers how the branches of this program have ended.</summary>
+    /// <summary>By which PostgreSQL remembers how the branches of this client have ended.</summary>
     private readonly ConcurrentDictionary<string, string> _numbers = new();
 
     /// <inheritdoc/>
@@ -77,7 +77,7 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
         }
         catch (DbException fault) when (fault.SqlState == Missing)
         {
-            // Another program was faster, or a person has rolled it back by hand.
+            // Another client was faster, or a person has rolled it back by hand.
             if (isCommit && _numbers.TryGetValue(branch, out var number))
             {
                 var status = await connection.AskAsync($"SELECT pg_xact_status('{number}')", cancellation)

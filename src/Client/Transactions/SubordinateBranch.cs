@@ -14,7 +14,7 @@ public sealed class SubordinateBranch : ITransactionBranch
         transaction.IsSubordinate = true;
     }
 
-    /// <summary>The program opens stores in it, and neither commits nor ends it.</summary>
+    /// <summary>The client opens stores in it, and neither commits nor ends it.</summary>
     public ClusterTransaction Transaction { get; }
 
     /// <inheritdoc/>
@@ -36,7 +36,7 @@ public sealed class SubordinateBranch : ITransactionBranch
     /// <inheritdoc/>
     public async Task<bool> RollbackAsync(CancellationToken cancellation)
     {
-        // If it was prepared without this program's knowledge, the superior finds it when it recovers.
+        // If it was prepared without this client's knowledge, the superior finds it when it recovers.
         if (Transaction.IsPrepared)
             return await _store.RollbackAsync(_branch, cancellation).ConfigureAwait(false)
                 && await Transaction.FinishAsync(BranchAction.Rollback, cancellation).ConfigureAwait(false);

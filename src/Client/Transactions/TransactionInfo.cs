@@ -28,9 +28,9 @@ public enum TransactionProgress
 /// <summary>A transaction that the cluster has not done with.</summary>
 /// <param name="Id">What the names of its branches begin with.</param>
 /// <param name="Progress">How far it has come.</param>
-/// <param name="Began">By the clock of the node of its program; null if the program did not say.</param>
-/// <param name="Program">The name of the program, and its process.</param>
-/// <param name="Node">The node of the program, while it is open.</param>
+/// <param name="Began">By the clock of the node of its client; null if the client did not say.</param>
+/// <param name="Program">The name of the client, and its process.</param>
+/// <param name="Node">The node of the client, while it is open.</param>
 /// <param name="Stores">Those that are concerned; none while it is open.</param>
 public sealed record TransactionInfo(
     string Id,
@@ -46,7 +46,7 @@ public sealed record TransactionInfo(
     /// <summary>The entries of the replicated state that say so.</summary>
     internal IReadOnlyList<string> Keys { get; private init; } = [];
 
-    /// <summary>What the program writes about itself.</summary>
+    /// <summary>What the client writes about itself.</summary>
     internal static string Describe(string client) => $"{DateTime.UtcNow:s}Z {client}";
 
     /// <summary>Reads the entries of the replicated state.</summary>

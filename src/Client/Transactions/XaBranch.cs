@@ -13,10 +13,10 @@ public sealed class XaBranch : ITransactionBranch
     // The connections that work for the branch or have suspended it, and whether they have.
     private readonly List<(IXaResource Connection, bool IsSuspended)> _working = [];
 
-    // No recovery would find the branch if this program left it.
+    // No recovery would find the branch if this client left it.
     private bool _isUnprepared;
 
-    // A call has failed, so work that the program takes for done may be missing.
+    // A call has failed, so work that the client takes for done may be missing.
     private bool _isSpoilt;
 
     internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open) =>

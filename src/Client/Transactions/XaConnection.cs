@@ -12,7 +12,7 @@ public sealed class XaConnection : IXaResource
 
     internal XaConnection(XaResourceManager manager) => _manager = manager;
 
-    /// <summary>Where the program does its work, such as a <see cref="NodeStoreBranch"/>.</summary>
+    /// <summary>Where the client does its work, such as a <see cref="NodeStoreBranch"/>.</summary>
     /// <exception cref="InvalidOperationException">The connection works for no branch now.</exception>
     public ITransactionBranch Branch =>
         _active?.Branch ?? throw new InvalidOperationException("the connection works for no branch: call xa_start");

@@ -9,8 +9,8 @@ namespace Ocf.Client;
 /// tables of XA (C193, chapter 6) do not allow are refused, and change nothing.
 /// </summary>
 /// <remarks>
-/// This object knows the branches that are not prepared, and they end with its program. The store knows the prepared
-/// ones, so any other program can end those.
+/// This object knows the branches that are not prepared, and they end with its client. The store knows the prepared
+/// ones, so any other client can end those.
 /// </remarks>
 /// <param name="store">The store of a node, a whole cluster (<see cref="SubordinateStore"/>), or any other.</param>
 public sealed class XaResourceManager(ITransactionStore store)

@@ -5,8 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A program's place in a voting group (paper 4.3.4). All methods throw an <see cref="OutcomeUnknownException"/> once
-/// the node has ended or lost quorum. The program then joins anew, and learns the state value of the group.
+/// A client's place in a voting group (paper 4.3.4). All methods throw an <see cref="OutcomeUnknownException"/> once
+/// the node has ended or lost quorum. The client then joins anew, and learns the state value of the group.
 /// </summary>
 public sealed class VotingGroup : IVotingGroup
 {
@@ -14,11 +14,11 @@ public sealed class VotingGroup : IVotingGroup
 
     private VotingGroup(ServiceSession session) => _session = session;
 
-    /// <summary>The voters and the state value when this program joined, and its own id.</summary>
+    /// <summary>The voters and the state value when this client joined, and its own id.</summary>
     public VotersTold Joined => (VotersTold)_session.First;
 
     /// <summary>
-    /// Has the group decide, and waits for the result. A program that is a voter must go on reading meanwhile, because
+    /// Has the group decide, and waits for the result. A client that is a voter must go on reading meanwhile, because
     /// it is asked too.
     /// </summary>
     /// <param name="proposal">Its texts have at most 256 bytes.</param>
@@ -55,17 +55,17 @@ public sealed class VotingGroup : IVotingGroup
     }
 
     /// <summary>
-    /// What happens after <see cref="Joined"/>, in the same order for all programs: <see cref="VotersTold"/>,
+    /// What happens after <see cref="Joined"/>, in the same order for all clients: <see cref="VotersTold"/>,
     /// <see cref="VoteAsked"/> and <see cref="VoteDecided"/>.
     /// </summary>
-    /// <exception cref="RequestRefusedException">The group has expelled this program.</exception>
+    /// <exception cref="RequestRefusedException">The group has expelled this client.</exception>
     public async IAsyncEnumerable<ClientAnswer> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         while (true) yield return (ClientAnswer)await _session.NextAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Leaves the group. In a vote that is under way the program counts with the default vote.</summary>
+    /// <summary>Leaves the group. In a vote that is under way the client counts with the default vote.</summary>
     public ValueTask DisposeAsync() => _session.DisposeAsync();
 
     internal static async Task<VotingGroup> JoinAsync(Cluster cluster, JoinVoting join, CancellationToken cancellation)

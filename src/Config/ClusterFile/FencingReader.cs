@@ -26,7 +26,7 @@ internal sealed class FencingReader(
     }
 
     /// <summary>
-    /// A node that no device can cut off takes its resources with it when it is lost: legal, but seldom meant.
+    /// A node that no device can fence takes its resources with it when it is lost: legal, but seldom meant.
     /// </summary>
     public void Check(YamlMapping cluster)
     {

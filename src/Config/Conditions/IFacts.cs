@@ -42,7 +42,7 @@ public interface IFacts
     /// <summary>Does its cluster process live? A paused one does.</summary>
     bool IsUp(NodeId node);
 
-    /// <summary>The view that it has installed in this life; null if none, or if it is not up.</summary>
+    /// <summary>The view that it has installed in this incarnation; null if none, or if it is not up.</summary>
     View? ViewOf(NodeId node);
 
     /// <summary>Does it, being up, take its view for quorate?</summary>

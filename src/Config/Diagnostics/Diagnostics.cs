@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Collects what is wrong in one file, so that its author sees it all at once.</summary>
 internal sealed class Diagnostics(SourceText source)
 {
-    /// <summary>The most that is reported; the check is run again when these are mended.</summary>
+    /// <summary>The most that is reported; the check is run again when these are fixed.</summary>
     public const int MaxReported = 20;
 
     private const int MaxKept = 1000;

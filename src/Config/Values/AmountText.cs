@@ -7,7 +7,7 @@ internal static class AmountText
 
     public const long MaxRate = 100_000_000_000;
 
-    /// <summary>Null if it is well, else what is wrong with it.</summary>
+    /// <summary>Null if it is healthy, else what is wrong with it.</summary>
     public static string? ReadSize(string text, out long bytes) =>
         Read(text, [("kB", 1000), ("MB", 1_000_000), ("GB", 1_000_000_000), ("B", 1)], MaxBytes, out bytes)
             ? null

@@ -12,7 +12,7 @@ internal static class Names
         "and", "or", "not", "implies", "true", "false", "members", "stable", "yes", "no", "on", "off", "null", "none",
     ];
 
-    /// <summary>Null if it is well, else what is wrong with it.</summary>
+    /// <summary>Null if it is healthy, else what is wrong with it.</summary>
     public static string? Check(string name, string what)
     {
         if (name.Length is 0 or > MaxLength) return $"the {what} must have 1 to {MaxLength} characters";

@@ -5,7 +5,7 @@ internal static class PartsText
 {
     private const int MaxRatePpm = 100_000;
 
-    /// <summary>Null if it is well, else what is wrong with it.</summary>
+    /// <summary>Null if it is healthy, else what is wrong with it.</summary>
     public static string? ReadPercent(string text, out Probability probability)
     {
         probability = default;

@@ -8,7 +8,7 @@ public static partial class TimeText
     /// <summary>No run and no timeout is longer; the sum of a few of these still fits any clock.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(1000);
 
-    /// <summary>Null if it is well, else what is wrong with it.</summary>
+    /// <summary>Null if it is healthy, else what is wrong with it.</summary>
     public static string? Read(string text, out TimeSpan span)
     {
         span = default;

@@ -11,7 +11,7 @@ public sealed record AgreedText(ulong Number, string Text)
     public static AgreedText None { get; } = new(0, "");
 
     /// <summary>
-    /// The node has just learnt of the change, and the other nodes take it up at about the same time. False if the node
+    /// The node has just learnt of the change, and the other nodes apply it at about the same time. False if the node
     /// has found the change on its disk.
     /// </summary>
     public bool IsNew { get; init; }

@@ -128,7 +128,7 @@ public sealed record ClusterConfiguration(
 
     /// <summary>
     /// The nodes that never look for the group (<c>resource-discovery</c>). None of them may start the group, because
-    /// the next life of that node would not find it.
+    /// the next incarnation of that node would not find it.
     /// </summary>
     public NodeSet UnprobedBy(ResourceGroup group)
     {
@@ -145,7 +145,7 @@ public sealed record ClusterConfiguration(
     }
 
     /// <summary>
-    /// The ways to cut a node off, best first. Without a topology each device that reaches the node is one.
+    /// The ways to fence a node, best first. Without a topology each device that reaches the node is one.
     /// </summary>
     public IReadOnlyList<FencingLevel> LevelsOf(NodeId target)
     {
@@ -321,7 +321,7 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public TimeSpan Patience => Token + Token + Heartbeat + Join;
 
     /// <summary>
-    /// How much later than the others a node may take up a change of the configuration: it has to hear of the change,
+    /// How much later than the others a node may apply a change of the configuration: it has to hear of the change,
     /// to read it, and to write it to its disk.
     /// </summary>
     public TimeSpan TakeUp => Token + Token + TimeSpan.FromSeconds(5);

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Configuration;
 
-/// <summary>A power switch, or another device that can cut nodes off, and these nodes.</summary>
+/// <summary>A power switch, or another device that can fence nodes, and these nodes.</summary>
 /// <param name="Delays">By node index: how long that node waits before it shoots, so that one side wins a race.</param>
 public sealed record FencingDevice(
     int Index,
@@ -62,13 +62,13 @@ public sealed record FencingDevice(
     /// <summary>No node waits longer before it uses the device.</summary>
     public TimeSpan LongestDelay => Delays.Concat(TargetDelays).Append(DelayMax).Max();
 
-    /// <summary>A node that it has cut off runs on, and must be let in again.</summary>
+    /// <summary>A node that it has fenced runs on, and must be let in again.</summary>
     public bool LeavesPower => Cuts != FencingScope.Power;
 
     /// <summary>Whether the setting with that path belongs to this device.</summary>
     public bool Owns(string path) => path.StartsWith($"fencing.{Id}.", StringComparison.Ordinal);
 
-    /// <summary>Whether the resource does no harm on a node that this device has cut off.</summary>
+    /// <summary>Whether the resource does no harm on a node that this device has fenced.</summary>
     public bool Covers(Resource resource) => (Resources.Count == 0 || Resources.Contains(resource.Id)) && Cuts switch
     {
         FencingScope.Network => resource.Requires != Requirement.Fencing,

@@ -4,7 +4,7 @@ using Ocf.Resources;
 namespace Ocf.Configuration;
 
 /// <summary>
-/// One way to cut a node off (paper 4.4.3): devices that are all needed, such as those of its two power supplies. The
+/// One way to fence a node (paper 4.4.3): devices that are all needed, such as those of its two power supplies. The
 /// node is off when all of them say so.
 /// </summary>
 public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> Devices)
@@ -38,7 +38,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// <summary>Whether another of its devices fences the node too.</summary>
     public bool IsSharedBy(FencingDevice device) => Devices.Any(other => other.Id != device.Id && !other.IsHeuristic);
 
-    /// <summary>How long a node waits before it cuts off the target, so that one side wins a race.</summary>
+    /// <summary>How long a node waits before it fences the target, so that one side wins a race.</summary>
     public TimeSpan DelayOf(NodeId node) => Devices.Max(device => device.Delays[node.Index]);
 
     /// <summary>The same with the delay for this target, and the random part.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Configuration;
 /// </summary>
 /// <param name="IsVital">
 /// Nodes that differ in it must not work together: two coordinators that count votes or resources differently would
-/// each be right, and the data would be gone. Any other difference is only to be mended.
+/// each be right, and the data would be gone. Any other difference is only to be fixed.
 /// </param>
 /// <param name="Path">Such as <c>nodes.n3.address</c>.</param>
 [Wire]

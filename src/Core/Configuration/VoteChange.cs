@@ -20,7 +20,7 @@ public static class VoteChange
 
     /// <summary>
     /// Whether some nodes could have quorum by the old votes while the others have it by the new ones. The nodes do not
-    /// take up a change at the same instant, so both groups could act at once.
+    /// apply a change at the same instant, so both groups could act at once.
     /// </summary>
     public static bool CanSplit(ClusterConfiguration now, ClusterConfiguration next)
     {

@@ -18,7 +18,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
 {
     private const int MaxViews = 64;
 
-    /// <summary>So many commands are under way at most, so that programs find room for theirs.</summary>
+    /// <summary>So many commands are under way at most, so that clients find room for theirs.</summary>
     private const int Window = 64;
 
     // What this node has seen last while the topics were open. The coordinator is the oldest member and has seen most.

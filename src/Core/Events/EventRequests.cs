@@ -4,11 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// A program adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event. The first event of
+/// A client adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event. The first event of
 /// an administrator creates the topic. Other users are answered with a conflict while there is no such topic.
 /// </summary>
 /// <param name="Subject">What filters look at, such as <c>disk/full</c>.</param>
-/// <param name="Publisher">The name that the program gives itself.</param>
+/// <param name="Publisher">The name that the client gives itself.</param>
 /// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest one.</param>
 /// <param name="Retention">The event is dropped after this time; absent to keep it while there is room.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
@@ -34,7 +34,7 @@ public sealed partial record PublishEvent(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A program opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
+/// <summary>A client opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
 /// <param name="Cursor">The name under which the cluster remembers how far a reader has come; empty for none.</param>
 /// <param name="Number">That of an event; absent for the last one that was published.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
@@ -86,7 +86,7 @@ public enum TopicAct
     /// </summary>
     Bind,
 
-    /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound programs keep the old one.</summary>
+    /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound clients keep the old one.</summary>
     Unlink,
 
     /// <summary>Makes the topic if there is none, so that other users than administrators can publish to it.</summary>
@@ -94,10 +94,10 @@ public enum TopicAct
 }
 
 /// <summary>
-/// A program asks for the next events of a topic, and is answered once: as soon as there are some. So a program gets
+/// A client asks for the next events of a topic, and is answered once: as soon as there are some. So a client gets
 /// more only when it is ready, and the node queues nothing for a slow one.
 /// </summary>
-/// <param name="After">The number of the last event that the program knows.</param>
+/// <param name="After">The number of the last event that the client knows.</param>
 /// <param name="Subjects">
 /// An event must match one of these, if there are any. A <c>*</c> at the beginning or end stands for any text.
 /// </param>
@@ -120,7 +120,7 @@ public sealed partial record ReadEvents(
     public override ClientAccess Needs =>
         Places.Any(place => Topics.IsSecret(place.Topic)) ? ClientAccess.Administer : ClientAccess.Read;
 
-    /// <summary>Where the program is in each of its topics. <see cref="EventsTold.Place"/> counts these.</summary>
+    /// <summary>Where the client is in each of its topics. <see cref="EventsTold.Place"/> counts these.</summary>
     public IEnumerable<TopicPlace> Places => (Others?.Places ?? []).Prepend(new TopicPlace(Topic, After, Generation));
 }
 
@@ -130,14 +130,14 @@ public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyL
     public const int MaxTopics = 15;
 }
 
-/// <summary>How far a program has read a topic. The fields are those of <see cref="ReadEvents"/>.</summary>
+/// <summary>How far a client has read a topic. The fields are those of <see cref="ReadEvents"/>.</summary>
 [Wire]
 public readonly partial record struct TopicPlace(
     [Max(Topics.MaxName)] string Topic, ulong After, ulong? Generation = null);
 
 /// <summary>The next events of a topic, in the order of their numbers.</summary>
 /// <param name="Lost">So many events before these are not kept any more. Whether they matched is not known.</param>
-/// <param name="Last">The number after which the program goes on reading.</param>
+/// <param name="Last">The number after which the client goes on reading.</param>
 /// <param name="IsLeaving">There are no events, and this node leaves the cluster.</param>
 /// <param name="Place">Their topic: zero for that of the request, and from one on for its others.</param>
 [Wire(26, 19), Since(2)]

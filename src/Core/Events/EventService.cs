@@ -6,7 +6,7 @@ using Ocf.Nodes;
 namespace Ocf.Events;
 
 /// <summary>
-/// Events (paper 4.8.3): programs and components publish to topics, and programs on all nodes read the same events in
+/// Events (paper 4.8.3): clients and components publish to topics, and clients on all nodes read the same events in
 /// the same order. Filters, priorities, retention and the marker for lost events follow the SAF Event Service.
 /// </summary>
 /// <remarks>
@@ -18,12 +18,12 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     /// <summary>The most topics whose old events are cleared in one second.</summary>
     private const int MaxCleared = 64;
 
-    /// <summary>The longest wait for the end of a retention, in seconds. The alarm is then set anew.</summary>
+    /// <summary>The longest wait for the end of a retention, in seconds. The timer is then set anew.</summary>
     private const int MaxWait = 3600;
 
     private readonly NodeNews _nodes = new(node);
 
-    // Null until the cluster has a topic, or a program asks for one.
+    // Null until the cluster has a topic, or a client asks for one.
     private TopicReaders? _readers;
 
     // Null until one of its topics is open.
@@ -62,7 +62,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded), typeof(CommandAudited)],
     };
 
-    /// <summary>How many programs on this node wait for events.</summary>
+    /// <summary>How many clients on this node wait for events.</summary>
     public int Programs => _readers?.Count ?? 0;
 
     private TopicReaders Readers => _readers ??= new TopicReaders(node);

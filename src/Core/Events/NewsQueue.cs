@@ -5,7 +5,7 @@ namespace Ocf.Events;
 
 /// <summary>
 /// Lines for a topic of the cluster that wait for the log (paper 4.8.3). A node that loses quorum stops all its
-/// resources at once, and a command for each line would leave no room for the commands of programs.
+/// resources at once, and a command for each line would leave no room for the commands of clients.
 /// </summary>
 internal sealed class NewsQueue
 {

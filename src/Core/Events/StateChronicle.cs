@@ -56,7 +56,7 @@ internal static class StateChronicle
     private static void Follow(StateEditor state, string key, string prefix, int count)
     {
         Invariant.That(!key.StartsWith(prefix, StringComparison.Ordinal));
-        // Of the entries of single programs only the coming and going tells a reader anything.
+        // Of the entries of single clients only the coming and going tells a reader anything.
         var lines =
             from change in state.Changes.Take(count)
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)

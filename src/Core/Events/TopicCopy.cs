@@ -4,8 +4,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Events;
 
-/// <summary>This node's copy of one topic, from which its programs read.</summary>
-/// <remarks>The answer for an event is made only when it is read, because on most nodes no program reads it.</remarks>
+/// <summary>This node's copy of one topic, from which its clients read.</summary>
+/// <remarks>The answer for an event is made only when it is read, because on most nodes no client reads it.</remarks>
 internal sealed class TopicCopy(ComponentContext context)
 {
     /// <summary>An answer that has reached so many characters is full.</summary>
@@ -23,7 +23,7 @@ internal sealed class TopicCopy(ComponentContext context)
 
     public TopicHead Head { get; set; } = new(0, []);
 
-    /// <summary>The events that follow what a program knows, up to the next gap. Both may be none.</summary>
+    /// <summary>The events that follow what a client knows, up to the next gap. Both may be none.</summary>
     public EventsTold Next(ReadEvents read, TopicPlace place)
     {
         var (told, lost, last, size) = (new List<EventTold>(), 0UL, place.After, 0);

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Events;
 
-/// <summary>This node's copies of all topics, and the programs that wait for their next events.</summary>
+/// <summary>This node's copies of all topics, and the clients that wait for their next events.</summary>
 internal sealed class TopicReaders(ComponentContext context)
 {
     private readonly SortedDictionary<string, TopicCopy> _topics = new(StringComparer.Ordinal);
@@ -37,7 +37,7 @@ internal sealed class TopicReaders(ComponentContext context)
 
     public void End(ClientCall call) => _waiting.RemoveAll(each => each.Read.Call == call);
 
-    /// <summary>This node leaves the cluster, and no program is left waiting.</summary>
+    /// <summary>This node leaves the cluster, and no client is left waiting.</summary>
     public void Dismiss(Effects effects)
     {
         foreach (var (read, _) in _waiting) effects.Answer(read.Call, new EventsTold(0, [], read.After, true));

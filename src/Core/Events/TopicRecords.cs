@@ -6,7 +6,7 @@ namespace Ocf.Events;
 /// <summary>What the replicated state keeps of a topic. It stays, so that no number is used twice.</summary>
 /// <param name="Last">The number of the last event.</param>
 /// <param name="Kept">By priority: how many events the topic keeps.</param>
-/// <param name="IsRemoved">The cluster publishes nothing there until a program opens the topic again.</param>
+/// <param name="IsRemoved">The cluster publishes nothing there until a client opens the topic again.</param>
 /// <param name="Generation">How often the topic was unlinked. All generations share the numbers and the room.</param>
 [Wire]
 public readonly partial record struct TopicHead(

@@ -17,12 +17,10 @@ public static class Topics
     /// <summary>Priorities go from zero, the highest, to this one.</summary>
     public const int LowestPriority = 3;
 
-    /// <summary>Each view with quorum, once a program has opened the topic.</summary>
+    /// <summary>Each view with quorum, once a client has opened the topic.</summary>
     public const string Membership = ClusterEntry.Prefix + "membership";
 
-    /// <summary>
-    /// Each new set of lives with quorum. The number of the event is the sequence number of the membership.
-    /// </summary>
+    /// <summary>Each new set of incarnations with quorum. The number of the event is its sequence number.</summary>
     public const string Lives = ClusterEntry.Prefix + "lives";
 
     /// <summary>How the coordinator judges the other nodes.</summary>
@@ -31,10 +29,10 @@ public static class Topics
     /// <summary>The nodes that have had no quorum for a time.</summary>
     public const string Quorum = ClusterEntry.Prefix + "quorum";
 
-    /// <summary>What the components of each node find, once a program has opened the topic.</summary>
+    /// <summary>What the components of each node find, once a client has opened the topic.</summary>
     public const string Nodes = ClusterEntry.Prefix + "nodes";
 
-    /// <summary>Each change of the cluster file, once a program has opened the topic.</summary>
+    /// <summary>Each change of the cluster file, once a client has opened the topic.</summary>
     public const string Configuration = ClusterEntry.Prefix + "configuration";
 
     /// <summary>Each attempt to fence. Only administrators read it, because it quotes what devices say.</summary>
@@ -43,10 +41,10 @@ public static class Topics
     /// <summary>The orders of the resource manager, in lines "SECONDS RESOURCE ACTION NODE REASON".</summary>
     public const string Resources = ClusterEntry.Prefix + "resources";
 
-    /// <summary>The number of members of a group after each change, once a program has opened the topic.</summary>
+    /// <summary>The number of members of a group after each change, once a client has opened the topic.</summary>
     public const string Groups = ClusterEntry.Prefix + "groups";
 
-    /// <summary>Lockspaces, recoveries and deadlocks, once a program has opened the topic.</summary>
+    /// <summary>Lockspaces, recoveries and deadlocks, once a client has opened the topic.</summary>
     public const string Locks = ClusterEntry.Prefix + "locks";
 
     /// <summary>Which user has given which command or changed which entries, where and when.</summary>

@@ -2,9 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>One request of one program, told from every other for as long as the cluster lives.</summary>
-/// <param name="Life">The life of the node that heard it.</param>
-/// <param name="Number">Grows with each request of that life.</param>
+/// <summary>One request of one client, told from every other for as long as the cluster lives.</summary>
+/// <param name="Life">The incarnation of the node that received it.</param>
+/// <param name="Number">Grows with each request of that incarnation.</param>
 [Wire]
 public readonly partial record struct ProgramCall(NodeId Node, ulong Life, ulong Number) : IComparable<ProgramCall>
 {

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// How a program and its node talk over the local socket (paper 3.3.2): each frame is its length in four bytes, highest
+/// How a client and its node talk over the local socket (paper 3.3.2): each frame is its length in four bytes, highest
 /// first, and then a <see cref="ClientAsk"/> or a <see cref="ClientTold"/>.
 /// </summary>
 public static class ClientFrames
@@ -55,16 +55,16 @@ public static class ClientFrames
     }
 }
 
-/// <summary>Asked by a program.</summary>
+/// <summary>Asked by a client.</summary>
 /// <param name="Call">
-/// Chosen by the program, above zero and every call that it has cancelled or lost, and not the number of an open call.
+/// Chosen by the client, above zero and every call that it has cancelled or lost, and not the number of an open call.
 /// </param>
-/// <param name="Request">Absent: the program wants no more answers to that call.</param>
-/// <param name="HasFailed">Without a request: the call ends as if its program had died.</param>
+/// <param name="Request">Absent: the client wants no more answers to that call.</param>
+/// <param name="HasFailed">Without a request: the call ends as if its client had died.</param>
 [Wire]
 public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Since(2)] bool HasFailed = false);
 
-/// <summary>Told to a program.</summary>
+/// <summary>Sent to a client.</summary>
 /// <param name="Why">A clause for people, if the request was not taken.</param>
 /// <param name="Standing">Where the node stood when it answered.</param>
 /// <param name="IsLast">The call is over.</param>
@@ -88,12 +88,12 @@ public enum ClientStatus
     /// <summary>The request is wrong: no component takes it, or the number of its call is in use.</summary>
     Invalid,
 
-    /// <summary>The program has too many calls open.</summary>
+    /// <summary>The client has too many calls open.</summary>
     TryAgain,
 
-    /// <summary>The program did not read its answers in time, and some of them are lost. It has to ask again.</summary>
+    /// <summary>The client did not read its answers in time, and some of them are lost. It has to ask again.</summary>
     Lost,
 
-    /// <summary>The user of the program may not ask that.</summary>
+    /// <summary>The user of the client may not ask that.</summary>
     Forbidden,
 }

@@ -17,7 +17,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public const int FirstPluginFamily = 64;
     public const int LastPluginFamily = 127;
 
-    /// <summary>Makes the component anew for each life of a node.</summary>
+    /// <summary>Makes the component anew for each incarnation of a node.</summary>
     public required Func<ComponentContext, IComponent> Create { get; init; }
 
     /// <summary>
@@ -32,7 +32,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public IReadOnlyList<WireForm> Records { get; init; } = [];
 
     /// <summary>
-    /// The types of events that it is told, besides its own messages, alarms and replies. A type stands for those
+    /// The types of events that it is told, besides its own messages, timers and replies. A type stands for those
     /// derived from it.
     /// </summary>
     public IReadOnlyList<Type> Hears { get; init; } = [];
@@ -66,8 +66,8 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public Func<ClusterConfiguration, string?> Refuses { get; init; } = _ => null;
 
     /// <summary>
-    /// Whether the setting with that path cannot change within a life of the component. The component takes up every
-    /// other setting that it uses when it hears <see cref="Reconfigured"/>.
+    /// Whether the setting with that path cannot change within an incarnation of the component. The component applies
+    /// every other setting that it uses when it hears <see cref="Reconfigured"/>.
     /// </summary>
     public Func<ClusterConfiguration, string, bool> KeepsForLife { get; init; } = (_, _) => false;
 

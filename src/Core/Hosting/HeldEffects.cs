@@ -13,7 +13,7 @@ internal sealed class HeldEffects(int most)
     private readonly List<HeldEffect> _held = [];
     private readonly List<HeldEffect> _taken = [];
 
-    /// <summary>False if there are too many already. Programs must leave room for what the node itself says.</summary>
+    /// <summary>False if there are too many already. Clients must leave room for what the node itself says.</summary>
     public bool TryAdd(in HeldEffect held)
     {
         if (_held.Count >= (held.Effect.Kind == EffectKind.Answer ? most / 2 : most)) return false;

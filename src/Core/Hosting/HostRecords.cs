@@ -2,11 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>How often this node has started. Written before anything is said, so no two lives share a number.</summary>
+/// <summary>How often this node has started. Written before anything is sent, so no number is used twice.</summary>
 /// <param name="Self">The node that the store belongs to.</param>
-/// <param name="Members">The names of all nodes by their numbers, as this life knows them; "" for a gap.</param>
+/// <param name="Members">The names of all nodes by their numbers, as this incarnation knows them; "" for a gap.</param>
 /// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
-/// <param name="FirstLife">The life in which this store began, or in which it has reached level 2.</param>
+/// <param name="FirstLife">The incarnation in which this store began, or in which it has reached level 2.</param>
 [Wire(0, 32)]
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,

@@ -90,7 +90,7 @@ public sealed class NodeHost
     /// <summary>Why the node gave itself up; empty if it did not.</summary>
     public string HaltReason { get; private set; } = "";
 
-    /// <summary>Starts every component, lowest layer first, with what the last life left on disk.</summary>
+    /// <summary>Starts every component, lowest layer first, with what the last incarnation left on disk.</summary>
     /// <param name="leastIncarnation">
     /// A guess at a number above those on the node's earlier disks, such as the wall clock. If it is too low, the peers
     /// refuse the incarnation, and the node must start again.
@@ -148,7 +148,7 @@ public sealed class NodeHost
         Run(component, Self, reply);
     }
 
-    /// <summary>What a local client asks for: told to the owner of the request, or to all that hear its type.</summary>
+    /// <summary>What a local client asks for: sent to the owner of the request, or to all that hear its type.</summary>
     public void OnCommand(Event command)
     {
         if (command is ClientRequest request)
@@ -185,7 +185,7 @@ public sealed class NodeHost
         if (!IsHalted) Drain();
     }
 
-    /// <summary>Ends this life at once: no further effect is carried out, not even the current step's.</summary>
+    /// <summary>Ends this incarnation at once: no further effect is carried out, not even the current step's.</summary>
     public void Halt(string reason)
     {
         IsHalted = true;
@@ -211,7 +211,7 @@ public sealed class NodeHost
 
     /// <summary>
     /// The component that a message is for, or -1: before that has started, the message is lost, as it is to a node
-    /// that has yet to boot. What only a program on this node may say is not taken from another node.
+    /// that has yet to boot. What only a client on this node may say is not taken from another node.
     /// </summary>
     private int ReaderOf(Message message) => message.Channel == Channel.Local ? -1 : ReaderOf(message.Tag);
 

@@ -21,11 +21,11 @@ public enum PowerAction
     KeepOn,
 
     /// <summary>
-    /// Writes to the shared disk that the lives of a node up to <see cref="PowerCall.Life"/> are to end.
+    /// Writes to the shared disk that the incarnations of a node up to <see cref="PowerCall.Life"/> are to end.
     /// </summary>
     Condemn,
 
-    /// <summary>Asks the shared disk which lives of a node are to end.</summary>
+    /// <summary>Asks the shared disk which incarnations of a node are to end.</summary>
     ReadSentence,
 }
 
@@ -51,8 +51,8 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
     : Request
 {
     /// <summary>
-    /// To <see cref="PowerAction.Condemn"/>: the last life that is to end, zero if it is not known. To
-    /// <see cref="PowerAction.ReadSentence"/>: the life that registers as the reader of the disk, zero for none.
+    /// To <see cref="PowerAction.Condemn"/>: the last incarnation that is to end, zero if it is not known. To
+    /// <see cref="PowerAction.ReadSentence"/>: the incarnation that registers as the reader of the disk, zero for none.
     /// </summary>
     public ulong Life { get; init; }
 
@@ -69,7 +69,7 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     public long At { get; init; }
 
     /// <summary>
-    /// To <see cref="PowerAction.ReadSentence"/>: the last life that is to end; zero if there is none.
+    /// To <see cref="PowerAction.ReadSentence"/>: the last incarnation that is to end; zero if there is none.
     /// </summary>
     public ulong Life { get; init; }
 
@@ -107,7 +107,7 @@ public enum AgentAction
     /// <summary>No agent is called: the node writes down that the resource may come from another node.</summary>
     Expect,
 
-    /// <summary>Takes up changed parameters while the resource runs.</summary>
+    /// <summary>Applies changed parameters while the resource runs.</summary>
     Reload,
 }
 
@@ -138,8 +138,8 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
 
     /// <summary>
     /// The fencing token of the instance: greater than that of every instance that was started or promoted before.
-    /// Storage that has seen a greater one can refuse what comes with this one. Zero if this life of the node has not
-    /// started the instance.
+    /// Storage that has seen a greater one can refuse what comes with this one. Zero if this incarnation of the node
+    /// has not started the instance.
     /// </summary>
     public ulong Token { get; init; }
 

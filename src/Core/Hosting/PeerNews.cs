@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// What an agent is told of the other instances of its clone before some of them change, and after it (RA API 1.1,
+/// What an agent is notified of the other instances of its clone before some of them change, and after it (RA API 1.1,
 /// <c>notify</c>).
 /// </summary>
 /// <param name="Action">What is done with the instances on the nodes <paramref name="Subjects"/>.</param>

@@ -115,7 +115,7 @@ internal interface IWitnesses
     void Ask(int component, WitnessCall call);
 }
 
-/// <summary>Programs on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>
+/// <summary>Clients on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>
 public interface IClients
 {
     /// <param name="standing">Where the node stands in its cluster as it answers.</param>

@@ -3,24 +3,24 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// One program at its node (paper 3.3.2), in both worlds: which of its requests are taken, and which answers wait for
-/// it. It has so many calls open and so many answers waiting, and no more: what a program does not read is lost, and it
+/// One client at its node (paper 3.3.2), in both worlds: which of its requests are taken, and which answers wait for
+/// it. It has so many calls open and so many answers waiting, and no more: what a client does not read is lost, and it
 /// is told so, but the node waits for nothing.
 /// </summary>
-/// <param name="session">No two connections of one life of a node have the same.</param>
-/// <param name="access">What the user of the program may do; nothing if it is null.</param>
-/// <param name="isRemote">The program runs on a remote node.</param>
+/// <param name="session">No two connections of one incarnation of a node have the same.</param>
+/// <param name="access">What the user of the client may do; nothing if it is null.</param>
+/// <param name="isRemote">The client runs on a remote node.</param>
 public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes, bool isRemote = false)
 {
-    /// <summary>The most calls that one program may have open, unless a request allows more.</summary>
+    /// <summary>The most calls that one client may have open, unless a request allows more.</summary>
     public const int MaxOpen = ClientRequest.UsuallyOpen;
 
-    /// <summary>The most answers that may wait for one program.</summary>
+    /// <summary>The most answers that may wait for one client.</summary>
     public const int MaxWaiting = 1024;
 
     /// <summary>
     /// A place in a group has room for <see cref="MaxWaiting"/> answers of its own, so that a busy group does not cost
-    /// the program its quiet groups. The rooms of a program together hold so many times as much. All answers leave in
+    /// the client its quiet groups. The rooms of a client together hold so many times as much. All answers leave in
     /// one order, so a second busy group can overflow behind the first.
     /// </summary>
     public const int OwnRooms = 32;
@@ -37,10 +37,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     private const int MaxLost = 100_000;
 
-    /// <summary>A program that reads nothing for so long is sent away.</summary>
+    /// <summary>A client that reads nothing for so long is sent away.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>A program of a later release learns here what it may ask instead.</summary>
+    /// <summary>A client of a later release learns here what it may ask instead.</summary>
     private static readonly string Unreadable =
         $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
 
@@ -66,24 +66,24 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.TrustsMonitor"/>.</summary>
     internal bool IsMonitor { get; set; }
 
-    /// <summary>The program may keep something in the cluster, such as a lock, that ends with its connection.</summary>
+    /// <summary>The client may keep something in the cluster, such as a lock, that ends with its connection.</summary>
     public bool IsHolding => _hasUsed && _open.Count > 0;
 
-    /// <summary>How many answers wait for the program.</summary>
+    /// <summary>How many answers wait for the client.</summary>
     public int Waiting => _waiting.Count;
 
     /// <summary>How many calls were lost.</summary>
     public int Losses { get; private set; }
 
-    /// <summary>The program has something to read.</summary>
+    /// <summary>The client has something to read.</summary>
     public bool HasNews => _waiting.Count + _lost.Count > 0;
 
     /// <summary>It asks on and on, and never reads that its calls are lost: it is sent away.</summary>
     public bool IsHopeless => _lost.Count >= MaxLost;
 
-    /// <summary>Takes what the program says.</summary>
+    /// <summary>Takes what the client says.</summary>
     /// <param name="ask">Null: bytes that this release cannot read.</param>
-    /// <returns>What the components are to be told of it; null for nothing.</returns>
+    /// <returns>What the components are to be notified of it; null for nothing.</returns>
     public Event? Take(ClientAsk? ask)
     {
         if (ask is null) return Refuse(0, ClientStatus.Invalid, Unreadable);
@@ -112,7 +112,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return request with { Call = new ClientCall(session, call), IsRestricted = isRestricted, Caller = Caller };
     }
 
-    /// <returns>What the program is to be told; null if it does not wait for that any more.</returns>
+    /// <returns>What the client is to be told; null if it does not wait for that any more.</returns>
     public ClientTold? Answer(Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
@@ -121,7 +121,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return new ClientTold(call.Number, ClientStatus.Answered, "", standing, isLast, answer);
     }
 
-    /// <summary>Keeps it until the program reads. If there is no room for it, its call is lost.</summary>
+    /// <summary>Keeps it until the client reads. If there is no room for it, its call is lost.</summary>
     /// <returns>What the components are to be told then; null for nothing.</returns>
     public Event? Keep(ClientTold told)
     {
@@ -137,8 +137,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public Event? Lose(ulong call) => _open.Contains(call) ? EndAsLost(call) : null;
 
     /// <summary>
-    /// What the program is told next; null for nothing. It is told of a lost place in a group in its turn, and of other
-    /// lost calls when it has read everything else.
+    /// What the client is told next; null for nothing. It is notified of a lost place in a group in its turn, and of
+    /// other lost calls when it has read everything else.
     /// </summary>
     public ClientTold? Next()
     {
@@ -147,7 +147,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         return next.Told;
     }
 
-    /// <summary>The program has gone.</summary>
+    /// <summary>The client has gone.</summary>
     /// <returns>What the components are to be told.</returns>
     public IReadOnlyList<CallEnded> End()
     {
@@ -177,7 +177,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private Event? EndAsLost(ulong call)
     {
         Losses++;
-        // The other groups of the program may never let the queue become empty.
+        // The other groups of the client may never let the queue become empty.
         if (_ownRooms.ContainsKey(call) && _notices.Waiting < MaxOpen) Put(NoticeOf(call), _notices);
         else _lost.Enqueue(call);
         return Drop(call, isLost: true);

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// The node goes on with another configuration, within its life (paper 4.7). Its world tells that when the
+/// The node goes on with another configuration, within its incarnation (paper 4.7). Its world tells that when the
 /// configuration is on its disk. All components hear it before anything that one of them raises because of it.
 /// </summary>
 /// <param name="Next">

@@ -4,7 +4,7 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// Which components hear which events, and which own which messages (paper 4.1): it follows from the kinds alone, so
-/// all nodes that run the same kinds share it, in every life.
+/// all nodes that run the same kinds share it, in every incarnation.
 /// </summary>
 public sealed class Routes
 {

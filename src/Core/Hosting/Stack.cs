@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>The components of one life of a node, made from their kinds (paper 4.1).</summary>
+/// <summary>The components of one incarnation of a node, made from their kinds (paper 4.1).</summary>
 public sealed class Stack
 {
     private readonly IComponent[] _made;

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// Where a node stands in its cluster. Every answer to a program carries it, so that a program can tell a stale answer
+/// Where a node stands in its cluster. Every answer to a client carries it, so that a client can tell a stale answer
 /// from a fresh one.
 /// </summary>
 /// <param name="View">

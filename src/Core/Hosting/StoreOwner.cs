@@ -12,7 +12,7 @@ internal static class StoreOwner
     public static BootRecord Note(
         BootRecord? last, ulong incarnation, int level, NodeId self, ClusterConfiguration configuration)
     {
-        // A life that starts below that level cannot write the field, so the next life does.
+        // An incarnation that starts below that level cannot write the field, so the next incarnation does.
         var first = last is null || level < FeatureLevel.StoreNumbers ? incarnation
             : last.FirstLife > 0 ? last.FirstLife
             : last.Incarnation;
@@ -21,11 +21,11 @@ internal static class StoreOwner
         return new(incarnation, self, names, hadOthers, first);
     }
 
-    /// <summary>A store that began with life 1 has number 0, which takes no bytes in a message.</summary>
+    /// <summary>A store that began with incarnation 1 has number 0, which takes no bytes in a message.</summary>
     public static Started StartOf(BootRecord boot) =>
         new(boot.Incarnation, []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
 
-    /// <summary>The record of a life that goes on with other nodes; null if the nodes are the same.</summary>
+    /// <summary>The record of an incarnation that goes on with other nodes; null if the nodes are the same.</summary>
     public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next) =>
         last is not null && next is not null
         && Note(last, last.Incarnation, FeatureLevel.StoreNumbers, last.Self, next) is var boot && boot != last

@@ -1,7 +1,7 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// What a program on this node asks of a component (paper 3.3.2): a message that comes over the local socket and never
+/// What a client on this node asks of a component (paper 3.3.2): a message that comes over the local socket and never
 /// from another node. The component that owns it answers with <see cref="Effects.Answer"/>.
 /// </summary>
 public abstract record ClientRequest : Message
@@ -10,19 +10,19 @@ public abstract record ClientRequest : Message
 
     public sealed override Channel Channel => Channel.Local;
 
-    /// <summary>What the user of the program must be allowed.</summary>
+    /// <summary>What the user of the client must be allowed.</summary>
     public virtual ClientAccess Needs => ClientAccess.Read;
 
-    /// <summary>It is refused while its program has so many calls open.</summary>
+    /// <summary>It is refused while its client has so many calls open.</summary>
     public virtual int MaxOpen => UsuallyOpen;
 
-    /// <summary>Its answers do not compete with those to other calls while they wait for the program.</summary>
+    /// <summary>Its answers do not compete with those to other calls while they wait for the client.</summary>
     internal virtual bool HasOwnRoom => false;
 
     /// <summary>What the answers name; it does not travel, for the host knows it.</summary>
     public ClientCall Call { get; init; }
 
-    /// <summary>Its user is no administrator. It does not travel either, so no program can choose it.</summary>
+    /// <summary>Its user is no administrator. It does not travel either, so no client can choose it.</summary>
     public bool IsRestricted { get; init; }
 
     /// <summary>It is not restricted for the monitor's user either, which needs some secrets for alerts.</summary>
@@ -48,7 +48,7 @@ public enum ClientAccess
     Administer,
 }
 
-/// <summary>What a component says to a program on its node.</summary>
+/// <summary>What a component says to a client on its node.</summary>
 public abstract record ClientAnswer : Message
 {
     public sealed override Channel Channel => Channel.Local;
@@ -66,20 +66,20 @@ public abstract record ClientAnswer : Message
         outcome.ToString().ToLowerInvariant() + (why == "" ? "" : $": {why}");
 }
 
-/// <summary>One request of one program, with all the answers to it.</summary>
-/// <param name="Session">The connection; no two of one life of a node have the same number.</param>
-/// <param name="Number">Chosen by the program.</param>
+/// <summary>One request of one client, with all the answers to it.</summary>
+/// <param name="Session">The connection; no two of one incarnation of a node have the same number.</param>
+/// <param name="Number">Chosen by the client.</param>
 public readonly record struct ClientCall(ulong Session, ulong Number) : IComparable<ClientCall>
 {
     public int CompareTo(ClientCall other) => (Session, Number).CompareTo((other.Session, other.Number));
 }
 
-/// <summary>An answer on its way to a program.</summary>
+/// <summary>An answer on its way to a client.</summary>
 /// <param name="IsLast">No more answers to this call will follow.</param>
 public sealed record Answered(ClientCall Call, ClientAnswer Answer, bool IsLast) : Event;
 
 /// <summary>
-/// The program wants no more answers to a call, or has ended: whatever a component keeps for the call can go.
+/// The client wants no more answers to a call, or has ended: whatever a component keeps for the call can go.
 /// </summary>
-/// <param name="HasDied">The program did not end the call itself: the connection ended, or the call was lost.</param>
+/// <param name="HasDied">The client did not end the call itself: the connection ended, or the call was lost.</param>
 public sealed record CallEnded(ClientCall Call, bool HasDied = false) : Event;

@@ -13,7 +13,7 @@ public enum EffectKind : byte
 }
 
 /// <summary>One effect, in the order in which the component asked for it.</summary>
-/// <param name="Delay">Of an alarm: how long until it rings. Of what leaves the node: how long it may be held.</param>
+/// <param name="Delay">Of a timer: how long until it rings. Of what leaves the node: how long it may be held.</param>
 public readonly record struct Effect(EffectKind Kind, Event Event, NodeSet To, TimeSpan Delay);
 
 /// <summary>
@@ -71,7 +71,7 @@ public sealed class Effects
     /// <summary>Tells the components of this node that hear its type, within the same instant.</summary>
     public void Raise(Event raised) => Add(new Effect(EffectKind.Raise, raised, default, default));
 
-    /// <summary>Answers a program on this node.</summary>
+    /// <summary>Answers a client on this node.</summary>
     /// <param name="isLast">False if more answers to the same call will follow.</param>
     public void Answer(ClientCall call, ClientAnswer answer, bool isLast = true) =>
         Add(new Effect(EffectKind.Answer, new Answered(call, answer, isLast), default, default));

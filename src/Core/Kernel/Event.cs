@@ -7,7 +7,7 @@ namespace Ocf.Kernel;
 public abstract record Event;
 
 /// <summary>
-/// An event because another node, or a program on this one, said so. Declared with <see cref="WireAttribute"/>.
+/// An event because another node, or a client on this one, said so. Declared with <see cref="WireAttribute"/>.
 /// </summary>
 public abstract record Message : Event
 {
@@ -32,12 +32,12 @@ public abstract record Message : Event
 }
 
 /// <summary>
-/// An event because the component asked to be told later. It carries its own context (epoch, view, id): an alarm is
+/// An event because the component asked to be told later. It carries its own context (epoch, view, id): a timer is
 /// never cancelled, a stale one is recognised and ignored in the handler's first line.
 /// </summary>
 public abstract record Alarm : Event;
 
-/// <summary>An alarm into which the host writes the wall clock when the alarm rings.</summary>
+/// <summary>A timer into which the host writes the wall clock when the timer fires.</summary>
 public abstract record DatedAlarm : Alarm
 {
     /// <summary>In seconds since 1970. The wall clock can be set forward and back.</summary>
@@ -89,20 +89,21 @@ public enum Channel
     /// </summary>
     Repeated,
 
-    /// <summary>Between a node and a program on it; never over the network.</summary>
+    /// <summary>Between a node and a client on it; never over the network.</summary>
     Local,
 }
 
 /// <summary>
-/// The first event of a component's life. <paramref name="Incarnation"/> grows with every start of the node, so that
-/// what an earlier life said can be told from what this one says; <paramref name="Records"/> are the component's own.
+/// The first event of a component's incarnation. <paramref name="Incarnation"/> grows with every start of the node, so
+/// that what an earlier incarnation said can be told from what this one says; <paramref name="Records"/> are the
+/// component's own.
 /// </summary>
 public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) : Event
 {
     /// <summary>The protocol levels that this program speaks.</summary>
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
 
-    /// <summary>The protocol level that was in force when the last life ended.</summary>
+    /// <summary>The protocol level that was in force when the last incarnation ended.</summary>
     public int Level { get; init; } = ProtocolLevel.Oldest;
 
     /// <summary>
@@ -118,7 +119,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     /// <summary>
     /// Tells the store of this node from those on its earlier disks, which have lower numbers. It stays the same from
-    /// the life on that reaches protocol level 2.
+    /// the incarnation on that reaches protocol level 2.
     /// </summary>
     public ulong Store { get; init; }
 

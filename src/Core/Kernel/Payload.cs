@@ -1,6 +1,6 @@
 namespace Ocf.Kernel;
 
-/// <summary>Bytes of a program that nothing in the cluster looks into. Two are equal if they hold the same.</summary>
+/// <summary>Bytes of a client that nothing in the cluster looks into. Two are equal if they hold the same.</summary>
 public readonly struct Payload(ReadOnlyMemory<byte> bytes) : IEquatable<Payload>
 {
     public ReadOnlyMemory<byte> Bytes => bytes;

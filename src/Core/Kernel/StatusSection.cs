@@ -6,7 +6,7 @@ public interface IReported
     IEnumerable<StatusValue> Status => [];
 
     /// <summary>
-    /// What an administrator should know or mend: sentences whose subject is the node, written without that subject.
+    /// What an administrator should know or fix: sentences whose subject is the node, written without that subject.
     /// </summary>
     IEnumerable<string> Warnings => [];
 }

@@ -10,7 +10,7 @@ namespace Ocf.Locks;
 /// the members of the view, which follows from the name, and no lock is written to a disk.
 /// </summary>
 /// <remarks>
-/// What was granted is remembered by the node of the program that has it. So a master that knows the locks of all
+/// What was granted is remembered by the node of the client that has it. So a master that knows the locks of all
 /// members knows all that there are, once the <see cref="Tenure"/> of every other node is over: it grants nothing
 /// before that. This is the whole recovery, after the loss of a member, of a master and of the network.
 /// </remarks>
@@ -68,7 +68,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         ],
     };
 
-    /// <summary>How many locks programs on this node have or want.</summary>
+    /// <summary>How many locks clients on this node have or want.</summary>
     public int Locks => _locks.Count;
 
     internal IEnumerable<LockspaceTally> Lockspaces => _locks.Spaces;
@@ -90,7 +90,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private int Waiting => _locks.All.Count(each => each.Wish is not null);
 
     /// <summary>
-    /// The nodes outside the view whose programs may have locks. A node that never was in a view has none.
+    /// The nodes outside the view whose clients may have locks. A node that never was in a view has none.
     /// </summary>
     private NodeSet Awaited
     {

@@ -24,7 +24,7 @@ internal sealed class LockTerm(
 
     public bool IsOpen => _master is { IsOpen: true };
 
-    /// <summary>Some program wants a lock of this master, which knows by now what there is.</summary>
+    /// <summary>Some client wants a lock of this master, which knows by now what there is.</summary>
     public bool IsReady => _intake is { IsBegun: true, Missing.IsEmpty: true } && !IsOpen;
 
     /// <summary>What the next masters should know.</summary>
@@ -52,7 +52,7 @@ internal sealed class LockTerm(
         effects.Raise(new LockMasterOpened(view.Id, Names, stale, witnessed));
     }
 
-    /// <summary>A program here wants something of a lock about which this node decides.</summary>
+    /// <summary>A client here wants something of a lock about which this node decides.</summary>
     public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(post.Self, order, effects);
 
     /// <summary>Another master has granted a lock of this node, and may leave the name to it.</summary>
@@ -84,7 +84,7 @@ internal sealed class LockTerm(
     public bool Fits(LockNews grant) => Master.IsToken(grant.Token) && !delegated.Contains(grant.Delegated);
 
     /// <summary>Another member says something to this one as a master, or asks what it knows.</summary>
-    /// <param name="locks">Those of programs on this node.</param>
+    /// <param name="locks">Those of clients on this node.</param>
     public void OnMessage(Instant now, NodeId from, LockMessage message, OwnLocks locks, Effects effects)
     {
         Invariant.That(message.View == view.Id && view.Contains(from));

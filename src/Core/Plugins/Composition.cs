@@ -137,12 +137,12 @@ public static class Composition
 
     /// <summary>
     /// The routes between the kinds that this cluster runs. They are made once for a configuration: a simulated cluster
-    /// starts thousands of lives with one.
+    /// starts thousands of incarnations with one.
     /// </summary>
     public static Routes RoutesOf(ClusterConfiguration configuration) =>
         KnownRoutes.GetValue(configuration, configuration => RoutesBetween(For(configuration)));
 
-    /// <summary>The components of one life of a node.</summary>
+    /// <summary>The components of one incarnation of a node.</summary>
     public static Stack Build(
         ClusterConfiguration configuration,
         NodeId self,

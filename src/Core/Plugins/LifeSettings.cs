@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Plugins;
 
 /// <summary>
-/// Which changes of the configuration a node takes up only by starting again (paper 4.7). All nodes come to the same
+/// Which changes of the configuration a node applies only by starting again (paper 4.7). All nodes come to the same
 /// answer, because a member that started again alone would be fenced.
 /// </summary>
 public static class LifeSettings
@@ -64,7 +64,9 @@ public static class LifeSettings
         return [.. paths];
     }
 
-    /// <summary>Whether nodes cannot be added to the one configuration, or removed from it, within a life.</summary>
+    /// <summary>
+    /// Whether nodes cannot be added to the one configuration, or removed from it, within an incarnation.
+    /// </summary>
     private static bool KeepsNodes(ClusterConfiguration one, ClusterConfiguration other) =>
         one.Quorum.TwoNode || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
         || !new Votes(one.Nodes).IsMajority(other.MemberNodes);

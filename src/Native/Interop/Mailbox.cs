@@ -1,7 +1,7 @@
 namespace Ocf.Native;
 
 /// <summary>
-/// Callbacks that wait for the program's dispatch call, in one order, and a descriptor that is readable meanwhile.
+/// Callbacks that wait for the client's dispatch call, in one order, and a descriptor that is readable meanwhile.
 /// </summary>
 internal sealed class Mailbox : IDisposable
 {
@@ -22,7 +22,7 @@ internal sealed class Mailbox : IDisposable
     /// <summary>Whether this thread runs a callback, so that no other thread can run the next.</summary>
     public bool IsInCallback => _running.IsHeldByCurrentThread;
 
-    /// <summary>For callbacks whose number the program's own calls limit. Also works after a failure.</summary>
+    /// <summary>For callbacks whose number the client's own calls limit. Also works after a failure.</summary>
     public void Post(Action callback)
     {
         lock (_gate)

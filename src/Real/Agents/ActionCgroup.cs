@@ -12,7 +12,7 @@ namespace Ocf.Real;
 internal sealed record ActionCgroup(Cgroup OfResource, Cgroup OfAction)
 {
     /// <summary>Null where this process can make no control groups.</summary>
-    /// <param name="home">Tells the nodes of one machine apart, and is the same in the next life.</param>
+    /// <param name="home">Tells the nodes of one machine apart, and is the same in the next incarnation.</param>
     public static ActionCgroup? TryCreate(string home, string instance)
     {
         var name = $"ocf-{Crc32.HashToUInt32(Encoding.UTF8.GetBytes(home)):x8}-{instance}";

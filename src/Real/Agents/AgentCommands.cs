@@ -59,7 +59,9 @@ internal sealed class AgentCommands
 
     private string BootNote => Path.Combine(Home, "boot");
 
-    /// <summary>The node has left: its next life begins without what agents said while it was a member.</summary>
+    /// <summary>
+    /// The node has left: its next incarnation begins without what agents said while it was a member.
+    /// </summary>
     public void ForgetBoot() => File.Delete(BootNote);
 
     /// <summary>Replaces a link atomically, because the daemon of an agent may use it at any time.</summary>

@@ -84,7 +84,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     }
 
     /// <summary>
-    /// The resources that another configuration gives other parameters, and whose agents can take these up while the
+    /// The resources that another configuration gives other parameters, and whose agents can apply these while the
     /// resources run.
     /// </summary>
     public async Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next)

@@ -10,7 +10,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Real;
 
 /// <summary>
-/// The programs on this machine that talk to the node's components (paper 3.3.2): takes each answer from the node's
+/// The clients on this machine that talk to the node's components (paper 3.3.2): takes each answer from the node's
 /// thread to the session that waits for it.
 /// </summary>
 /// <param name="post">Has the node's thread tell its components.</param>
@@ -60,7 +60,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         return id;
     }
 
-    /// <summary>Talks with one program until it goes, reads nothing for too long or the node ends.</summary>
+    /// <summary>Talks with one client until it goes, reads nothing for too long or the node ends.</summary>
     public async Task ServeAsync(
         Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
@@ -96,14 +96,14 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         _unflushed.Clear();
     }
 
-    /// <summary>Tells the components what a program wants, or that it wants no more.</summary>
+    /// <summary>Tells the components what a client wants, or that it wants no more.</summary>
     public void Post(Event heard)
     {
         if (heard is not CallEnded || _isEndHeard) post(heard);
     }
 
     /// <summary>
-    /// Ends when the node's thread has done what was posted before: a program must not fill its queue.
+    /// Ends when the node's thread has done what was posted before: a client must not fill its queue.
     /// </summary>
     public Task CatchUpAsync()
     {
@@ -172,7 +172,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     }
 }
 
-/// <summary>What the node's thread tells a program. It must not wait.</summary>
+/// <summary>What the node's thread tells a client. It must not wait.</summary>
 internal interface IClientSession
 {
     void Notify(Answered answered, Standing standing);

@@ -8,7 +8,7 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// One program on the local socket, by the rules of <see cref="ProgramCalls"/>. The node's thread reads and
+/// One client on the local socket, by the rules of <see cref="ProgramCalls"/>. The node's thread reads and
 /// writes the socket. After any other wait the session goes on in the pool, so both use the calls in turn.
 /// </summary>
 internal sealed class ClientSession(
@@ -20,13 +20,13 @@ internal sealed class ClientSession(
 
     /// <summary>
     /// So many answers share a write. The kernel keeps about 280 small writes, whatever is in them, and must not keep
-    /// more answers than <see cref="ProgramCalls"/> does for a program that never reads.
+    /// more answers than <see cref="ProgramCalls"/> does for a client that never reads.
     /// </summary>
     private const int MaxTogether = 3;
 
     private const int LongAnswer = 8 << 10;
 
-    /// <summary>One long answer must not cost its memory for as long as the program stays.</summary>
+    /// <summary>One long answer must not cost its memory for as long as the client stays.</summary>
     private const int MaxKeptRoom = 256 << 10;
 
     // Answers that come before all that wait in the calls. The kernel may have taken the beginning of the first.
@@ -40,7 +40,7 @@ internal sealed class ClientSession(
     private bool _isEnlarged;
     private ProgramProcess? _process;
 
-    /// <summary>A program that may at most read gets little of the node's thread and of memory.</summary>
+    /// <summary>A client that may at most read gets little of the node's thread and of memory.</summary>
     public bool MayUse { get; init; }
 
     /// <summary>Only an administrator sends cluster files.</summary>
@@ -78,7 +78,7 @@ internal sealed class ClientSession(
                         .ConfigureAwait(false);
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
-                // Else a program could fill the queue by asking a little on each of ever new connections.
+                // Else a client could fill the queue by asking a little on each of ever new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (ask?.Request is ChangeState change) ask = ask with { Request = change with { Author = Sign() } };
                 if (ask?.Request is ChangeConfiguration file)
@@ -111,7 +111,7 @@ internal sealed class ClientSession(
         }
     }
 
-    /// <summary>Writes what waits for the program: at once, as far as the kernel takes it.</summary>
+    /// <summary>Writes what waits for the client: at once, as far as the kernel takes it.</summary>
     public void Flush()
     {
         lock (calls)
@@ -124,7 +124,7 @@ internal sealed class ClientSession(
         lock (calls) Pass(calls.Lose(call));
     }
 
-    /// <summary>The program has gone, and its calls with it.</summary>
+    /// <summary>The client has gone, and its calls with it.</summary>
     public async Task EndCallsAsync(CancellationToken stopping)
     {
         IReadOnlyList<CallEnded> ended;
@@ -132,7 +132,7 @@ internal sealed class ClientSession(
         for (var count = 1; count <= ended.Count; count++)
         {
             port.Post(ended[count - 1]);
-            // A program with many locks must not keep other programs waiting for all of them.
+            // A client with many locks must not keep other clients waiting for all of them.
             if (count % ProgramCalls.MaxWaiting == 0)
                 await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -161,7 +161,7 @@ internal sealed class ClientSession(
         _gathered.AddRange(content);
     }
 
-    /// <summary>False if the program is to be sent away.</summary>
+    /// <summary>False if the client is to be sent away.</summary>
     private bool TryTake(ClientAsk? ask)
     {
         lock (calls)
@@ -176,7 +176,7 @@ internal sealed class ClientSession(
         lock (calls) Pass(calls.Refuse(0, ClientStatus.Invalid, why));
     }
 
-    /// <summary>Tells the components what the program did, and the program what waits for it.</summary>
+    /// <summary>Tells the components what the client did, and the client what waits for it.</summary>
     private void Pass(Event? heard)
     {
         if (heard is not null) port.Post(heard);
@@ -210,7 +210,7 @@ internal sealed class ClientSession(
             {
                 while (_gathered.Count < MaxGathered && calls.Next() is { } told) Add(told);
                 if (_gathered.Count == 0) return _isIdle = true;
-                // One turn of a busy node brings more than the usual buffer holds, so the program could never catch up.
+                // One turn of a busy node brings more than the usual buffer holds, so the client could never catch up.
                 if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);
                 _isEnlarged = _hasLongAnswers;
                 _gathered.RemoveRange(0, Send(CollectionsMarshal.AsSpan(_gathered)));
@@ -220,7 +220,7 @@ internal sealed class ClientSession(
         }
     }
 
-    /// <returns>How many bytes the kernel has taken; all of them if the program has closed its end.</returns>
+    /// <returns>How many bytes the kernel has taken; all of them if the client has closed its end.</returns>
     private int Send(ReadOnlySpan<byte> bytes)
     {
         var sent = socket.Send(bytes, SocketFlags.None, out var error);

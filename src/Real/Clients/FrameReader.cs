@@ -3,7 +3,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Real;
 
-/// <summary>The frames that a program sends. All that has come is taken from the socket at once.</summary>
+/// <summary>The frames that a client sends. All that has come is taken from the socket at once.</summary>
 internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxLength)
 {
     private const int FirstLength = 512;
@@ -12,11 +12,11 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
     private int _begin;
     private int _end;
 
-    /// <summary>The program has begun a longer frame than a request can have.</summary>
+    /// <summary>The client has begun a longer frame than a request can have.</summary>
     public bool IsOverrun { get; private set; }
 
     /// <summary>
-    /// The content of the next frame, until the next call; null when the program has gone, or is not listened to.
+    /// The content of the next frame, until the next call; null when the client has gone, or is not listened to.
     /// </summary>
     public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync()
     {
@@ -30,13 +30,13 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
         return frame;
     }
 
-    /// <summary>False if the program goes before it has said so much.</summary>
+    /// <summary>False if the client goes before it has said so much.</summary>
     private async ValueTask<bool> TryFillAsync(int needed)
     {
         while (_end - _begin < needed)
         {
             MakeRoom(needed);
-            // Also if more has come: each program has one read in a turn of the node.
+            // Also if more has come: each client has one read in a turn of the node.
             await watched.WhenReadableAsync().ConfigureAwait(false);
             var count = socket.Receive(_bytes.AsSpan(_end), SocketFlags.None, out var error);
             if (error == SocketError.WouldBlock) continue;

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace Ocf.Real;
 
 /// <summary>
-/// The socket of a program, for one reader and one writer. Whichever has waited goes on on the thread of the
+/// The socket of a client, for one reader and one writer. Whichever has waited goes on on the thread of the
 /// <see cref="Poller"/>, and must not block there.
 /// </summary>
 /// <remarks>
@@ -29,7 +29,7 @@ internal sealed class WatchedSocket : IDisposable
         _ending = ending.Register(Cancel);
     }
 
-    /// <summary>Ends also when the program has gone.</summary>
+    /// <summary>Ends also when the client has gone.</summary>
     public Task WhenReadableAsync() => WaitAsync(ref _reader);
 
     public Task WhenWritableAsync() => WaitAsync(ref _writer);

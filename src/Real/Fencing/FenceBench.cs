@@ -30,7 +30,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     /// <summary>Ends every agent that still runs.</summary>
     public void Dispose() => _children.Dispose();
 
-    /// <summary>How the agent is told to cut the node off. Other parameters are left out: some are passwords.</summary>
+    /// <summary>How the agent is told to fence the node. Other parameters are left out: some are passwords.</summary>
     public static string OrderFor(FencingDevice device, string node) =>
         OrderFor(new FenceAgent(device, FenceAbilities.Unknown), "off", node);
 

@@ -50,7 +50,7 @@ internal sealed class FenceRunner(
 
     public FenceMetaData MetaData { get; init; } = new(children);
 
-    /// <summary>A watchdog goes on, and waits for the next life of the node.</summary>
+    /// <summary>A watchdog goes on, and waits for the next incarnation of the node.</summary>
     public void Dispose()
     {
         foreach (var watchdog in _watchdogs.Values) watchdog.Dispose();

@@ -6,11 +6,12 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// A disk or file that all nodes share, and on which they write which lives of each other are to end (a poison pill,
-/// paper 4.4.3). For each node there is a block with its present life, written by itself, and one for each other node,
-/// with the last life that it wants to end. No block has two writers: the older sentence could replace the newer one.
+/// A disk or file that all nodes share, and on which they write which incarnations of each other are to end (a poison
+/// pill, paper 4.4.3). For each node there is a block with its present incarnation, written by itself, and one for each
+/// other node, with the last incarnation that it wants to end. No block has two writers: the older pill could replace
+/// the newer one.
 /// </summary>
-/// <remarks>Block: magic 8, life 8, length of the cluster's name 4, that name, crc 4. Little endian.</remarks>
+/// <remarks>Block: magic 8, incarnation 8, length of the cluster's name 4, that name, crc 4. Little endian.</remarks>
 /// <param name="self">The node that writes.</param>
 /// <param name="disk">Null to open the path for each request.</param>
 internal sealed class PoisonPillFile(string path, string cluster, NodeId self, ISharedDisk? disk = null)
@@ -27,7 +28,9 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
 
     /// <param name="incarnation">Registers as the reader of this disk, unless it is zero.</param>
-    /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
+    /// <returns>
+    /// The incarnation of that node which has registered, and the last one that is to end; zero for none.
+    /// </returns>
     public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, pill) = Read(file, node);
@@ -35,8 +38,8 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         return (incarnation > 0 ? incarnation : present, pill);
     });
 
-    /// <param name="incarnation">Zero for the life that the node has said itself.</param>
-    /// <returns>The life of that node which has registered; zero for none.</returns>
+    /// <param name="incarnation">Zero for the incarnation that the node has said itself.</param>
+    /// <returns>The incarnation of that node which has registered; zero for none.</returns>
     public ulong Condemn(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
         var (present, pill) = Read(file, node);
@@ -45,7 +48,9 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         return present;
     });
 
-    /// <returns>The life that the node has written itself, and the last one that some node wants to end.</returns>
+    /// <returns>
+    /// The incarnation that the node has written itself, and the last one that some node wants to end.
+    /// </returns>
     private (ulong Present, ulong Pill) Read(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(Blocks);

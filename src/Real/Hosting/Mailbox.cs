@@ -3,7 +3,7 @@ namespace Ocf.Real;
 /// <summary>
 /// Where sockets and the threads of disks and child processes leave work for the one thread of a node. Only datagrams
 /// may be refused when it is full: losing one is what networks do. Replies and commands are bounded by what was asked,
-/// so they are always taken; of "durable up to here" only the last one counts. What programs ask waits apart, so
+/// so they are always taken; of "durable up to here" only the last one counts. What clients ask waits apart, so
 /// that no datagram waits behind it.
 /// </summary>
 internal sealed class Mailbox(IGate gate)

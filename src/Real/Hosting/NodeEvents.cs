@@ -22,7 +22,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
            select !kind.HearsLate && !kind.Hears.Contains(typeof(Outgoing)),
     ];
 
-    /// <summary>How long members may differ while they take up another configuration, in milliseconds.</summary>
+    /// <summary>How long members may differ while they apply another configuration, in milliseconds.</summary>
     private const long Changeover = 10_000;
 
     /// <summary>A faulty peer gets one line in so many milliseconds, however much it sends.</summary>
@@ -43,11 +43,11 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>The node has left cleanly.</summary>
     public event Action<Departing>? Left;
 
-    /// <summary>This life of the node counts as over.</summary>
+    /// <summary>This incarnation of the node counts as over.</summary>
     public event Action<LifeOver>? Overruled;
 
     /// <summary>
-    /// Members take up a change one after the other. That they differ meanwhile is nothing to mend, so the log is
+    /// Members apply a change one after the other. That they differ meanwhile is nothing to fix, so the log is
     /// spared. One that stays behind says itself why, and the status of the others names it.
     /// </summary>
     public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;

@@ -12,11 +12,11 @@ internal sealed class NodePump : IDisposable
     /// <summary>Datagrams that may wait; more are dropped and counted.</summary>
     public const int MaxWaiting = 8192;
 
-    /// <summary>Steps between two looks at the timers, so that a flood of packets cannot starve an alarm.</summary>
+    /// <summary>Steps between two looks at the timers, so that a flood of packets cannot starve a timer.</summary>
     private const int BatchSize = 64;
 
     /// <summary>
-    /// What programs ask gets so long in a turn. A count is not enough, because one request may read the whole state.
+    /// What clients ask gets so long in a turn. A count is not enough, because one request may read the whole state.
     /// </summary>
     public static readonly TimeSpan ClientShare = TimeSpan.FromMilliseconds(2);
 
@@ -77,10 +77,10 @@ internal sealed class NodePump : IDisposable
     /// <summary>Runs on the node's thread, between two steps: the way to read a component's state.</summary>
     public void PostCall(Action call) => Enqueue(new Work(WorkKind.Call, 0, default, null, call));
 
-    /// <summary>What a program asks. Everything that is not posted in this way may overtake it.</summary>
+    /// <summary>What a client asks. Everything that is not posted in this way may overtake it.</summary>
     public void PostAsked(Event asked) => _mailbox.PostAsked(new Work(WorkKind.Command, 0, default, asked, null));
 
-    /// <summary>Runs on the node's thread, after what programs have asked before.</summary>
+    /// <summary>Runs on the node's thread, after what clients have asked before.</summary>
     public void PostAsked(Action call) => _mailbox.PostAsked(new Work(WorkKind.Call, 0, default, null, call));
 
     public bool IsCrowded() => _mailbox.Asked >= MaxAsked;
@@ -122,7 +122,7 @@ internal sealed class NodePump : IDisposable
         var timeout = _clock.UntilNext();
         foreach (var port in _ports) timeout = unchecked((int)Math.Min((uint)timeout, (uint)port.UntilDue));
         _mailbox.Wait(timeout);
-        // Also if an alarm is due: a node that was held up must hear its peers before it judges their silence.
+        // Also if a timer is due: a node that was held up must hear its peers before it judges their silence.
         Poller.Serve();
         if (!_mailbox.Take(_batch, out var count, out var durable)) return false;
         if (durable is { } sequence) host.OnDurable(sequence);

@@ -31,17 +31,17 @@ public sealed class RealClock : IClock
 
     public long Date => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
-    /// <summary>The longest that an alarm came late: how starved this node has been, for its status.</summary>
+    /// <summary>The longest that a timer came late: how starved this node has been, for its status.</summary>
     public TimeSpan WorstLateness { get; private set; }
 
-    /// <summary>How many alarms are set.</summary>
+    /// <summary>How many timers are set.</summary>
     internal int Count => _timers.Count;
 
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm) =>
         _timers.Enqueue((component, alarm), (Now.Ticks + delay.Ticks, _order++));
 
     /// <summary>
-    /// Milliseconds until an alarm is due, rounded up so that none fires early; -1 for none, 0 for now.
+    /// Milliseconds until a timer is due, rounded up so that none fires early; -1 for none, 0 for now.
     /// </summary>
     internal int UntilNext()
     {
@@ -68,7 +68,7 @@ public sealed class RealClock : IClock
         }
     }
 
-    /// <summary>An alarm is never cancelled, and a request may leave one that is due in a day.</summary>
+    /// <summary>A timer is never cancelled, and a request may leave one that is due in a day.</summary>
     private void DropStale(Stack stack)
     {
         var live = _timers.UnorderedItems.Where(timer =>

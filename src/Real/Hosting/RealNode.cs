@@ -34,7 +34,7 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
     /// <summary>Remembers the addresses of arbiters.</summary>
     public HostNames Hosts { get; init; } = new(null);
 
-    /// <summary>The clock of its alarms and of its network.</summary>
+    /// <summary>The clock of its timers and of its network.</summary>
     public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
 
     /// <summary>The program of <see cref="DiskProcess"/>; null if this process uses shared disks itself.</summary>
@@ -175,7 +175,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     public StoreMigration Migration { get; }
 
-    /// <summary>Agents of the last life that still ran, and were killed.</summary>
+    /// <summary>Agents of the last incarnation that still ran, and were killed.</summary>
     public int EndedLeftovers { get; }
 
     public long Steps => _host.Steps;
@@ -184,7 +184,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     {
         // The host's start is the first thing in the queue, before anything that the network hears.
         var incarnation = Incarnations.ByClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
-        // No life may begin in the unit that its number names, or the next one could have the same number.
+        // No incarnation may begin in the unit that its number names, or the next one could have the same number.
         if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.Unit);
         Pump.Start(_host, [Clients, Network], () => _host.Start(
             _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
@@ -280,7 +280,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>The node has left: what its agents said for as long as it was a member is over.</summary>
     public void ForgetBoot() => _commands.ForgetBoot();
 
-    /// <summary>Ends this life as a crash does: what waits is forgotten, only what is durable stays.</summary>
+    /// <summary>Ends this incarnation as a crash does: what waits is forgotten, only what is durable stays.</summary>
     public void Dispose()
     {
         Interlocked.Exchange(ref _ended, 1);

@@ -45,7 +45,7 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
             }
             catch (SocketException fault) when (fault.SocketErrorCode == SocketError.NoBufferSpaceAvailable)
             {
-                // Too many changes at once: the next look finds their result.
+                // Too many changes at once: the next check finds their result.
             }
             catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
             {

@@ -4,7 +4,7 @@ namespace Ocf.Real;
 
 internal enum FrameKind : byte
 {
-    /// <summary>Asks a node to prove which life it is in; carries a challenge.</summary>
+    /// <summary>Asks a node to prove which incarnation it is in; carries a challenge.</summary>
     Hello = 1,
 
     /// <summary>Answers a challenge.</summary>
@@ -20,7 +20,7 @@ internal enum FrameKind : byte
 /// <summary>
 /// The open part of every packet, covered by its authentication. Little endian: magic 4, version 1, kind 1, sender 1,
 /// recipient 1, cluster 8, sender's session 16, counter 8, bound 16. "Bound" ties the packet to something that only
-/// this life of the recipient knows: the challenge that it answers, or the recipient's session.
+/// this incarnation of the recipient knows: the challenge that it answers, or the recipient's session.
 /// </summary>
 internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Recipient, ulong Counter)
 {

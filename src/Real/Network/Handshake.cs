@@ -3,9 +3,9 @@ using System.Security.Cryptography;
 namespace Ocf.Real;
 
 /// <summary>
-/// Finds out which life of a peer is there. Each side sends a challenge and believes only an answer to it, so nothing
-/// recorded earlier can open a session: not after a restart of the peer, nor after our own. Costs one round trip, and
-/// while the key of the cluster is replaced, two at most: greetings are made with each key in turn.
+/// Finds out which incarnation of a peer is there. Each side sends a challenge and believes only an answer to it, so
+/// nothing recorded earlier can open a session: not after a restart of the peer, nor after our own. Costs one round
+/// trip, and while the key of the cluster is replaced, two at most: greetings are made with each key in turn.
 /// </summary>
 internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own)
 {
@@ -24,7 +24,7 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     private int _greetings;
 
     /// <summary>
-    /// Writes a greeting. The challenge stays the same until it is answered: on a link slower than our patience the
+    /// Writes a greeting. The challenge stays the same until it is answered: on a link slower than our timeout the
     /// answer to a greeting would otherwise always come too late.
     /// </summary>
     public void WriteHello(Span<byte> frame)

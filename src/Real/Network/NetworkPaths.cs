@@ -79,7 +79,7 @@ internal sealed class NetworkPaths : IDisposable
 
     /// <summary>
     /// Notes that the machine at that address has no program for a packet. An answer on one of several networks may
-    /// come from a firewall or from another machine, and would shorten the patience with a node that is well.
+    /// come from a firewall or from another machine, and would shorten the timeout with a node that is healthy.
     /// </summary>
     /// <returns>The node, once each network has said so since the node was heard.</returns>
     public NodeId? NoteClosed(SocketAddress address)

@@ -5,7 +5,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Real;
 
-/// <summary>One other node, as the network knows it: which of its lives we talk to.</summary>
+/// <summary>One other node, as the network knows it: which of its incarnations we talk to.</summary>
 internal sealed class Peer : IDisposable
 {
     /// <summary>So many session ids of the peer are remembered.</summary>
@@ -36,7 +36,7 @@ internal sealed class Peer : IDisposable
 
     public Handshake Handshake { get; private set; }
 
-    /// <summary>Null until the peer proved which life it is in.</summary>
+    /// <summary>Null until the peer proved which incarnation it is in.</summary>
     public PeerSession? Session { get; private set; }
 
     /// <summary>The number of the next message that has to be cut in pieces.</summary>

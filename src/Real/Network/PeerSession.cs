@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// What this life of this node shares with one life of one peer: a key for each direction, made from both sessions, and
-/// the counters under them. A packet recorded in an earlier life of either opens under no key of this one.
+/// What this incarnation of this node shares with one incarnation of one peer: a key for each direction, made from both
+/// sessions, and the counters under them. A packet recorded in an earlier incarnation of either opens under no key of
+/// this one.
 /// </summary>
 internal sealed class PeerSession : IDisposable
 {
@@ -42,7 +43,7 @@ internal sealed class PeerSession : IDisposable
 
     public byte[] Theirs { get; }
 
-    /// <summary>By key: whether this life of the peer has proved that it has the key.</summary>
+    /// <summary>By key: whether this incarnation of the peer has proved that it has the key.</summary>
     public bool[] HasShown { get; private set; }
 
     public Reassembly Reassembly { get; } = new(SecureChannel.MaxPiece);

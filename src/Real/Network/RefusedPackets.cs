@@ -34,7 +34,8 @@ internal sealed class RefusedPackets
 
     public void Add(FrameFault fault, NodeId? sender)
     {
-        // After a restart a peer may still speak to the last life, and networks double packets: neither is a stranger.
+        // After a restart a peer may still speak to the last incarnation, and networks double packets: neither is a
+        // stranger.
         if (fault is FrameFault.OldSession or FrameFault.Replayed) return;
         var key = (fault, sender?.Index ?? -1);
         PacketRefusal refusal;

@@ -152,7 +152,8 @@ internal sealed class SecureChannel : IDisposable
         var known = peer.Handshake.FindKey(frame);
         if (known < 0)
         {
-            // A peer that restarted with another key hears only data of its last life: a greeting shows it the fault.
+            // A peer that restarted with another key hears only data of its last incarnation: a greeting shows it the
+            // fault.
             if (peer.Session is not null) Greet(peer);
             return FrameFault.Forged;
         }

@@ -11,7 +11,7 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 {
-    /// <summary>About as many as the node acts on in one turn, so that a flood cannot starve an alarm.</summary>
+    /// <summary>About as many as the node acts on in one turn, so that a flood cannot starve a timer.</summary>
     private const int MaxInTurn = 64;
 
     /// <summary>Packets without the key cost little, and must not fill the socket while the node is busy.</summary>

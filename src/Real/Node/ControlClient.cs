@@ -35,7 +35,7 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>
     /// Null if no node listens there. Waits while the node's queue of new connections is full, as on a machine under
-    /// load: the kernel then refuses at once, though the node is well.
+    /// load: the kernel then refuses at once, though the node is healthy.
     /// </summary>
     public static async Task<ControlClient?> ConnectAsync(string path, CancellationToken cancellation)
     {

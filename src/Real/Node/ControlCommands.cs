@@ -38,10 +38,10 @@ internal sealed class ControlCommands
         _events = events;
     }
 
-    /// <summary>Waits for a socket as that of a program is waited for.</summary>
+    /// <summary>Waits for a socket as that of a client is waited for.</summary>
     public WatchedSocket Watch(Socket client, CancellationToken ending) => new(_node.Pump.Poller, client, ending);
 
-    /// <summary>Takes over a connection on which a program talks in frames, not in lines.</summary>
+    /// <summary>Takes over a connection on which a client talks in frames, not in lines.</summary>
     public Task ServeClientAsync(
         Socket client, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
         _node.Clients.ServeAsync(client, access, onAsked, stopping);
@@ -85,7 +85,7 @@ internal sealed class ControlCommands
         }
     }
 
-    /// <summary>A clean stop of this node, which no program can veto. It overtakes no release of a lock.</summary>
+    /// <summary>A clean stop of this node, which no client can veto. It overtakes no release of a lock.</summary>
     public void Leave(TimeSpan timeout) => _node.Pump.PostAsked(
         new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = timeout });
 

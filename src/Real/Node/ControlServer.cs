@@ -6,7 +6,7 @@ namespace Ocf.Real;
 
 /// <summary>
 /// The node's local control socket, for the node's own user and for those with <see cref="PeerAccess"/>. A new client
-/// takes the place of the one that has been silent for longest: programs that never hang up must not keep others out.
+/// takes the place of the one that has been silent for longest: clients that never hang up must not keep others out.
 /// </summary>
 internal sealed class ControlServer : IDisposable
 {

@@ -6,30 +6,30 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>How a life of a node ended.</summary>
-/// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
+/// <summary>How an incarnation of a node ended.</summary>
+/// <param name="Next">The configuration with which the next incarnation begins; null if the process is to end.</param>
 /// <param name="RefusedUpTo">See <see cref="NodeHost.RefusedUpTo"/>.</param>
 internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
 {
-    /// <summary>The next life waits until this reserve is back; null if it begins at once.</summary>
+    /// <summary>The next incarnation waits until this reserve is back; null if it begins at once.</summary>
     public StoreReserve? Awaited { get; init; }
 }
 
 /// <param name="File">The content of the cluster file.</param>
 internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 {
-    /// <summary>The file to go on with if no life can begin with this one; null if there is none.</summary>
+    /// <summary>The file to go on with if no incarnation can begin with this one; null if there is none.</summary>
     public byte[]? Fallback { get; init; }
 }
 
-/// <summary>One life of the node of this process.</summary>
+/// <summary>One incarnation of the node of this process.</summary>
 internal sealed class NodeIncarnation(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
 {
-    /// <summary>For a write of the cluster file that is under way when the life ends.</summary>
+    /// <summary>For a write of the cluster file that is under way when the incarnation ends.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(10);
 
-    // Null: the next life has the configuration that this one has at its end.
+    // Null: the next incarnation has the configuration that this one has at its end.
     private readonly TaskCompletionSource<IncarnationEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Departing? _departure;
     private ulong _refusedUpTo;
@@ -102,7 +102,9 @@ internal sealed class NodeIncarnation(
         return end with { Awaited = _departure is { AwaitsSpace: true } ? node.Reserve : null };
     }
 
-    /// <summary>A write that hangs could land in the files of the next life, so the process ends instead.</summary>
+    /// <summary>
+    /// A write that hangs could land in the files of the next incarnation, so the process ends instead.
+    /// </summary>
     private async Task<IncarnationEnd> StopFilesAsync(IncarnationEnd? said, ClusterFilePort port, NodeLog log)
     {
         var stopped = port.StopAsync();
@@ -223,7 +225,7 @@ internal sealed class NodeIncarnation(
         // What it said last is on its way; a moment lets it reach the wire.
         await Task.Delay(50).ConfigureAwait(false);
 
-        // The order to leave may have been given on this node, and a busy machine takes longer for its answer.
+        // The command to leave may have been given on this node, and a busy machine takes longer for its answer.
         await control.UntilAnsweredAsync().ConfigureAwait(false);
     }
 

@@ -5,7 +5,7 @@ namespace Ocf.Real;
 
 /// <summary>
 /// The process <c>ocf node run</c>: one node, from its cluster file to its clean end. When the members agree on a
-/// configuration that no life can take up, the process starts its node again, and the resources go on meanwhile.
+/// configuration that no incarnation can apply, the process starts its node again, and the resources go on meanwhile.
 /// </summary>
 public static class NodeProcess
 {

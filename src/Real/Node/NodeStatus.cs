@@ -123,7 +123,7 @@ public sealed record FencingStatus(
 /// <param name="Problem">Which members cannot rely on it, and why; empty if there are none.</param>
 public sealed record FenceDeviceStatus(string Id, string Agent, long? AnsweredSecondsAgo, string Problem)
 {
-    /// <summary>The nodes that it can cut off; nothing from a node of an earlier release.</summary>
+    /// <summary>The nodes that it can fence; nothing from a node of an earlier release.</summary>
     public IReadOnlyList<string> Targets { get => field ?? []; init; }
 }
 
@@ -228,7 +228,7 @@ public sealed record ControlRequest(
 /// <param name="Shortfall">What is not as it was ordered, although the cluster has done all that it can.</param>
 /// <param name="Steps">
 /// What the cluster would do after a command, as in "stop vip on alice". For <c>reloadable</c>: the resources whose
-/// agents can take up their changed parameters while they run.
+/// agents can apply their changed parameters while they run.
 /// </param>
 /// <param name="Nodes">For <c>without-key</c> and <c>without-former-key</c>: those that have not shown the key.</param>
 /// <param name="WasSoAlready">See <see cref="OrderAnswered"/>.</param>

@@ -68,7 +68,7 @@ internal sealed class SporadicPriority : IDisposable
     {
         Scheduling.TryRaise();
         _mutex.Enter();
-        // A lender that came back after the owner's next look would raise a busy owner for a whole period.
+        // A lender that came back after the owner's next check would raise a busy owner for a whole period.
         while (!_isOver) _mutex.ExitFor(Period - 1);
         _mutex.Exit();
     }

@@ -54,7 +54,7 @@ public sealed class FileDisk : IDisk, IDisposable
         set => _writer.Level = value;
     }
 
-    /// <summary>What the last life left behind.</summary>
+    /// <summary>What the last incarnation left behind.</summary>
     public IReadOnlyList<Record> Recovered { get; }
 
     /// <summary>Bytes of a write that the last crash had torn; nothing had been promised on it.</summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A program that makes its next request in the turn after an answer, whatever the answer was.</summary>
+/// <summary>A client that makes its next request in the turn after an answer, whatever the answer was.</summary>
 internal sealed class AskingClient(ClientWorkload workload, NodeId node, Dice dice, Func<Dice, ClientRequest> next)
     : JudgedClient(workload, node, dice)
 {

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that pass barriers again and again, with short timeouts, and withdraw at times. The rules of each barrier
+/// Clients that pass barriers again and again, with short timeouts, and withdraw at times. The rules of each barrier
 /// are drawn for the run.
 /// </summary>
 internal sealed class BarrierWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)

@@ -2,13 +2,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A program whose next request follows from its last answer, and is asked in its next turn.</summary>
+/// <summary>A client whose next request follows from its last answer, and is asked in its next turn.</summary>
 internal abstract class ChainingClient(ClientWorkload workload, NodeId node, Dice dice)
     : JudgedClient(workload, node, dice)
 {
     private ClientRequest? _next;
 
-    /// <returns>Null if the program has ended.</returns>
+    /// <returns>Null if the client has ended.</returns>
     protected abstract ClientRequest? After(ClientAnswer answer);
 
     protected sealed override void TakeTurn()

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Clients that are one program after another, each on a node whose daemon runs. A frozen daemon stops no program.
+/// Workers that are one client after another, each on a node whose daemon runs. A frozen daemon stops no client.
 /// </summary>
 internal abstract class ClientWorkload(IClientStage stage, Workload workload) : IClientWorkload
 {
@@ -17,10 +17,10 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
 
     public IClientStage Stage => stage;
 
-    /// <summary>Whether its clients go on to begin programs.</summary>
+    /// <summary>Whether its clients go on to begin clients.</summary>
     public virtual bool HasMore => stage.Now < _end;
 
-    /// <summary>How many groups, entries or locks the programs share.</summary>
+    /// <summary>How many groups, entries or locks the clients share.</summary>
     protected int Keys => workload.Keys;
 
     public void Begin()
@@ -29,17 +29,17 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
             BeginLater(new Dice(stage.Choices, "workload", $"{Id}/{i}"), workload.From.Ticks);
     }
 
-    /// <summary>A program works for a while with what it has.</summary>
-    /// <param name="times">A program that hangs takes longer.</param>
+    /// <summary>A client works for a while with what it has.</summary>
+    /// <param name="times">A client that hangs takes longer.</param>
     public void Work(IWorker client, Dice dice, int times = 1) =>
         stage.Wake(dice.Draw(workload.Think) * times, client);
 
-    /// <summary>A program has ended, and its client begins another one later.</summary>
+    /// <summary>A client has ended, and its client begins another one later.</summary>
     public void BeginAnother(Dice dice) => BeginLater(dice, 0);
 
     protected abstract void BeginOn(NodeId node, Dice dice);
 
-    /// <summary>A client begins no more programs.</summary>
+    /// <summary>A client begins no more clients.</summary>
     protected virtual void OnClientDone()
     {
     }

@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
+/// Clients that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
 /// a topic, which the next reader opens again.
 /// </summary>
 internal sealed class ClusterTopicWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)

@@ -5,8 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that publish events, and programs that read them with filters and cursors, or from two topics at once. A
-/// request to publish is now and then repeated by another program, as one does that has lost its node.
+/// Clients that publish events, and clients that read them with filters and cursors, or from two topics at once. A
+/// request to publish is now and then repeated by another client, as one does that has lost its node.
 /// </summary>
 internal sealed class EventWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {

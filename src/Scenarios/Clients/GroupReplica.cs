@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The state that a program keeps in common with its group: a digest of everything that it has heard there. A program
+/// The state that a client keeps in common with its group: a digest of everything that it has heard there. A client
 /// that joins gets it from another one. Replicas that hear the same message must then be equal, unless their nodes have
 /// been apart.
 /// </summary>
@@ -85,5 +85,5 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
     }
 }
 
-/// <summary>What a program has heard in a group: a message, or a change of the members.</summary>
+/// <summary>What a client has heard in a group: a message, or a change of the members.</summary>
 internal readonly record struct HeardInGroup(ProgramCall From, int Content, bool IsLoss = false, ulong Line = 0);

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs on the nodes that join groups, speak there for a while, and leave or die. MODEL: each is on a node whose
+/// Clients on the nodes that join groups, speak there for a while, and leave or die. MODEL: each is on a node whose
 /// daemon runs, and ends with it. It counts its own messages as it hears them: each must come back once, in order. It
 /// also keeps the state of its group (<see cref="GroupReplica"/>), and now and then sends another member away. Some
 /// messages are long ones, whose parts are a pause apart.
@@ -47,7 +47,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
         {
             _group = group;
             _link = workload.Stage.Connect(node, this);
-            // Some programs name no rules, so partitions may make one group with different rules.
+            // Some clients name no rules, so partitions may make one group with different rules.
             var rules = _link.Session % 4 == 0 ? default
                 : group == "g1" ? new GroupRules(false, false, GroupQuorumRule.LastView)
                 : new GroupRules(IsClosed: true, false);

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs on the nodes that hold exclusive entries of the replicated state. MODEL: a program asks on a node whose
+/// Clients on the nodes that hold exclusive entries of the replicated state. MODEL: a client asks on a node whose
 /// daemon runs, holds the entry for a while once it has it, and gives it back. It stops at once when it is told that it
-/// has lost the entry, and when its daemon ends. A frozen daemon stops no program.
+/// has lost the entry, and when its daemon ends. A frozen daemon stops no client.
 /// </summary>
 internal sealed class HolderWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
@@ -45,7 +45,7 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
 
         public void Ended() => End();
 
-        /// <summary>The program has done its work, and needs the entry no more.</summary>
+        /// <summary>The client has done its work, and needs the entry no more.</summary>
         public void GoOn()
         {
             if (_isOver) return;

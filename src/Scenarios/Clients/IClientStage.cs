@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the programs of a workload need of a world. The simulator and the lab both are one.</summary>
+/// <summary>What the clients of a workload need of a world. The simulator and the lab both are one.</summary>
 internal interface IClientStage
 {
     ClusterConfiguration Cluster { get; }
@@ -20,36 +20,36 @@ internal interface IClientStage
 
     IClientLink Connect(NodeId node, IClient client);
 
-    /// <summary>Tells the checkers what a program has asked or was told.</summary>
+    /// <summary>Tells the checkers what a client has asked or was told.</summary>
     void Note(NodeId node, ProgramTalked talked);
 
-    /// <summary>The programs that hold an exclusive entry. The caller changes them, and the checkers look.</summary>
+    /// <summary>The clients that hold an exclusive entry. The caller changes them, and the checkers look.</summary>
     List<EntryHolder> HoldersOf(string key);
 
-    /// <summary>A program was told something that is not so.</summary>
+    /// <summary>A client was told something that is not so.</summary>
     void Blame(string offence);
 
     /// <summary>Adds a line to the trace of the run, where the world has one.</summary>
     void Trace(string line);
 }
 
-/// <summary>The connection of one program to its node.</summary>
+/// <summary>The connection of one client to its node.</summary>
 internal interface IClientLink
 {
-    /// <summary>No two connections to one life of a node have the same.</summary>
+    /// <summary>No two connections to one incarnation of a node have the same.</summary>
     ulong Session { get; }
 
     /// <param name="delay">How long a simulated request travels, in ticks. A real one takes its own time.</param>
     void Ask(ulong call, ClientRequest request, long delay = 0);
 
-    /// <summary>The program wants no more answers to that call, or is about to die with it.</summary>
+    /// <summary>The client wants no more answers to that call, or is about to die with it.</summary>
     void End(ulong call, bool hasDied = false);
 
-    /// <summary>The program is told nothing more.</summary>
+    /// <summary>The client is told nothing more.</summary>
     void Close();
 }
 
-/// <summary>A program on a node.</summary>
+/// <summary>A client on a node.</summary>
 internal interface IClient
 {
     void Told(ClientAnswer answer, bool isLast);
@@ -64,5 +64,5 @@ internal interface IWorker
     void GoOn();
 }
 
-/// <summary>A program that works between its answers.</summary>
+/// <summary>A client that works between its answers.</summary>
 internal interface IWorkingClient : IClient, IWorker;

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A program whose requests and answers are told to the checkers (<see cref="ProgramTalked"/>). MODEL: it takes up to
+/// A client whose requests and answers are told to the checkers (<see cref="ProgramTalked"/>). MODEL: it takes up to
 /// 40 turns and then leaves or dies.
 /// </summary>
 internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice dice) : IWorkingClient
@@ -31,7 +31,7 @@ internal abstract class JudgedClient(ClientWorkload workload, NodeId node, Dice 
     public void GoOn()
     {
         if (_isOver) return;
-        // Towards the end no program dies while it waits, or an answer that never comes would not be missed.
+        // Towards the end no client dies while it waits, or an answer that never comes would not be missed.
         if (workload.HasMore ? _turns-- <= 0 : !IsWaiting)
         {
             Ended();

@@ -5,7 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that are asked before a node leaves, and veto, agree, hang or die. MODEL: one program in eight is an
+/// Clients that are asked before a node leaves, and veto, agree, hang or die. MODEL: one client in eight is an
 /// operator instead, and orders a member to leave. A step of the scenario must start that node again. One in four of
 /// the others watches all members.
 /// </summary>
@@ -46,7 +46,7 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
         // By the name of the node that leaves, which is empty for the own node.
         private readonly SortedDictionary<string, LeaveStepTold> _last = new(StringComparer.Ordinal);
         private readonly List<LeaveStepTold> _open = [];
-        // A node without quorum does not wait for the work. The program assumes so until it has heard otherwise.
+        // A node without quorum does not wait for the work. The client assumes so until it has heard otherwise.
         private bool _lacksQuorum = true;
 
         // Until then the node must wait for its work. The margin is for answers that are late and clocks that drift.

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Puts long messages together as a program does, and judges that each is heard whole or not at all (promise S5). Each
+/// Puts long messages together as a client does, and judges that each is heard whole or not at all (invariant S5). Each
 /// part holds the number of its message and its own place in it.
 /// </summary>
 /// <param name="blame">Is told what is wrong.</param>

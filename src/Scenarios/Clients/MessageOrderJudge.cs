@@ -4,7 +4,7 @@ using MessageId = (Ocf.Groups.ProgramCall From, ulong Number);
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Judges what programs hear, in all partitions together: a message is heard in one view, and has the same neighbours
+/// Judges what clients hear, in all partitions together: a message is heard in one view, and has the same neighbours
 /// there for all hearers. <see cref="GroupOrder"/> judges what the nodes deliver, and only in the simulator.
 /// </summary>
 /// <param name="blame">Is told what is wrong.</param>
@@ -17,12 +17,12 @@ internal sealed class MessageOrderJudge(Action<string> blame)
     private readonly Dictionary<MessageId, MessageId> _after = [];
 
     /// <param name="told">A whole message.</param>
-    /// <param name="last">The last short message that the program has heard, if there is one.</param>
+    /// <param name="last">The last short message that the client has heard, if there is one.</param>
     public void Receive(MessageTold told, ref MessageTold? last)
     {
         MessageId message = (told.From, told.Number);
         if (!Agrees(_views, message, told.View)) blame("programs hear one message in two views");
-        // A program that joins within a long message does not hear that message.
+        // A client that joins within a long message does not hear that message.
         if (told.IsRest) return;
         if (last is { } previous)
         {

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The workloads whose programs only ask and are told, and so run on simulated and on real nodes.</summary>
+/// <summary>The workloads whose clients only ask and are told, and so run on simulated and on real nodes.</summary>
 internal static class PortableWorkloads
 {
     private static readonly Dictionary<WorkloadKind, Func<IClientStage, Workload, bool, IClientWorkload>> All = new()

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that put messages into queues, and workers that finish them, give them back or die. A request to put is
-/// now and then repeated by another program, as one does that has lost its node.
+/// Clients that put messages into queues, and workers that finish them, give them back or die. A request to put is
+/// now and then repeated by another client, as one does that has lost its node.
 /// </summary>
 internal sealed class QueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {

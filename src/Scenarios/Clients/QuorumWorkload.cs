@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Silent members of groups with each kind of quorum. Some name no rules and some those of another group, so partitions
-/// make one group with different rules. A member lets every program in.
+/// make one group with different rules. A member lets every client in.
 /// </summary>
 internal sealed class QuorumWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {

@@ -5,8 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs on the nodes that use registers of the replicated state. MODEL: each operation is that of a new program, on
-/// a node whose daemon runs; if there is none it is refused at once. A program whose daemon ends, or does not answer,
+/// Clients on the nodes that use registers of the replicated state. MODEL: each operation is that of a new client, on
+/// a node whose daemon runs; if there is none it is refused at once. A client whose daemon ends, or does not answer,
 /// never learns what became of the operation.
 /// </summary>
 internal sealed class StateWorkload : IClientWorkload
@@ -14,7 +14,7 @@ internal sealed class StateWorkload : IClientWorkload
     /// <summary>A longer history is not written: its clients stop.</summary>
     private const int MaxOperations = 100_000;
 
-    /// <summary>From a program to the daemon of its node.</summary>
+    /// <summary>From a client to the daemon of its node.</summary>
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMicroseconds(20), TimeSpan.FromMicroseconds(200));
 
@@ -77,7 +77,7 @@ internal sealed class StateWorkload : IClientWorkload
         public void GoOn() => workload.Ask(client);
     }
 
-    /// <summary>One operation, as a program of its own.</summary>
+    /// <summary>One operation, as a client of its own.</summary>
     private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingClient
     {
         private readonly long _expected = (long)request.Client.Revisions[request.Key];

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs in voting groups that propose by all rules, and vote in time, late, twice or never. From the third group on
+/// Clients in voting groups that propose by all rules, and vote in time, late, twice or never. From the third group on
 /// the voters decide on each new one.
 /// </summary>
 internal sealed class VoterWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)

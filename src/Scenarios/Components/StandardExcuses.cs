@@ -2,7 +2,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Which faults excuse which promises: this table and nothing else.</summary>
+/// <summary>Which faults excuse which invariants: this table and nothing else.</summary>
 internal static class StandardExcuses
 {
     /// <summary>The exit code of a monitor that found its resource stopped (OCF_NOT_RUNNING).</summary>

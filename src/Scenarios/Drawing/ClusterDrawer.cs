@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Draws one cluster. Each part has a stream of choices of its own, so that a further option in one part leaves the
-/// others of every seed as they were. Options with which no cluster keeps its promises (fencing turned off, a policy
+/// others of every seed as they were. Options with which no cluster keeps its invariants (fencing turned off, a policy
 /// that ignores quorum) are not drawn.
 /// </summary>
 internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)

@@ -11,7 +11,7 @@ internal sealed class Draft
     private readonly List<Feature> _features = [];
     private readonly Dice _dice;
 
-    /// <param name="file">A scenario with a drawn cluster in its place.</param>
+    /// <param name="file">A scenario with a generated cluster in its place.</param>
     public Draft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
     {
         File = file;

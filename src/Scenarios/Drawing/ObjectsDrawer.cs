@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Adds to a drawn cluster what else the resource manager knows: remote nodes, capacities, policies, templates, tags,
-/// tickets, rules and sets. Each is rare enough that most groups are still judged by L1 and L2.
+/// Adds to a generated cluster what else the resource manager knows: remote nodes, capacities, policies, templates,
+/// tags, tickets, rules and sets. Each is rare enough that most groups are still judged by L1 and L2.
 /// </summary>
 internal sealed class ObjectsDrawer
 {
@@ -98,7 +98,7 @@ internal sealed class ObjectsDrawer
                 ("resource-discovery", _dice.OneOf("always", "never")));
     }
 
-    /// <summary>Later resources depend on earlier ones only, so no order is a circle.</summary>
+    /// <summary>Later resources depend on earlier ones only, so no order is a cycle.</summary>
     private IEnumerable<YamlNode> Sets(string[] groups, string[] later)
     {
         if (later.Contains("t1"))

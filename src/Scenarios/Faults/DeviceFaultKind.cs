@@ -20,7 +20,7 @@ public enum DeviceFaultKind
 
     /// <summary>
     /// Takes the order and carries it out so much later, even if the node that gave it has given up or lost its power.
-    /// Two nodes can therefore cut each other off, as with management boards.
+    /// Two nodes can therefore fence each other, as with management boards.
     /// </summary>
     Late,
 

@@ -100,7 +100,7 @@ internal interface IActs
     /// <param name="then">Gets null if the node is down, or ends before it answers.</param>
     void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then);
 
-    /// <summary>Another number in each life of the cluster process, and after its end.</summary>
+    /// <summary>Another number in each incarnation of the cluster process, and after its end.</summary>
     int IncarnationOf(NodeId node);
 
     /// <summary>Its cluster process lives, and nothing hampers it.</summary>

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>One line of a history of a group: what a process did, or was told.</summary>
-/// <param name="Process">One life of a program or node. A new life is a new process.</param>
+/// <param name="Process">One incarnation of a program or node. A new incarnation is a new process.</param>
 public abstract record GroupEntry(string Process)
 {
     /// <summary>Its line in the file; zero if there is none.</summary>

@@ -16,7 +16,7 @@ internal sealed class ComponentStory(
                 Check(tellings[i], node, ref _last[i][node.Index]);
     }
 
-    /// <summary>A node that is down says nothing, and a new life begins with zero.</summary>
+    /// <summary>A node that is down says nothing, and a new incarnation begins with zero.</summary>
     private void Check(Telling telling, NodeId node, ref long last)
     {
         var value = facts.StatusOf(node, telling.Component)?.NumberOf(telling.Value);

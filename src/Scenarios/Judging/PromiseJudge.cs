@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Judges the standing promises in one run, in either world. The first offence against a promise is recorded; what
+/// Judges the standing invariants in one run, in either world. The first offence against an invariant is recorded; what
 /// follows it is noise.
 /// </summary>
 public sealed class PromiseJudge
@@ -50,7 +50,7 @@ public sealed class PromiseJudge
     internal int LivenessFailures { get; private set; }
 
     /// <summary>
-    /// A fault was carried out under which some promises cannot be kept, unless the scenario names them. A wrong
+    /// A fault was carried out under which some invariants cannot be kept, unless the scenario names them. A wrong
     /// belief may be acted on later, so they stay excused at least until all nodes have been at rest.
     /// </summary>
     public void Excuse(Verb fault)
@@ -119,7 +119,7 @@ public sealed class PromiseJudge
     internal void NoteUnfinished(Step step) =>
         _unfinished = $"the run reached its 'limit' before '{step.Verb.Kind}' in line {step.Line} was done";
 
-    /// <summary>Of each promise that the scenario expects, and of a wait that was in vain.</summary>
+    /// <summary>Of each invariant that the scenario expects, and of a wait that was in vain.</summary>
     public IReadOnlyList<PromiseResult> Results() => Results(isCutShort: false);
 
     /// <inheritdoc cref="Results()"/>

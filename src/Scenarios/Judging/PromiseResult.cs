@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>How one standing promise came out.</summary>
+/// <summary>How one standing invariant came out.</summary>
 /// <param name="IsUnknown">The world cannot know whether it held.</param>
 public sealed record PromiseResult(Promise Promise, Violation? Violation, bool IsUnknown = false)
 {
@@ -24,7 +24,7 @@ public sealed record PromiseResult(Promise Promise, Violation? Violation, bool I
         : Verdict.Held;
 }
 
-/// <summary>A promise that was broken: when, and what broke it.</summary>
+/// <summary>An invariant that was broken: when, and what broke it.</summary>
 /// <param name="IsBeyondBudget">A fault of the run had made it impossible to keep (<see cref="Excuse"/>), so this
 /// is no failure.</param>
 public sealed record Violation(FailureKind Kind, TimeSpan At, string Explanation, bool IsBeyondBudget = false);

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What a scenario claims: the standing promises, its own claims, and bounds on numbers over all seeds.
+/// What a scenario claims: the standing invariants, its own claims, and bounds on numbers over all seeds.
 /// </summary>
 /// <param name="Promises">Those that are judged; all, unless the scenario names some, or <c>none</c>.</param>
 public sealed record Expectations(

@@ -59,8 +59,8 @@ public sealed record Scenario(
     internal Func<ulong, Scenario>? GeneratedBy { get; init; }
 
     /// <summary>
-    /// What a run with this seed is a run of: where the cluster is drawn, each seed has its own, and where it is not,
-    /// all have this one.
+    /// What a run with this seed is a run of: where the cluster is generated, each seed has its own, and where it is
+    /// not, all have this one.
     /// </summary>
     public Scenario For(ulong seed) => GeneratedBy is null ? this : GeneratedBy(seed);
 }

@@ -14,7 +14,7 @@ internal sealed class LinkState(LinkQuality usual, int networks)
 
     public bool IsCut { get; private set; }
 
-    /// <summary>It is cut, and not only because it flaps: nothing passes until it is mended.</summary>
+    /// <summary>It is cut, and not only because it flaps: nothing passes until it is fixed.</summary>
     public bool IsCutForGood { get; private set; }
 
     /// <summary>The machines whose cables a fault on this link has pulled.</summary>

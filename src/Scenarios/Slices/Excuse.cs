@@ -3,12 +3,12 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A fault under which no cluster can keep some promises, because it tells a lie that nothing can see through. A
+/// A fault under which no cluster can keep some invariants, because it tells a lie that nothing can see through. A
 /// broken one of them is then no failure (the fault budget), unless the scenario names it.
 /// </summary>
 /// <param name="Lie">What is untrue, and why no node can know.</param>
 /// <param name="Fault">Whether a step of a scenario is that fault.</param>
-/// <param name="Excuses">Whether that promise rests on what is untrue.</param>
+/// <param name="Excuses">Whether that invariant rests on what is untrue.</param>
 public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise> Excuses)
 {
     /// <summary>Its name as an exemption, in reports.</summary>

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>What kind of promise a failed claim was.</summary>
+/// <summary>What kind of invariant a failed claim was.</summary>
 public enum FailureKind
 {
     /// <summary>Something happened that must not.</summary>

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Judges one promise in one run, by the truth.</summary>
+/// <summary>Judges one invariant in one run, by the truth.</summary>
 public interface IChecker
 {
     /// <summary>It is asked only after an event that changed any of this.</summary>

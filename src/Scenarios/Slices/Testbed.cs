@@ -15,7 +15,7 @@ public sealed class Testbed
     private readonly Dictionary<Probe, int> _places = [];
 
     /// <param name="slices">In the order in which pages list them.</param>
-    /// <param name="excuses">Which faults excuse which promises.</param>
+    /// <param name="excuses">Which faults excuse which invariants.</param>
     /// <param name="verbs">Those of the language; slices add their own.</param>
     public Testbed(IReadOnlyList<TestbedSlice> slices, IReadOnlyList<Excuse> excuses, VerbList verbs)
     {
@@ -51,7 +51,7 @@ public sealed class Testbed
 
     public IReadOnlyList<TestbedSlice> Slices { get; }
 
-    /// <summary>Components that are not part of the program: every cluster runs them.</summary>
+    /// <summary>Components that are not part of the client: every cluster runs them.</summary>
     public IReadOnlyList<ComponentKind> Components { get; }
 
     public IReadOnlyList<Excuse> Excuses { get; }
@@ -89,7 +89,7 @@ public sealed class Testbed
 
     public Metric? FindMetric(string name) => Metrics.FirstOrDefault(metric => metric.Name == name);
 
-    /// <summary>The promises that no cluster can keep once that was done to it.</summary>
+    /// <summary>The invariants that no cluster can keep once that was done to it.</summary>
     /// <param name="cluster">Null for what holds in every cluster.</param>
     public IReadOnlyList<Promise> ExcusedBy(Verb fault, ClusterConfiguration? cluster = null)
     {

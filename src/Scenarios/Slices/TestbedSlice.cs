@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// <param name="Name">The component's role.</param>
 public sealed record TestbedSlice(string Name)
 {
-    /// <summary>The component itself, where it is not part of the program.</summary>
+    /// <summary>The component itself, where it is not part of the client.</summary>
     public ComponentKind? Component { get; init; }
 
     /// <summary>What conditions can ask about it.</summary>

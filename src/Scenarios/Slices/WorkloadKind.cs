@@ -11,36 +11,36 @@ public sealed record WorkloadKind(string Name, Message? Command = null)
     /// </summary>
     public static WorkloadKind KvRegister { get; } = new("kv-register") { UsesResource = true, HasHistory = true };
 
-    /// <summary>The same registers, kept in the replicated state by programs on the nodes.</summary>
+    /// <summary>The same registers, kept in the replicated state by clients on the nodes.</summary>
     public static WorkloadKind StateRegister { get; } = new("state-register") { HasHistory = true };
 
     /// <summary>
-    /// Programs on the nodes that hold exclusive entries of the replicated state, one after the other.
+    /// Clients on the nodes that hold exclusive entries of the replicated state, one after the other.
     /// </summary>
     public static WorkloadKind StateHolder { get; } = new("state-holder");
 
     /// <summary>
-    /// Programs on the nodes that watch the replicated state. Some read what they are told at once, some slowly, and
+    /// Clients on the nodes that watch the replicated state. Some read what they are told at once, some slowly, and
     /// some never.
     /// </summary>
     public static WorkloadKind StateWatcher { get; } = new("state-watcher");
 
     /// <summary>
-    /// Programs on the nodes that take locks, convert them, leave values, and die with what they have.
+    /// Clients on the nodes that take locks, convert them, leave values, and die with what they have.
     /// </summary>
     public static WorkloadKind Locks { get; } = new("dlm-locks");
 
-    /// <summary>Programs on the nodes that run transactions over several stores, and die at any point.</summary>
+    /// <summary>Clients on the nodes that run transactions over several stores, and die at any point.</summary>
     public static WorkloadKind Transactions { get; } = new("transactions");
 
-    /// <summary>Programs on the nodes that run transactions over lists in the stores of several nodes.</summary>
+    /// <summary>Clients on the nodes that run transactions over lists in the stores of several nodes.</summary>
     public static WorkloadKind StoreTransactions { get; } = new("store-transactions");
 
-    /// <summary>Programs on the nodes that join groups, speak there, leave and die.</summary>
+    /// <summary>Clients on the nodes that join groups, speak there, leave and die.</summary>
     public static WorkloadKind GroupMember { get; } = new("group-member");
 
     /// <summary>
-    /// Programs on the nodes that give each order about a resource again, whether they were answered or not.
+    /// Clients on the nodes that give each order about a resource again, whether they were answered or not.
     /// </summary>
     public static WorkloadKind RepeatedOrders { get; } = new("repeated-orders") { UsesResource = true };
 

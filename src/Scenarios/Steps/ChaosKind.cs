@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// <param name="Meaning">What happens, for the reference.</param>
 /// <param name="Weight">How often it is drawn against the others, unless <c>mix</c> says so.</param>
 /// <param name="Needs">What a cluster must have for it.</param>
-/// <param name="IsSafe">False if the cluster may break a safety promise under it (<see cref="Excuse"/>): such a
+/// <param name="IsSafe">False if the cluster may break a safety invariant under it (<see cref="Excuse"/>): such a
 /// kind is on only where the scenario names it, or says <c>beyond: true</c>.</param>
 /// <param name="Is">Whether a verb of a scenario is of this kind.</param>
 /// <param name="Draw">Draws one such fault.</param>
@@ -70,5 +70,5 @@ public enum ChaosNeeds
     Witness,
 }
 
-/// <summary>A drawn fault: an ordinary verb, and how long until it is undone; null if it undoes itself.</summary>
+/// <summary>A generated fault: an ordinary verb, and how long until it is undone; null if it undoes itself.</summary>
 public sealed record ChaosDeed(Verb Verb, TimeSpan? For);

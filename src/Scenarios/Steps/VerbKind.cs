@@ -29,7 +29,7 @@ public sealed class VerbKind
     public bool HoldsUp { get; init; }
 
     /// <summary>
-    /// The verbs that mend what this one broke, if it keeps a cluster from coming together as long as it lasts; null if
+    /// The verbs that fix what this one broke, if it keeps a cluster from coming together as long as it lasts; null if
     /// it does not.
     /// </summary>
     public IReadOnlyList<string>? Cures { get; init; }

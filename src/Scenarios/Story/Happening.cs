@@ -25,7 +25,7 @@ public sealed record Healed(string Sentence) : Happening("heal")
     internal override string Describe(ClusterConfiguration cluster) => Sentence;
 }
 
-/// <summary>A standing promise is broken.</summary>
+/// <summary>A standing invariant is broken.</summary>
 public sealed record PromiseBroken(string Offence) : Happening("violation")
 {
     internal override string Describe(ClusterConfiguration cluster) => Offence;

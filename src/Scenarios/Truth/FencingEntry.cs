@@ -7,7 +7,9 @@ namespace Ocf.Scenarios;
 /// <param name="Time">In ticks since the run began.</param>
 public sealed record FencingEntry(long Time, FencingKind Kind, NodeId By, NodeId Target, PowerOutcome Outcome)
 {
-    /// <summary>Of a cut: the life in which the node asked for it; a late device may take longer than that.</summary>
+    /// <summary>
+    /// Of a cut: the incarnation in which the node asked for it; a late device may take longer than that.
+    /// </summary>
     public int ByLife { get; init; }
 }
 

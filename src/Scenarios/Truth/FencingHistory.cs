@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Which node had which other one cut off, when, and what came of it.</summary>
+/// <summary>Which node had which other one fenced, when, and what came of it.</summary>
 public sealed class FencingHistory(int nodes)
 {
     /// <summary>

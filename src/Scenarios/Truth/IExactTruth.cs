@@ -6,8 +6,8 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What only a world can know that sees all its machines at one instant, and into them. A promise whose checker needs
-/// it is undecided elsewhere.
+/// What only a world can know that sees all its machines at one instant, and into them. An invariant whose checker
+/// needs it is undecided elsewhere.
 /// </summary>
 public interface IExactTruth : IProgramTruth
 {
@@ -26,10 +26,10 @@ public interface IExactTruth : IProgramTruth
     /// <summary>A cluster file with the votes that the view names.</summary>
     ClusterConfiguration VotesOf(View view) => Cluster;
 
-    /// <summary>What programs have been told of their locks.</summary>
+    /// <summary>What clients have been told of their locks.</summary>
     LockLedger Locks { get; }
 
-    /// <summary>What the stores of programs have done with their transactions.</summary>
+    /// <summary>What the stores of clients have done with their transactions.</summary>
     TransactionLedger Transactions { get; }
 
     /// <summary>
@@ -37,28 +37,30 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     int MissedNews(int resource);
 
-    /// <summary>The number of the change of the configuration that the node has taken up last.</summary>
+    /// <summary>The number of the change of the configuration that the node has applied last.</summary>
     int ChangeOn(NodeId node);
 
-    /// <summary>How often programs on the node have lost their connection, a lock or a session, in all lives.</summary>
+    /// <summary>
+    /// How often clients on the node have lost their connection, a lock or a session, in all incarnations.
+    /// </summary>
     int OustedOn(NodeId node);
 
-    /// <summary>On how many nodes a resource runs whose agent has yet to take up a changed parameter.</summary>
+    /// <summary>On how many nodes a resource runs whose agent has yet to apply a changed parameter.</summary>
     int Outdated(int resource);
 
     /// <summary>Whether that node coordinates, and has a step for the group that is not done.</summary>
     bool IsChanging(int group, NodeId coordinator);
 
-    /// <summary>How many answers wait for the program on a node that has most of them.</summary>
+    /// <summary>How many answers wait for the client on a node that has most of them.</summary>
     int UnreadOn(NodeId node);
 
-    /// <summary>How many calls were lost in the present life of a node, because programs did not read.</summary>
+    /// <summary>How many calls were lost in the present incarnation of a node, because clients did not read.</summary>
     int LossesOn(NodeId node);
 
     /// <summary>How many branches are prepared in the store of a node; zero while it is down.</summary>
     int PreparedOn(NodeId node);
 
-    /// <summary>The keys of all orders whose programs were told that they are done.</summary>
+    /// <summary>The keys of all orders whose clients were told that they are done.</summary>
     IReadOnlySet<string> OrdersDone { get; }
 
     /// <summary>The nodes from which a command that is in force, or a recent one, may take the group.</summary>
@@ -99,7 +101,7 @@ public interface IExactTruth : IProgramTruth
     /// <summary>How many times its daemon was started.</summary>
     int LifeOf(NodeId node);
 
-    /// <summary>Did it leave in good order, or was it let go in its present life?</summary>
+    /// <summary>Did it leave in good order, or was it let go in its present incarnation?</summary>
     bool IsLetGo(NodeId node);
 
     /// <summary>Since when it has power, a healthy disk and an unhampered daemon; null if it has not.</summary>

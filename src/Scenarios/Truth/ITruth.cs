@@ -9,7 +9,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public interface ITruth : IFacts
 {
-    /// <summary>At least the resources that have begun to start, or have come to a node, since the last look.</summary>
+    /// <summary>
+    /// At least the resources that have begun to start, or have come to a node, since the last check.
+    /// </summary>
     IReadOnlyList<int> ChangedResources => [.. Enumerable.Range(0, ResourceCount)];
 
     ClusterConfiguration Cluster { get; }
@@ -59,7 +61,9 @@ public interface ITruth : IFacts
     /// <summary>Does its daemon live, with nothing that hampers it or its disk?</summary>
     bool IsWell(NodeId node);
 
-    /// <summary>The disk on which a node had that life: they are numbered in the order in which it got them.</summary>
+    /// <summary>
+    /// The disk on which a node had that incarnation: they are numbered in the order in which it got them.
+    /// </summary>
     int DiskOf(NodeId node, ulong incarnation);
 
     /// <summary>The newest protocol level that the program speaks which the node started last.</summary>
@@ -68,7 +72,7 @@ public interface ITruth : IFacts
     /// <summary>Is nothing at all wrong between the two, in either direction?</summary>
     bool AreInContact(NodeId left, NodeId right);
 
-    /// <summary>Can the two not talk, and will not unless the fault is mended?</summary>
+    /// <summary>Can the two not talk, and will not unless the fault is fixed?</summary>
     bool AreCutForGood(NodeId left, NodeId right);
 
     /// <summary>Is a group to run, by the configuration or an operator's word?</summary>
@@ -88,7 +92,7 @@ public interface ITruth : IFacts
 
     /// <summary>
     /// Is there nothing that keeps a resource from running on a node: no fault of its agent, and no action that failed
-    /// in the present life of the node? Null where the world cannot know.
+    /// in the present incarnation of the node? Null where the world cannot know.
     /// </summary>
     bool? MayRun(int resource, NodeId node);
 
@@ -98,6 +102,6 @@ public interface ITruth : IFacts
     /// <summary>The nodes on which a managed resource runs although they have applied its deletion.</summary>
     NodeSet OrphanedOn(int resource) => NodeSet.Empty;
 
-    /// <summary>Whether a node, in its present life, may have failed to stop that resource.</summary>
+    /// <summary>Whether a node, in its present incarnation, may have failed to stop that resource.</summary>
     bool MayBeStuck(int resource, NodeId node);
 }

@@ -3,5 +3,5 @@ using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A view that a node has installed in one of its lives.</summary>
+/// <summary>A view that a node has installed in one of its incarnations.</summary>
 public readonly record struct InstalledView(NodeId Node, int Life, View View);

@@ -6,7 +6,7 @@ using Ocf.Locks;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What programs have been told of their locks, and what they did with them. It judges by that alone: no two programs
+/// What clients have been told of their locks, and what they did with them. It judges by that alone: no two clients
 /// may have locks that exclude each other, and a value that is not said to be stale is that of the last writer.
 /// </summary>
 public sealed class LockLedger(ClusterConfiguration cluster)
@@ -26,7 +26,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
     internal bool IsUsed => _names.Count > 0;
 
-    /// <summary>The value in which a program leaves a number. Its bits are inverted, so that it is no text.</summary>
+    /// <summary>The value in which a client leaves a number. Its bits are inverted, so that it is no text.</summary>
     public static Payload ValueOf(long number)
     {
         var bytes = new byte[sizeof(long)];
@@ -34,7 +34,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         return new Payload(bytes);
     }
 
-    /// <summary>A program has a lock in a mode, for the first time or instead of another mode.</summary>
+    /// <summary>A client has a lock in a mode, for the first time or instead of another mode.</summary>
     /// <param name="program">Tells it from all others.</param>
     public void Granted(string name, object program, NodeId node, LockTold told, LockRange? range = null)
     {
@@ -57,7 +57,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToSplitPair(cluster))
             Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
-        // Beside a writer the value may be another one by the time at which the program hears of it.
+        // Beside a writer the value may be another one by the time at which the client hears of it.
         if (!isValueSure) return;
         var value = NumberIn(told.Value.Content);
         if (!known.MayBe(value) && !Exemptions.GrantToSplitPair(cluster))
@@ -65,12 +65,12 @@ public sealed class LockLedger(ClusterConfiguration cluster)
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
     }
 
-    /// <summary>A program keeps the lock that it has, and did not get the mode that it wanted.</summary>
+    /// <summary>A client keeps the lock that it has, and did not get the mode that it wanted.</summary>
     public void Kept(string name, object program, NodeId node, LockMode mode, LockRange? range) =>
         Hold(name, program, node, mode, range);
 
     /// <summary>
-    /// A program wants another mode, and may leave a value. It relies on what both modes have in common.
+    /// A client wants another mode, and may leave a value. It relies on what both modes have in common.
     /// </summary>
     public void Converts(string name, object program, LockMode mode, long? value)
     {
@@ -83,27 +83,27 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (value is { } left) known.Left.Add(left);
     }
 
-    /// <summary>A program has been told that others can read its value from now on.</summary>
+    /// <summary>A client has been told that others can read its value from now on.</summary>
     public void Wrote(string name, long value)
     {
         var known = NameOf(name);
         if (!known.Holders.Exists(each => each.Leaves == value && MayRevokeLate(each.Node))) known.Write(value);
     }
 
-    /// <summary>A program has the lock no more.</summary>
+    /// <summary>A client has the lock no more.</summary>
     /// <param name="isClean">It has not died, and everything that it changed is told in the value.</param>
     public void Ended(string name, object program, bool isClean)
     {
         var known = NameOf(name);
         if (known.Holders.Find(each => each.Client == program) is not { } holder) return;
         known.Holders.Remove(holder);
-        // Another program may have read the value before its writer heard that it is there.
+        // Another client may have read the value before its writer heard that it is there.
         known.IsSpoilt |= !isClean && holder.Range is null && !MayRevokeLate(holder.Node)
             && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
         known.MayBeGone |= known.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
-    /// <summary>A program was told something that the rules do not allow.</summary>
+    /// <summary>A client was told something that the rules do not allow.</summary>
     public void Blame(string offence) => Offence ??= offence;
 
     /// <summary>The first offence, also that of a node which has thawed and has not revoked a lock.</summary>
@@ -176,7 +176,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         /// <summary>A writer has ended without a word since.</summary>
         public bool IsSpoilt { get; set; }
 
-        /// <summary>For a moment no program had the lock: its value may be gone.</summary>
+        /// <summary>For a moment no client had the lock: its value may be gone.</summary>
         public bool MayBeGone { get; set; } = true;
 
         public void Write(long value)
@@ -186,7 +186,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             Left.RemoveWhere(left => left <= value);
         }
 
-        /// <summary>Whether a program may read that value and take it for the newest.</summary>
+        /// <summary>Whether a client may read that value and take it for the newest.</summary>
         public bool Allows(long value) =>
             (value == Value && !IsSpoilt) || Left.Contains(value) || (value == 0 && MayBeGone);
 

@@ -3,12 +3,12 @@ using Ocf.Locks;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What a lock lets its program do, and what it forbids all others: the meaning of the modes, from which follows which
+/// What a lock lets its client do, and what it forbids all others: the meaning of the modes, from which follows which
 /// of them exclude each other. The lock manager has a table instead, so each is a check of the other.
 /// </summary>
 internal readonly record struct LockRights(LockUse Does, LockUse Forbids)
 {
-    /// <summary>Only this program changes what the lock protects.</summary>
+    /// <summary>Only this client changes what the lock protects.</summary>
     public bool WritesAlone => (Does & Forbids & LockUse.Write) != 0;
 
     public static LockRights Of(LockMode mode) => mode switch

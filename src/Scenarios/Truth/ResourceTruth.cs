@@ -99,7 +99,7 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>How long it has been active nowhere, all in all, since it first was.</summary>
     public long Unavailable(long now) => _unavailable + (_lostAt >= 0 ? now - _lostAt : 0);
 
-    /// <summary>Whether an action failed in this life of the node, which may keep it off there.</summary>
+    /// <summary>Whether an action failed in this incarnation of the node, which may keep it off there.</summary>
     public bool HasFailedIn(NodeId node, int life) => _failedIn[node.Index] == life;
 
     /// <summary>The same since a boot of its machine.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class RollbackWitnesses
 {
-    // By node with a snapshot: its life when that was taken; null until the next look.
+    // By node with a snapshot: its incarnation when that was taken; null until the next check.
     private readonly Dictionary<NodeId, int?> _snapshots = [];
     private readonly List<Meeting> _meetings = [];
 

@@ -3,7 +3,7 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What the stores have done with the branches of each transaction, and what its program was told. It judges by that
+/// What the stores have done with the branches of each transaction, and what its client was told. It judges by that
 /// alone: all of it must say that the transaction is committed, or all that it is not.
 /// </summary>
 public sealed class TransactionLedger
@@ -43,14 +43,14 @@ public sealed class TransactionLedger
 
     public void RolledBack(string store, string branch, long now) => End(store, branch, isCommitted: false, now);
 
-    /// <summary>A program wants to commit a branch that is not prepared. Another one must have committed it.</summary>
+    /// <summary>A client wants to commit a branch that is not prepared. Another one must have committed it.</summary>
     public void CommitsAgain(string store, string branch)
     {
         if (!_committed.Contains(NameOf(store, branch)))
             Offence ??= $"{NameOf(store, branch)} is to be committed, and is not prepared";
     }
 
-    /// <summary>The program has been told how its transaction has ended.</summary>
+    /// <summary>The client has been told how its transaction has ended.</summary>
     public void Told(string transaction, TransactionOutcome outcome)
     {
         if (outcome is TransactionOutcome.Committed) Note(transaction, true, "its program was told so");

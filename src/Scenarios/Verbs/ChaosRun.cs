@@ -60,7 +60,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
     private void Strike()
     {
-        // Somebody switches on again what was cut off, or there would soon be nobody left to hit.
+        // Somebody switches on again what was fenced, or there would soon be nobody left to hit.
         if (Find(node => !_stage.Facts.HasPower(node)) is { IsEmpty: false } dark && _dice.CoinFlip())
             Do(new PowerOn(NodeSelector.Of(NodeChooser.Draw(dark, 1, _dice))));
         var draw = new ChaosDraw(_stage.Cluster, _dice.Below, _end - _stage.Now);
@@ -157,7 +157,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         while (core != _all)
         {
             if (CanHaveQuorum(core) && _dice.CoinFlip()) break;
-            // A store that a crash has only torn is mended at the start, and the vote of an empty disk does not count.
+            // A store that a crash has only torn is fixed at the start, and the vote of an empty disk does not count.
             var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
             var left = next.IsEmpty ? _all - core : next;
             core |= NodeChooser.Draw(left, 1, _dice);
@@ -206,7 +206,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
     {
         Revive(core);
 
-        // An order to cut a node off may still be under way, and so may a write that is going to fail; an operator
+        // An order to fence a node may still be under way, and so may a write that is going to fail; an operator
         // looks once more. A run that ended before that, with too few nodes up, would say nothing about L1.
         var hasChecked = false;
         _stage.IsRecoveryPending = () => !hasChecked && !CanHaveQuorum(Find(_stage.Facts.IsUp) & core);

@@ -128,7 +128,7 @@ public enum ConfigChange
     /// <summary>The same, and every node looks how the resource is.</summary>
     Refresh,
 
-    /// <summary>A parameter changes that the agent of a resource can take up while it runs.</summary>
+    /// <summary>A parameter changes that the agent of a resource can apply while it runs.</summary>
     Reload,
 
     /// <summary>A resource is stopped and started again.</summary>

@@ -6,7 +6,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ScenarioWriter
 {
-    /// <summary>The file that a seed generates, whose one run is that seed's; null if no cluster is drawn.</summary>
+    /// <summary>
+    /// The file that a seed generates, whose one run is that seed's; null if no cluster is generated.
+    /// </summary>
     public static string? Generate(Scenario scenario, ulong seed)
     {
         if (scenario.For(seed) is not { Generated: { } file } run) return null;

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Walks from an event back through its causes and gathers what a person would want to know of them. Two kinds of cause
-/// are no message and no alarm, and are looked up: silence (why is a node heard no more?), and what a node believed
+/// are no message and no timer, and are looked up: silence (why is a node heard no more?), and what a node believed
 /// when it acted (an order to start rests on which nodes count as off).
 /// </summary>
 internal sealed class CausalWalk(RecordedRun run)

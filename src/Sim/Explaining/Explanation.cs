@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// Why a run failed, for people: the failure, what caused it, what caused that, in at most ten lines, and the faults
 /// that were in force. Made from a run that was recorded.
 /// </summary>
-/// <param name="Id">Of the claim or promise that failed.</param>
+/// <param name="Id">Of the claim or invariant that failed.</param>
 /// <param name="Kind">Null if it was Ocf itself that broke.</param>
 /// <param name="Event">The number of the event in which it failed.</param>
 /// <param name="Nodes">The nodes that the failure and its causes are about.</param>
@@ -25,7 +25,7 @@ public sealed record Explanation(
     /// <summary>A longer explanation is not read.</summary>
     private const int MaxLines = 10;
 
-    /// <summary>Explains the failure of one claim or promise in a run that was recorded.</summary>
+    /// <summary>Explains the failure of one claim or invariant in a run that was recorded.</summary>
     public static Explanation Of(
         Scenario scenario, RunResult run, string id, FailureKind? kind, TimeSpan at, string text)
     {

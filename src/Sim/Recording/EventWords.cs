@@ -9,7 +9,7 @@ public static class EventWords
 {
     public static string KindOf(RecordedEvent happened) => happened.Kind.ToString().ToLowerInvariant();
 
-    /// <summary>The message within its envelope, the alarm, the reply; empty where there is none.</summary>
+    /// <summary>The message within its envelope, the timer, the reply; empty where there is none.</summary>
     public static string NameOf(Event? content) =>
         content is null ? "" : Inner(content).GetType().Name;
 

@@ -62,7 +62,7 @@ public sealed class Recording
 /// <param name="Node">Its node; null for what happens to the network, the switches and the scenario.</param>
 /// <param name="From">The sender, for a message.</param>
 /// <param name="Component">The place of the component that it is for; -1 for none.</param>
-/// <param name="Content">The message, alarm, reply or command; null for the others.</param>
+/// <param name="Content">The message, timer, reply or command; null for the others.</param>
 public readonly record struct RecordedEvent(
     long Number,
     long Time,

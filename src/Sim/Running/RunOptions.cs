@@ -11,7 +11,9 @@ public sealed record RunOptions
 {
     public static RunOptions Default { get; } = new();
 
-    /// <summary>Builds a node's components anew for each of its lives; tests put broken ones among them.</summary>
+    /// <summary>
+    /// Builds a node's components anew for each of its incarnations; tests put broken ones among them.
+    /// </summary>
     public Func<ClusterConfiguration, NodeId, Stack> BuildStack { get; init; } =
         (configuration, self) => Composition.Build(configuration, self);
 

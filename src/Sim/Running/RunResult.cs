@@ -5,7 +5,7 @@ namespace Ocf.Sim;
 
 /// <summary>What one run of a scenario with one seed came to.</summary>
 /// <param name="Claims">In the order of the file.</param>
-/// <param name="Promises">The standing promises that the scenario expects.</param>
+/// <param name="Promises">The standing invariants that the scenario expects.</param>
 /// <param name="Checkpoints">The trace hash after every <see cref="Trace.CheckpointEvery"/> entries.</param>
 /// <param name="Metrics">By name, each value that was measured: microseconds, or counts.</param>
 /// <param name="Story">Key events in order.</param>
@@ -59,7 +59,7 @@ public sealed record RunResult(
         }
     }
 
-    /// <summary>The claims and promises that the run leaves open, with the reason for each.</summary>
+    /// <summary>The claims and invariants that the run leaves open, with the reason for each.</summary>
     public IEnumerable<(string Id, string Why)> Undecided =>
         Claims.Where(IsOpen).Select(result => (result.Claim.Id, result.Explanation)).Concat(
             from result in Promises

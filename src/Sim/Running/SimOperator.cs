@@ -5,8 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// What operators want. An order is given to a node that can see to it, and to another one if that dies, freezes or
-/// cannot do it, until it is done or a later order about the same thing came.
+/// What operators want. A command is given to a node that can see to it, and to another one if that dies, freezes or
+/// cannot do it, until it is done or a later command about the same thing came.
 /// </summary>
 internal sealed class SimOperator(World world, WorldFacts facts, Script script)
 {
@@ -103,7 +103,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
     /// <summary>What orders may be about: whether a node is on standby, say.</summary>
     private sealed class Matter
     {
-        /// <summary>The orders that no later one has superseded, the oldest first.</summary>
+        /// <summary>The commands that no later one has superseded, the oldest first.</summary>
         public List<Order> Wanted { get; } = [];
 
         /// <summary>Those that were not answered when the last one was given, and all since.</summary>

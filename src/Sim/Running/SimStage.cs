@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The simulated world as the stage of a scenario's steps.</summary>
-/// <param name="excuse">Is told what is done: some promises cannot be kept then.</param>
+/// <param name="excuse">Is told what is done: some invariants cannot be kept then.</param>
 /// <param name="fail">Is told why the run has failed.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class SimStage(

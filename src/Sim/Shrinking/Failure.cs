@@ -2,9 +2,9 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>What a run broke first: a claim, a standard promise, or Ocf itself.</summary>
-/// <param name="Id">Of the claim or the promise; <c>bug</c> for a broken assertion of our own.</param>
-/// <param name="Promise">For a standing promise; null else.</param>
+/// <summary>What a run broke first: a claim, a standard invariant, or Ocf itself.</summary>
+/// <param name="Id">Of the claim or the invariant; <c>bug</c> for a broken assertion of our own.</param>
+/// <param name="Promise">For a standing invariant; null else.</param>
 /// <param name="Claim">For a claim of the scenario; null else.</param>
 /// <param name="Explanation">For people; of a bug, the assertion.</param>
 public sealed record Failure(

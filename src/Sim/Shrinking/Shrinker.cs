@@ -4,9 +4,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Makes of a run that failed the smallest scenario that still breaks the same promise in the same way. It works on the
-/// file, not on the verbs: a smaller file is one with a part taken out or a time made simpler, the reader says whether
-/// it is a scenario, and a run says whether it still fails. So a verb that is new needs nothing here.
+/// Makes of a run that failed the smallest scenario that still breaks the same invariant in the same way. It works on
+/// the file, not on the verbs: a smaller file is one with a part taken out or a time made simpler, the reader says
+/// whether it is a scenario, and a run says whether it still fails. So a verb that is new needs nothing here.
 /// </summary>
 public static class Shrinker
 {

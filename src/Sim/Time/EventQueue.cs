@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// moves: plain keys are sorted, and say where in a slab the contents lie.
 /// </summary>
 /// <remarks>
-/// Most events are packets, and most packets arrive before the next alarm rings. So the few events that are due first
+/// Most events are packets, and most packets arrive before the next timer fires. So the few events that are due first
 /// stand in a sorted row in front of the heap: there a packet finds its place after a comparison or two.
 /// </remarks>
 internal sealed class EventQueue

@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 /// nothing in a simulated node: of the real stack only the log's times, the date that rules see
 /// and the guess at the next incarnation come from it.
 /// <para><b>Freeze.</b> A clock that stands still (a clock source that broke, or CLOCK_MONOTONIC while the machine is
-/// suspended) shows the same moment until it goes on from there; no alarm set by it rings meanwhile.</para>
+/// suspended) shows the same moment until it goes on from there; no timer set by it rings meanwhile.</para>
 /// </summary>
 internal sealed class NodeClock
 {

@@ -16,8 +16,8 @@ internal interface IWorldPart
 
 /// <summary>
 /// Something that will happen to a part of the world. <see cref="Code"/>, <see cref="Number"/> and
-/// <see cref="Content"/> mean what that part says; <see cref="Incarnation"/> is the life of the node that it is for, so that
-/// what was meant for a dead one is recognised.
+/// <see cref="Content"/> mean what that part says; <see cref="Incarnation"/> is the incarnation of the node that it is
+/// for, so that what was meant for a dead one is recognised.
 /// </summary>
 internal readonly record struct Occurrence(
     IWorldPart Part,

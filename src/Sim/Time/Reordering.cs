@@ -1,10 +1,10 @@
 namespace Ocf.Sim;
 
 /// <summary>
-/// Makes the order in which nodes get their inputs a choice. Time is cut into slots: a packet, an alarm, a durable
+/// Makes the order in which nodes get their inputs a choice. Time is cut into slots: a packet, a timer, a durable
 /// write or a reply reaches its node at the end of the slot in which it was due, up to one slot late, and those that
 /// come at the same moment come in the order that is chosen. Whatever the order, it is one that a network with so much
-/// more jitter, and a kernel with so much timer slack, can produce: only packets overtake each other; alarms, writes
+/// more jitter, and a kernel with so much timer slack, can produce: only packets overtake each other; timers, writes
 /// and replies of one node stay in order. What belongs to no node (faults, power switches) happens at its exact time.
 /// </summary>
 /// <remarks>

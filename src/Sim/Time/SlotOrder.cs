@@ -65,7 +65,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
         _causes.RemoveAt(place);
     }
 
-    // Packets may overtake each other. A node's alarms, writes and replies may not: of each only the first may be next.
+    // Packets may overtake each other. A node's timers, writes and replies may not: of each only the first may be next.
     // Sorted, for in what order the nodes spoke must not decide in what order they are offered: orders that differ in
     // independent inputs only would then go on differently.
     private void FindEnabled()

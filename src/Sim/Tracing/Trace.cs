@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// What happened, as one rolling 64-bit hash over (time, node, component, kind, digest) with a checkpoint every
-/// <see cref="CheckpointEvery"/> entries: two runs are the same run exactly if the hashes are equal (promise D1), and
+/// <see cref="CheckpointEvery"/> entries: two runs are the same run exactly if the hashes are equal (invariant D1), and
 /// the first checkpoint that differs says where to look. Lines of text are made only inside a window that was asked
 /// for.
 /// </summary>

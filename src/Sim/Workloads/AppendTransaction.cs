@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// One transaction of an <see cref="AppendWorkload"/>: reads in one store after the other, and then does what the
-/// monitor orders. Its program may die before each of these steps.
+/// monitor orders. Its client may die before each of these steps.
 /// </summary>
 internal sealed class AppendTransaction(
     AppendWorkload workload, SimNode node, Dice dice, string value, IReadOnlyList<AppendPart> parts) : IWorkingClient
@@ -52,7 +52,7 @@ internal sealed class AppendTransaction(
         else Report();
     }
 
-    /// <summary>The program has ended, or its node has.</summary>
+    /// <summary>The client has ended, or its node has.</summary>
     public void Ended()
     {
         if (_isOver) return;
@@ -99,7 +99,7 @@ internal sealed class AppendTransaction(
             var state = (answer as BranchTold)?.State ?? BranchState.Unreachable;
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
             workload.World.Truth.Changed |= Aspect.Operators;
-            // Now and then a program hangs for so long that a node can start again.
+            // Now and then a client hangs for so long that a node can start again.
             workload.Work(this, dice, times: dice.Below(20) == 0 ? 50 : 1);
         }).Ask(request);
     }

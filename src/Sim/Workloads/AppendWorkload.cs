@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs that append to lists in the stores of several nodes, in transactions, and others that look after what they
-/// leave behind. MODEL: a program reaches the stores of all nodes, and dies with the connection to its own.
+/// Clients that append to lists in the stores of several nodes, in transactions, and others that look after what they
+/// leave behind. MODEL: a client reaches the stores of all nodes, and dies with the connection to its own.
 /// </summary>
 internal sealed class AppendWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {

@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>A program that ends what others have left prepared in the store of a node, as its own node says.</summary>
+/// <summary>A client that ends what others have left prepared in the store of a node, as its own node says.</summary>
 internal sealed class BranchKeeper(AppendWorkload workload, SimNode node, SimNode store, Dice dice) : IWorker
 {
     private readonly Queue<BranchOrder> _orders = [];

@@ -6,9 +6,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs on the nodes that move, restart or clean up a resource. MODEL: each gives its order on some node, and again
-/// on others until it hears that it is done. Then it may give the order once more, as if that answer had been lost.
-/// Once the cluster may have forgotten the key, a client makes one last attempt, marked as the .NET client marks it.
+/// Clients on the nodes that move, restart or clean up a resource. MODEL: each gives its command on some node, and
+/// again on others until it hears that it is done. Then it may give the command once more, as if that answer had been
+/// lost. Once the cluster may have forgotten the key, a client makes one last attempt, marked as the .NET client marks
+/// it.
 /// </summary>
 internal sealed class CommandWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
@@ -37,7 +38,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
         private SimNode? _node;
         private ClientCall _call;
 
-        /// <summary>Gives the order.</summary>
+        /// <summary>Gives the command.</summary>
         public void GoOn()
         {
             _node = workload.World.Nodes.DrawRunning(dice);

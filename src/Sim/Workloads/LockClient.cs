@@ -5,8 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// One program of a <see cref="LockWorkload"/>: takes a lock in some mode, converts it a few times, and releases it or
-/// dies. One that can write leaves a new value before it lets others in, unless it dies. After the death of a program
+/// One client of a <see cref="LockWorkload"/>: takes a lock in some mode, converts it a few times, and releases it or
+/// dies. One that can write leaves a new value before it lets others in, unless it dies. After the death of a client
 /// with a persistent lock, its successor adopts or purges the orphan. The ledger counts the lock as held in between.
 /// </summary>
 internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockClient
@@ -27,7 +27,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
     // The last call that took something. The calls before it took what lies above that.
     private ClientCall _call;
 
-    // No program hears that an orphan is lost, so a second lock on the same node hears it instead.
+    // No client hears that an orphan is lost, so a second lock on the same node hears it instead.
     private Sentinel? _sentinel;
     private LockMode? _mode;
     private Conversion? _conversion;
@@ -50,7 +50,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
             Take();
     }
 
-    /// <summary>The program has worked with what it has, and wants something else now.</summary>
+    /// <summary>The client has worked with what it has, and wants something else now.</summary>
     public void GoOn()
     {
         if (_isOver) return;
@@ -132,7 +132,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
     private void Convert(LockMode mode)
     {
-        // A program that lets others in says what has changed; the way up from a writing mode lets nobody in.
+        // A client that lets others in says what has changed; the way up from a writing mode lets nobody in.
         var (old, next) = (LockRights.Of(_mode ?? LockMode.Null), LockRights.Of(mode));
         var isDown = (old & next) == next;
         var flags = isDown || old.WritesAlone ? LockFlags.None : Draw(ConvertFlags);
@@ -193,16 +193,16 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
 
     private ClientCall Later(ulong by) => _call with { Number = _call.Number + by };
 
-    /// <summary>A daemon that has ended knows nothing of the program any more.</summary>
+    /// <summary>A daemon that has ended knows nothing of the client any more.</summary>
     private void Ask(Event asked)
     {
         if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, asked);
     }
 
-    /// <param name="Value">What the program leaves to others; null for nothing new.</param>
+    /// <param name="Value">What the client leaves to others; null for nothing new.</param>
     private sealed record Conversion(long? Value);
 
-    /// <summary>Ends the program when its node gives up all locks.</summary>
+    /// <summary>Ends the client when its node gives up all locks.</summary>
     private sealed class Sentinel : IClient
     {
         private readonly LockClient _client;

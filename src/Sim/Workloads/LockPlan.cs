@@ -6,8 +6,8 @@ namespace Ocf.Sim;
 
 /// <summary>Which lock a <see cref="LockClient"/> takes, and what it has to take before.</summary>
 /// <param name="Path">What the ledger calls it. The rules of its lockspace are no part of that.</param>
-/// <param name="Space">The rules with which the program opens the lockspace; null for the default lockspace.</param>
-/// <param name="HasParent">It lies below a lock that all programs share.</param>
+/// <param name="Space">The rules with which the client opens the lockspace; null for the default lockspace.</param>
+/// <param name="HasParent">It lies below a lock that all clients share.</param>
 internal sealed record LockPlan(
     string Name, string Path, LockspaceRules? Space, bool HasParent, LockRange? Range, bool IsPersistent)
 {
@@ -15,7 +15,7 @@ internal sealed record LockPlan(
 
     private static readonly Payload Inode = new(new byte[] { 0, 1, 2, 0xFF });
 
-    /// <summary>The name as the program sends it, if that is no text.</summary>
+    /// <summary>The name as the client sends it, if that is no text.</summary>
     public Payload Bytes { get; private init; }
 
     /// <summary>It is kept for long and seldom written, so that it has witnesses when its master is lost.</summary>
@@ -24,8 +24,8 @@ internal sealed record LockPlan(
     /// <summary>How many locks are above it, counting the lockspace.</summary>
     public int Depth => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
 
-    /// <summary>Each rare kind of lock has a single name, so that its few programs meet.</summary>
-    /// <param name="node">The node of the program, which may want to be the master of the lockspace.</param>
+    /// <summary>Each rare kind of lock has a single name, so that its few clients meet.</summary>
+    /// <param name="node">The node of the client, which may want to be the master of the lockspace.</param>
     public static LockPlan Draw(string name, string node, Dice dice)
     {
         var plain = new LockPlan(name, name, null, false, null, dice.Below(4) == 0);

@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A program of a <see cref="LockWorkload"/> that needs several locks at once, and takes them one after the other. So
+/// A client of a <see cref="LockWorkload"/> that needs several locks at once, and takes them one after the other. So
 /// transactions may wait for each other for ever, unless one of them is told to give up what it has.
 /// </summary>
 internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice dice, IReadOnlyList<string> names)

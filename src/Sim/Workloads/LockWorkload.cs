@@ -4,9 +4,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs on the nodes that use locks (paper 4.5), one each, or two in a transaction. MODEL: a program asks on a node
+/// Clients on the nodes that use locks (paper 4.5), one each, or two in a transaction. MODEL: a client asks on a node
 /// whose daemon runs, and works with the lock once it has it. It stops at once when it is told that it has lost the
-/// lock, and when its daemon ends. A frozen daemon stops no program.
+/// lock, and when its daemon ends. A frozen daemon stops no client.
 /// </summary>
 internal sealed class LockWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
@@ -33,7 +33,7 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     }
 }
 
-/// <summary>A program that uses locks.</summary>
+/// <summary>A client that uses locks.</summary>
 internal interface ILockClient : IWorkingClient
 {
     void Begin();

@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>The simulated world, as the programs of a workload see it.</summary>
+/// <summary>The simulated world, as the clients of a workload see it.</summary>
 internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
 {
     public ClusterConfiguration Cluster => world.Configuration;
@@ -26,7 +26,7 @@ internal sealed class SimClientStage(World world) : IClientStage, IWorldPart
 
     public void Note(NodeId node, ProgramTalked talked)
     {
-        // The order is the reason for which resources stop there (promise L2).
+        // The order is the reason for which resources stop there (invariant L2).
         if (talked.What is OrderGiven { Action: OperatorAction.Leave } order)
             world.Truth.Orders.Add(order.Action, Cluster.FindNode(order.Node) ?? node, 0);
         world.Truth.Beliefs.Raised(node, talked);

@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A database that programs on all nodes use in transactions. MODEL: what it has prepared, and how that has ended,
+/// A database that clients on all nodes use in transactions. MODEL: what it has prepared, and how that has ended,
 /// outlives every fault. It refuses some branches, and loses some of its answers.
 /// </summary>
 internal sealed class SimStore(World world, string name)
@@ -52,7 +52,7 @@ internal sealed class SimStore(World world, string name)
         return BranchState.Done;
     }
 
-    /// <summary>Another program may have ended the branch before.</summary>
+    /// <summary>Another client may have ended the branch before.</summary>
     private BranchState End(string branch, bool isCommit)
     {
         var isPrepared = _prepared.Remove(branch);

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Programs that look into the simulated world, and so cannot run on real nodes.</summary>
+/// <summary>Clients that look into the simulated world, and so cannot run on real nodes.</summary>
 internal abstract class SimWorkload(World world, Workload workload)
     : ClientWorkload(new SimClientStage(world), workload)
 {

@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A program that looks after what others have left prepared in a store, until there is nothing to do or it dies.
+/// A client that looks after what others have left prepared in a store, until there is nothing to do or it dies.
 /// </summary>
 internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Dice dice, SimStore store)
     : IWorkingClient

@@ -5,7 +5,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// One program of a <see cref="TransactionWorkload"/>: works in some stores, and then does what the monitor orders, one
+/// One client of a <see cref="TransactionWorkload"/>: works in some stores, and then does what the monitor orders, one
 /// store after the other. It may die before each of these steps. When its node ends it still does what it was ordered,
 /// and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
@@ -95,12 +95,12 @@ internal sealed class TransactionClient(
         _reports.Clear();
     }
 
-    /// <summary>The program has ended, or has died. What it has not prepared is lost.</summary>
+    /// <summary>The client has ended, or has died. What it has not prepared is lost.</summary>
     private void End()
     {
         if (_isOver) return;
         _isOver = true;
-        // In the next life of the node, the number of the session is that of another program.
+        // In the next incarnation of the node, the number of the session is that of another client.
         if (!_isAlone)
         {
             node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));

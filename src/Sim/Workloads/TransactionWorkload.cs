@@ -3,12 +3,12 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs on the nodes that run transactions (paper 4.3.6), and others that look after what they leave behind. The
+/// Clients on the nodes that run transactions (paper 4.3.6), and others that look after what they leave behind. The
 /// latter go on until no store is in doubt.
 /// </summary>
 internal sealed class TransactionWorkload : SimWorkload, IWorker
 {
-    /// <summary>No program joins this group, so no transaction that names it may commit.</summary>
+    /// <summary>No client joins this group, so no transaction that names it may commit.</summary>
     public const string EmptyGroup = "empty";
 
     /// <summary>For so many rounds after the last transaction, recovery is left to chance.</summary>

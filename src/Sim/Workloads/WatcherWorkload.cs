@@ -6,14 +6,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs on the nodes that watch the replicated state, each with its own habit of reading. Whatever a program misses
+/// Clients on the nodes that watch the replicated state, each with its own habit of reading. Whatever a client misses
 /// it must be told of: those that know everything up to the same revision know the same.
 /// </summary>
 internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     private const int MaxRevisions = 100_000;
 
-    /// <summary>By revision: a hash of what a program knew that was told everything up to it.</summary>
+    /// <summary>By revision: a hash of what a client knew that was told everything up to it.</summary>
     private readonly Dictionary<ulong, ulong> _known = [];
 
     protected override void BeginOn(SimNode node, Dice dice) => new Client(this, node, dice).Begin();

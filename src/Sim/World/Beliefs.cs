@@ -30,7 +30,7 @@ internal sealed class Beliefs(World world)
 
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
 
-    /// <summary>The last life in which it had stopped everything and was let go, or 0.</summary>
+    /// <summary>The last incarnation in which it had stopped everything and was let go, or 0.</summary>
     public int DepartedIn(NodeId node) => _departedIn[node.Index];
 
     public void Raised(NodeId node, Event raised)

@@ -7,8 +7,8 @@ namespace Ocf.Sim;
 /// agents, its disk. Packets to it are lost. Its monotonic clock stands still, as CLOCK_MONOTONIC does on Linux, so
 /// that every timeout goes on where it was; the wall clock has moved on when it wakes.
 /// <para>What it ran it still holds, address and all, and it goes on with it in the moment in which it wakes, knowing
-/// nothing of the time between: for the promises it is as active as ever, and a node that wants its resources must cut
-/// its power first. A power cut ends the sleep.</para>
+/// nothing of the time between: for the invariants it is as active as ever, and a node that wants its resources must
+/// cut its power first. A power cut ends the sleep.</para>
 /// </summary>
 internal sealed class MachineSleep(World world, SimNode node)
 {

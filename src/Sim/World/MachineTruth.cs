@@ -11,11 +11,11 @@ internal sealed class MachineTruth
 
     /// <summary>
     /// When it lost its power, its daemon, its breath or a connection, and has not had all of them since; -1 if it is
-    /// well. A failover is measured from here, as its users do (<see cref="Scenarios.FailoverWatch"/>).
+    /// healthy. A failover is measured from here, as its users do (<see cref="Scenarios.FailoverWatch"/>).
     /// </summary>
     public long TroubledSince { get; set; } = -1;
 
-    /// <summary>When it last became well, or ill.</summary>
+    /// <summary>When it last became healthy, or ill.</summary>
     public long ChangedAt { get; set; }
 
     /// <summary>Whether it has power and a daemon that nothing hampers, whatever its links.</summary>
@@ -46,7 +46,7 @@ internal sealed class MachineTruth
     /// </summary>
     public bool HasFailedAction { get; set; }
 
-    /// <summary>The last life in which a stop failed here, or 0.</summary>
+    /// <summary>The last incarnation in which a stop failed here, or 0.</summary>
     public int StopFailedIn { get; set; }
 
     /// <inheritdoc cref="IExactTruth.LookedAlikeAt"/>

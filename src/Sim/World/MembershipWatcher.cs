@@ -6,7 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A program on a simulated node that watches the membership for as long as the daemon lives, and compares what it is
+/// A client on a simulated node that watches the membership for as long as the daemon lives, and compares what it is
 /// told with the view of its node.
 /// </summary>
 internal sealed class MembershipWatcher(World world, NodeId id) : IClient

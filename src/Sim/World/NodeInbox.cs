@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// The inputs of one daemon that cannot be handled at once, in their order. A daemon that stands still gets them when
 /// it goes on.
 /// <para><b>Slow processor.</b> Each input takes a drawn time, and what the daemon does with it comes at the end of
-/// that: it reads the clock, sends, writes and sets its alarms so much later than it should. Inputs that come meanwhile
+/// that: it reads the clock, sends, writes and sets its timers so much later than it should. Inputs that come meanwhile
 /// wait behind each other. Agents are other processes, and as quick as ever.</para>
 /// <para>The socket holds so many packets and drops the rest, as the kernel does; inputs from the machine itself are
 /// never dropped.</para>
@@ -44,7 +44,7 @@ internal sealed class NodeInbox(World world, SimNode node)
         IsOpen = !node.StandsStill && _takes is null && _working is null;
         if (node.StandsStill) return;
 
-        // What waits stays behind the input that is being worked on, or the requests of a program would change places.
+        // What waits stays behind the input that is being worked on, or the requests of a client would change places.
         if (_working is null) Release();
         else if (_isWorked) node.Schedule(0, NodeInput.Worked, 0);
         _isWorked = false;
@@ -83,7 +83,7 @@ internal sealed class NodeInbox(World world, SimNode node)
         if (_working is not { } done) return;
         node.Handle(done);
 
-        // It may have been the end of this life, and then of what waited for it.
+        // It may have been the end of this incarnation, and then of what waited for it.
         if (_working is null) return;
         _working = null;
         IsOpen = _takes is null;

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The alarms of one node, which ring by its own clock: when that stands still, they wait; when it runs faster or
+/// The timers of one node, which ring by its own clock: when that stands still, they wait; when it runs faster or
 /// slower, each rings at another time. The due time on the node's clock is the occurrence's digest.
 /// </summary>
 internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClock clock)

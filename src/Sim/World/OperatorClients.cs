@@ -5,8 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The clients through which operators talk to daemons. Each command is given to one life of one node, whose end its
-/// client notices; until then the client waits for the one answer that is promised, for as long as that may take.
+/// The clients through which operators talk to daemons. Each command is given to one incarnation of one node, whose end
+/// its client notices; until then the client waits for the one answer that is promised, for as long as that may take.
 /// </summary>
 internal sealed class OperatorClients(World world) : IWorldPart
 {
@@ -144,7 +144,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 }
 
 /// <summary>A command and what its client has heard of it.</summary>
-/// <param name="Incarnation">The life of the listener that was given it.</param>
+/// <param name="Incarnation">The incarnation of the listener that was given it.</param>
 internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, int Incarnation)
 {
     /// <summary>When it must have been answered, by the listener's clock. Null until the node can hear it.</summary>

@@ -91,7 +91,8 @@ internal sealed class PeerWord(World world, int resource)
     private sealed class Instance
     {
         /// <summary>
-        /// The life of its node in which it last heard of others. Before that it may still be starting, or probed.
+        /// The incarnation of its node in which it last heard of others. Before that it may still be starting, or
+        /// probed.
         /// </summary>
         public int Incarnation { get; set; }
 

@@ -5,8 +5,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A disk that all nodes share, on which they write which lives of each other are to end. MODEL: a read gives what was
-/// there when it began; a write is there when it ends, which a node that has given up or lost its power does not hear.
+/// A disk that all nodes share, on which they write which incarnations of each other are to end. MODEL: a read gives
+/// what was there when it began; a write is there when it ends, which a node that has given up or lost its power does
+/// not hear.
 /// </summary>
 internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorldPart
 {
@@ -75,7 +76,7 @@ internal sealed class PoisonPillDisk(World world, int device, Dice dice) : IWorl
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
-        // Of a node that was never seen it is the life that the disk knows.
+        // Of a node that was never seen it is the incarnation that the disk knows.
         slot.Pill = Math.Max(slot.Pill, call.Life > 0 ? call.Life : slot.Reader);
         var id = world.Configuration.Fencing[device].Id;
         world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));

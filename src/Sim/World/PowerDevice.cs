@@ -41,7 +41,7 @@ internal sealed class PowerDevice : IWorldPart
     }
 
     /// <summary>
-    /// It leaves nodes their power. As on a disk with reservations, a node that it has cut off can cut off no other.
+    /// It leaves nodes their power. As on a disk with reservations, a node that it has fenced can fence no other.
     /// </summary>
     public bool LeavesPower => _world.Configuration.Fencing[_index].LeavesPower;
 
@@ -140,8 +140,8 @@ internal sealed class PowerDevice : IWorldPart
     }
 
     /// <summary>
-    /// Whether the device carries a session out although its agent is gone. So two nodes with a device each can cut
-    /// each other off, unless a delay keeps their requests apart.
+    /// Whether the device carries a session out although its agent is gone. So two nodes with a device each can fence
+    /// each other, unless a delay keeps their requests apart.
     /// </summary>
     private bool GoesOnAlone(PowerSession session) => session.Fault == DeviceFaultKind.Late
         || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_dice.CoinFlip());

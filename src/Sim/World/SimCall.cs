@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>One request of a program to a simulated node, with its one answer.</summary>
+/// <summary>One request of a client to a simulated node, with its one answer.</summary>
 /// <param name="then">Gets null if no answer will come.</param>
 internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IClient
 {

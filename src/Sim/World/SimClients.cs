@@ -7,8 +7,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The programs that are connected to one life of a simulated node. MODEL: most have one call, and an answer reaches
-/// them at once, as does the end of the daemon. Others read when they like (<see cref="SimConnection"/>).
+/// The clients that are connected to one incarnation of a simulated node. MODEL: most have one call, and an answer
+/// reaches them at once, as does the end of the daemon. Others read when they like (<see cref="SimConnection"/>).
 /// </summary>
 internal sealed class SimClients : IClients
 {
@@ -18,7 +18,7 @@ internal sealed class SimClients : IClients
 
     public IEnumerable<SimConnection> Connections => _connections.Values;
 
-    /// <summary>How often a program on this machine has lost its connection, a lock or a session.</summary>
+    /// <summary>How often a client on this machine has lost its connection, a lock or a session.</summary>
     public int Ousted { get; set; }
 
     public ClientCall Connect(IClient client)
@@ -27,7 +27,7 @@ internal sealed class SimClients : IClients
         return new ClientCall(_last, 1);
     }
 
-    /// <param name="access">What the user of the program may do.</param>
+    /// <param name="access">What the user of the client may do.</param>
     public SimConnection Open(World world, SimNode node, ClientAccess? access)
     {
         var routes = node.Stack?.Routes ?? throw new InvariantViolation("no daemon listens on this node");
@@ -37,7 +37,7 @@ internal sealed class SimClients : IClients
         return connection;
     }
 
-    /// <summary>The program wants no more answers.</summary>
+    /// <summary>The client wants no more answers.</summary>
     public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
 
     /// <summary>The daemon has ended.</summary>

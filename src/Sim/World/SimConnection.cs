@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A program on a simulated node that reads its answers when it likes, by the rules of real nodes. MODEL: its socket
+/// A client on a simulated node that reads its answers when it likes, by the rules of real nodes. MODEL: its socket
 /// has room for <see cref="Room"/> answers of any length, and what it says reaches its daemon at once.
 /// </summary>
 internal sealed class SimConnection(World world, SimNode node, ProgramCalls calls) : IWorldPart
@@ -15,7 +15,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     private long _reads;
     private bool _isWatched;
 
-    /// <summary>The daemon has ended, or has sent the program away. What is in the socket can still be read.</summary>
+    /// <summary>The daemon has ended, or has sent the client away. What is in the socket can still be read.</summary>
     public bool HasEnded { get; private set; }
 
     /// <summary>How many answers the daemon keeps for it.</summary>
@@ -43,7 +43,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
         return told;
     }
 
-    /// <summary>The program ends, or the daemon sends it away.</summary>
+    /// <summary>The client ends, or the daemon sends it away.</summary>
     public void End()
     {
         if (HasEnded) return;
@@ -58,7 +58,7 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     public void Lose(ulong call) => Pass(calls.Lose(call));
 
-    /// <summary>The time is over within which the program had to read something.</summary>
+    /// <summary>The time is over within which the client had to read something.</summary>
     public void Happen(in Occurrence occurrence)
     {
         _isWatched = false;

@@ -124,7 +124,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
             return;
         }
 
-        // After an error the disk stays busy for ever: nothing more is confirmed in this life.
+        // After an error the disk stays busy for ever: nothing more is confirmed in this incarnation.
         if (occurrence.Incarnation != _attempt) return;
         if (_how is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
@@ -222,7 +222,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (_cache.Count > 0) EmptyCache(_faultDice.Below(_cache.Count + 1));
     }
 
-    /// <summary>What the next life finds, as records.</summary>
+    /// <summary>What the next incarnation finds, as records.</summary>
     public StoreReading Open() => _image.Open();
 
     public bool IsDamaged => _image.IsDamaged;

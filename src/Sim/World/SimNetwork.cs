@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// The network, as a contract. A packet may be lost, doubled, late and overtaken; each direction of each link has its
 /// own latency, chances and faults. A cut takes what is sent while it lasts; what is already on its way arrives, even
-/// in a later life of the receiver. Nothing is forged, and what is altered never arrives (<see
+/// in a later incarnation of the receiver. Nothing is forged, and what is altered never arrives (<see
 /// cref="SimWire"/>). Every message is encoded, once for all its receivers; <see cref="Unpack"/> says when they get
 /// what the bytes say.
 /// </summary>
@@ -93,7 +93,7 @@ internal sealed class SimNetwork
 
     public bool AreConnected(NodeId left, NodeId right) => Cables.AreConnected(left, right);
 
-    /// <summary>True if the two cannot talk, and will not unless somebody mends it.</summary>
+    /// <summary>True if the two cannot talk, and will not unless somebody fixes it.</summary>
     public bool AreCutForGood(NodeId left, NodeId right) =>
         Cables[left, right].IsCutForGood || Cables[right, left].IsCutForGood;
 

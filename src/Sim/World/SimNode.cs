@@ -7,8 +7,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// One machine: its power, its daemon, its clock. A pause freezes the daemon (SIGSTOP): its clock goes on, its inputs
-/// wait and come in order when it wakes (<see cref="NodeInbox"/>). What was scheduled for an earlier life of the daemon
-/// is dropped; packets are not, for the network does not know about lives.
+/// wait and come in order when it wakes (<see cref="NodeInbox"/>). What was scheduled for an earlier incarnation of the
+/// daemon is dropped; packets are not, for the network does not know about incarnations.
 /// </summary>
 internal sealed class SimNode : IWorldPart, IClock
 {
@@ -60,10 +60,10 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public SimFenceAgents FenceAgents { get; }
 
-    /// <summary>The programs that are connected to its present life.</summary>
+    /// <summary>The clients that are connected to its present incarnation.</summary>
     public SimClients Clients { get; private set; } = new();
 
-    /// <summary>The components of its present life; null while its daemon does not run.</summary>
+    /// <summary>The components of its present incarnation; null while its daemon does not run.</summary>
     public Stack? Stack => _host?.Stack;
 
     public SimProgram Program { get; }
@@ -100,7 +100,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>The digest of the message that is being handled, for the trace.</summary>
     public ulong Digest { get; private set; }
 
-    /// <summary>Steps over all lives.</summary>
+    /// <summary>Steps over all incarnations.</summary>
     public long Steps { get; private set; }
 
     /// <summary>It has power, and its daemon lives, is as quick as it should be and has a clock that goes.</summary>
@@ -108,7 +108,9 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
 
-    /// <summary>The last life of the daemon ended by leaving the cluster, and it has not started since.</summary>
+    /// <summary>
+    /// The last incarnation of the daemon ended by leaving the cluster, and it has not started since.
+    /// </summary>
     public bool LeftCleanly { get; private set; }
 
     /// <summary>The daemon has left the cluster cleanly and ends when its step does.</summary>
@@ -303,7 +305,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public void ThawClock() => _timers.Thaw();
 
-    /// <summary>Changes how fast the clock runs, and with it when every alarm that is set will ring.</summary>
+    /// <summary>Changes how fast the clock runs, and with it when every timer that is set will ring.</summary>
     public void Drift(long ppm) => _timers.Drift(ppm);
 
     public void Handle(in Occurrence occurrence)

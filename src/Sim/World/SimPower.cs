@@ -99,7 +99,7 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
 {
     public SimNode Requester { get; } = requester;
 
-    /// <summary>The life of the daemon that asked; the answer is for no other.</summary>
+    /// <summary>The incarnation of the daemon that asked; the answer is for no other.</summary>
     public int Incarnation { get; } = requester.IncarnationCount;
 
     public int Component { get; } = component;

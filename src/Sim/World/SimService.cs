@@ -5,8 +5,8 @@ using Ocf.Resources;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The process of a resource that one life of a node watches without its agent. MODEL: the process sends two heartbeats
-/// in the time that it may be silent, and the kernel tells of its end at once.
+/// The process of a resource that one incarnation of a node watches without its agent. MODEL: the process sends two
+/// heartbeats in the time that it may be silent, and the kernel tells of its end at once.
 /// </summary>
 internal sealed class SimService(World world, SimNode node, Resource resource) : IWorldPart
 {

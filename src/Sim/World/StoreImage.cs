@@ -79,7 +79,7 @@ internal sealed class StoreImage
     /// <summary>That record reads as zeros, like one that was never written.</summary>
     public void Erase(int at) => Spoil(at, Slot.Bad);
 
-    /// <summary>Something in it is not as it was written: the next life may refuse to start.</summary>
+    /// <summary>Something in it is not as it was written: the next incarnation may refuse to start.</summary>
     public bool IsDamaged
     {
         get
@@ -92,7 +92,7 @@ internal sealed class StoreImage
         }
     }
 
-    /// <summary>Reads it as the next life does, and cuts off what was torn.</summary>
+    /// <summary>Reads it as the next incarnation does, and cuts off what was torn.</summary>
     public StoreReading Open()
     {
         if (_isHeaderBad) return StoreReading.Refuse("the header's checksum is wrong");

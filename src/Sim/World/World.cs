@@ -103,19 +103,19 @@ internal sealed class World : IHostObserver
     /// <summary>How many states of the disk the planned crash could have left; 0 if it did not happen.</summary>
     public int CrashStates { get; set; }
 
-    /// <summary>The first thing that a program was told and that is not so, in a sentence.</summary>
+    /// <summary>The first thing that a client was told and that is not so, in a sentence.</summary>
     public string? WrongAnswer { get; private set; }
 
-    /// <summary>The programs that hold each exclusive entry of the replicated state.</summary>
+    /// <summary>The clients that hold each exclusive entry of the replicated state.</summary>
     public SortedDictionary<string, List<EntryHolder>> Holders { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What programs have been told of their locks.</summary>
+    /// <summary>What clients have been told of their locks.</summary>
     public LockLedger Locks { get; }
 
-    /// <summary>What the stores of programs have done with their transactions.</summary>
+    /// <summary>What the stores of clients have done with their transactions.</summary>
     public TransactionLedger Transactions { get; } = new();
 
-    /// <summary>The keys of all orders whose programs were told that they are done.</summary>
+    /// <summary>The keys of all orders whose clients were told that they are done.</summary>
     public HashSet<string> OrdersDone { get; } = [];
 
     /// <summary>Steps of all components on all nodes.</summary>

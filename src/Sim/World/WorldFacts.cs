@@ -156,7 +156,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     /// <summary>
     /// While an agent lies, no node can know better: a resource that is said to run is not started. A node counts
     /// failures for as long as its daemon lives, and may keep off what failed there. A node that could not stop
-    /// something gets nothing more, and is cut off if another one can do that.
+    /// something gets nothing more, and is fenced if another one can do that.
     /// </summary>
     public bool? MayRun(int resource, NodeId node)
     {

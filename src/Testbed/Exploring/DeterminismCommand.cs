@@ -4,8 +4,8 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf sim check-determinism</c>: promise D1, measured. Two processes make every run; they share nothing, one takes
-/// the seeds backwards and without tiered compilation, and every trace hash must be the same in both.
+/// <c>ocf sim check-determinism</c>: invariant D1, measured. Two processes make every run; they share nothing, one
+/// takes the seeds backwards and without tiered compilation, and every trace hash must be the same in both.
 /// </summary>
 internal static class DeterminismCommand
 {

@@ -3,21 +3,25 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>A cell of the matrix: how a node is sick, whether it coordinates, and how many nodes there are.</summary>
+/// <summary>
+/// A cell of the matrix: how a node is degraded, whether it coordinates, and how many nodes there are.
+/// </summary>
 internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
 {
-    /// <summary>Six a minute while the node is sick, and three for the start, the death and the return.</summary>
+    /// <summary>Six a minute while the node is degraded, and three for the start, the death and the return.</summary>
     public const int UsualViews = 12;
 
-    /// <summary>Where the well nodes are no majority, they take the sick node in whenever it answers.</summary>
+    /// <summary>Where the healthy nodes are no majority, they take the degraded node in whenever it answers.</summary>
     public const int ViewsWithoutMajority = 36;
 
-    /// <summary>How much longer than in a quiet cluster a failover may take if the well nodes are a majority.</summary>
+    /// <summary>
+    /// How much longer than in a quiet cluster a failover may take if the healthy nodes are a majority.
+    /// </summary>
     private static readonly TimeSpan Allowance = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// The bound where the well nodes are no majority. They may have to wait for the sick node, which is well again
-    /// a minute after the other one died at the latest, and may have to boot.
+    /// The bound where the healthy nodes are no majority. They may have to wait for the degraded node, which is healthy
+    /// again a minute after the other one died at the latest, and may have to boot.
     /// </summary>
     private static readonly TimeSpan WithoutMajority = TimeSpan.FromSeconds(90);
 
@@ -64,9 +68,7 @@ internal sealed record GrayCell(GrayWay Way, bool IsCoordinator, int Nodes)
             .Replace("VIEWS", MaxViews.ToString(CultureInfo.InvariantCulture));
     }
 
-    /// <summary>
-    /// Each node has its own, so that the order to cut off one node does not wait for that of another.
-    /// </summary>
+    /// <summary>Each node has its own, so that the order to fence one node does not wait for that of another.</summary>
     private static string Board(int node) =>
         $$"""{id: board-n{{node}}, agent: "sim:power-switch", targets: n{{node}}}""";
 

@@ -14,7 +14,7 @@ internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, Cancellat
 
     public GrayRow Run(GrayCell cell) => new(cell, RunAll(cell), QuietFailover(cell.Nodes));
 
-    /// <summary>The p99 of the failover in a cluster of that size without a sick node.</summary>
+    /// <summary>The p99 of the failover in a cluster of that size without a degraded node.</summary>
     public TimeSpan QuietFailover(int nodes)
     {
         if (_quiet.TryGetValue(nodes, out var failover)) return failover;

@@ -46,7 +46,7 @@ internal static class GrayPage
                 $"| {Words.Count(row.HealthyFenced, "run")} | {row.WhyNot} |");
     }
 
-    /// <summary>A line for each way of being sick, a column for each size and role.</summary>
+    /// <summary>A line for each way of being degraded, a column for each size and role.</summary>
     private static void WriteOverview(IReadOnlyList<GrayRow> rows, TextWriter page)
     {
         var columns = rows.Select(row => (row.Cell.Nodes, row.Cell.Role)).Distinct().ToArray();

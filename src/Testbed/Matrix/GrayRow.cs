@@ -12,10 +12,10 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
 
     public long MostViews => Runs.Max(run => run.Views);
 
-    /// <summary>Runs in which a well node was fenced.</summary>
+    /// <summary>Runs in which a healthy node was fenced.</summary>
     public int HealthyFenced => Runs.Count(run => run.IsHealthyNodeFenced);
 
-    /// <summary>The standing promises that were broken.</summary>
+    /// <summary>The standing invariants that were broken.</summary>
     public string Broken => string.Join(' ', Runs.Select(run => run.Broken).Where(id => id != "").Distinct().Order());
 
     public bool Holds => WhyNot == "";

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// From the death of the other node until its resource runs again, or as long as the run waited for that.
 /// </param>
 /// <param name="Views">Views of two or more members that were installed in the whole run.</param>
-/// <param name="Broken">The first standing promise that was broken or left open, or empty.</param>
+/// <param name="Broken">The first standing invariant that was broken or left open, or empty.</param>
 internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsHealthyNodeFenced, string Broken)
 {
     public static GrayRun Of(RunResult run) => new(

@@ -1,10 +1,10 @@
 namespace Ocf.Cli;
 
-/// <summary>A way in which a node can be sick without being dead.</summary>
+/// <summary>A way in which a node can be degraded without being dead.</summary>
 /// <param name="Fault">The step of a scenario that causes it, without its time; SICK stands for the node.</param>
 internal sealed record GrayWay(string Name, string Fault)
 {
-    /// <summary>The link that every node has anyway: the failover of a cluster without a sick node.</summary>
+    /// <summary>The link that every node has anyway: the failover of a cluster without a degraded node.</summary>
     public static GrayWay Quiet { get; } = new("quiet", "link: {from: SICK, loss: 0%}, for: 90s");
 
     public static IReadOnlyList<GrayWay> All { get; } =

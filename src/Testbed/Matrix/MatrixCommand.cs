@@ -4,7 +4,7 @@ using Ocf.Scenarios;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf sim matrix</c>: one node is sick in every way, as coordinator and as member, while another one dies.
+/// <c>ocf sim matrix</c>: one node is degraded in every way, as coordinator and as member, while another one dies.
 /// </summary>
 internal static class MatrixCommand
 {

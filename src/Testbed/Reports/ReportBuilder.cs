@@ -32,7 +32,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         _hash.Append(Encoding.ASCII.GetBytes(run.TraceHash));
         foreach (var claim in run.Claims)
         {
-            // A drawn workload brings a claim that other seeds lack.
+            // A generated workload brings a claim that other seeds lack.
             if (!_claims.TryGetValue((claim.Kind, claim.Id), out var sum))
                 _claims.Add((claim.Kind, claim.Id), sum = new ClaimSum(claim));
             sum.Add(run.Seed, claim, FailuresShown, command.RepeatSeed(run.Seed));

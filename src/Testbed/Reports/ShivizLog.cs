@@ -68,7 +68,7 @@ internal static class ShivizLog
         return sendings;
     }
 
-    /// <summary>Alarms, answers and what a disk did are shown where they had a message sent.</summary>
+    /// <summary>Timers, answers and what a disk did are shown where they had a message sent.</summary>
     private static bool IsShown(RecordedEvent happened, Dictionary<long, NodeSet> sendings) =>
         EventWords.IsTelling(happened.Content)
         || (happened.Node is { } node && sendings.GetValueOrDefault(happened.Number).Contains(node));

@@ -6,7 +6,7 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>
-/// <c>ocf sim shrink</c>: makes of a run that fails the smallest scenario that still breaks the same promise. What a
+/// <c>ocf sim shrink</c>: makes of a run that fails the smallest scenario that still breaks the same invariant. What a
 /// search has found in an order of its own is looked for in the usual order first, which needs no search to show it.
 /// </summary>
 internal static class ShrinkCommand

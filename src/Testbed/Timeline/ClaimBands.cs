@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// One row for each claim: where it was judged, green until it broke and red from there. An <c>eventually</c> is a bar
-/// from each promise to its deadline. Standard promises that held share a row.
+/// from each invariant to its deadline. Standard invariants that held share a row.
 /// </summary>
 internal static class ClaimBands
 {

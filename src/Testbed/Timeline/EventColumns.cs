@@ -140,7 +140,7 @@ internal sealed class EventColumns
     private static string TypeOf(RecordedKind kind, Event? content) =>
         $"{kind.ToString().ToLowerInvariant()} {PageWords.Class(content)} {PageWords.Name(kind, content)}";
 
-    // An alarm for the next beat carries its own time: nothing that a reader looks for, and different each time.
+    // A timer for the next beat carries its own time: nothing that a reader looks for, and different each time.
     private int PayloadOf(Event? content) =>
         content is null or Nodes.BeatDue ? 0 : _payloads.Place(PageWords.Payload(content)) + 1;
 

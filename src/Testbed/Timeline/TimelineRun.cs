@@ -11,7 +11,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
 
     public long End => Result.VirtualTime.Ticks;
 
-    /// <summary>The first claim or promise that was broken; null if none was.</summary>
+    /// <summary>The first claim or invariant that was broken; null if none was.</summary>
     public BrokenClaim? Broken { get; } = FirstBroken(Result);
 
     /// <summary>The command that makes the run again.</summary>
@@ -43,11 +43,11 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
                 broken.Add(new BrokenClaim(invariant.Promise.Id, violation.Kind, violation.At, violation.Explanation));
         if (run.Bug != "")
             broken.Add(new BrokenClaim("a bug of Ocf itself", null, run.VirtualTime, run.Bug.Split('\n')[0]));
-        // The scenario's own words come before the standard promise that was broken in the same moment.
+        // The scenario's own words come before the standard invariant that was broken in the same moment.
         return broken.OrderBy(one => one.At).FirstOrDefault();
     }
 }
 
-/// <summary>A claim or promise that a run broke.</summary>
+/// <summary>A claim or invariant that a run broke.</summary>
 /// <param name="Kind">Null for a bug.</param>
 internal sealed record BrokenClaim(string Id, FailureKind? Kind, TimeSpan At, string Explanation);

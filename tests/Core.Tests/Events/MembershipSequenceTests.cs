@@ -8,7 +8,7 @@ public sealed class MembershipSequenceTests
 {
     private const string First = "1 lives=n0:1,n1:1,n2:1";
 
-    // It fences no node, so a node that was cut off comes back in the same life.
+    // It fences no node, so a node that was cut off comes back in the same incarnation.
     private readonly MiniCluster _cluster = new MiniCluster(3).BootAll();
 
     public MembershipSequenceTests()

@@ -46,7 +46,7 @@ public sealed class ReplacedDiskTests
             [IsQuorate(heir, acting), IsQuorate(partner, forgetful), IsQuorate(doubter, doubting)]);
     }
 
-    /// <summary>The partner has not written the attempt, and has the same disk two lives later.</summary>
+    /// <summary>The partner has not written the attempt, and has the same disk two incarnations later.</summary>
     [Fact]
     public void A_disk_refutes_its_own_attempt_after_restarts()
     {

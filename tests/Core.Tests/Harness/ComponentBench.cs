@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
-/// <summary>One component by itself: what it is told goes in, what it asks for is kept until the next look.</summary>
+/// <summary>One component by itself: what it is told goes in, what it asks for is kept until the next check.</summary>
 public sealed class ComponentBench(IComponent component, NodeId self)
 {
     private readonly Effects _effects = new();
@@ -21,7 +21,7 @@ public sealed class ComponentBench(IComponent component, NodeId self)
         return this;
     }
 
-    /// <summary>Takes everything of that type that was asked for since the last look, in order.</summary>
+    /// <summary>Takes everything of that type that was asked for since the last check, in order.</summary>
     public T[] Take<T>()
         where T : Event
     {

@@ -57,7 +57,7 @@ public sealed class MiniCluster
     /// <summary>Says whether one message is lost.</summary>
     public Func<NodeId, NodeId, Message, bool> Lose { get; set; } = (_, _, _) => false;
 
-    /// <summary>Installed views in the order of their installation, over all lives of all nodes.</summary>
+    /// <summary>Installed views in the order of their installation, over all incarnations of all nodes.</summary>
     public List<(NodeId Node, View View)> Views { get; } = [];
 
     /// <summary>Called after every step of every node.</summary>

@@ -20,7 +20,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     public bool IsOn => _host is { IsHalted: false };
 
-    /// <summary>Why the present life ended by itself; "" if it did not.</summary>
+    /// <summary>Why the present incarnation ended by itself; "" if it did not.</summary>
     public string HaltReason => _host?.HaltReason ?? "";
 
     public Stack? Stack { get; private set; }
@@ -31,10 +31,10 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     public long Steps => _host?.Steps ?? 0;
 
-    /// <summary>Effects carried out over all lives.</summary>
+    /// <summary>Effects carried out over all incarnations.</summary>
     public long Effects { get; private set; }
 
-    /// <summary>The numbers of those effects that were neither an alarm nor a heartbeat.</summary>
+    /// <summary>The numbers of those effects that were neither a timer nor a heartbeat.</summary>
     public List<long> Deeds { get; } = [];
 
     /// <summary>What the power switch answers; set to change it.</summary>
@@ -45,10 +45,10 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     public List<Event> Raised { get; } = [];
 
-    /// <summary>What programs on this node were told.</summary>
+    /// <summary>What clients on this node were told.</summary>
     public List<Answered> Answers { get; } = [];
 
-    /// <summary>What it has given to its disk, over all lives.</summary>
+    /// <summary>What it has given to its disk, over all incarnations.</summary>
     public List<StoreChange> Written { get; } = [];
 
     /// <summary>How many changes its disk has made durable.</summary>
@@ -109,7 +109,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     public void ReplaceDisk(params IEnumerable<StoreChange> changes)
     {
         _disk = new StoredRecords();
-        _leastIncarnation = 1 + (ulong)((IClock)this).Date; // As on a real node: else the others take it for its first life.
+        _leastIncarnation = 1 + (ulong)((IClock)this).Date; // As on a real node, so that it differs from the first.
         foreach (var change in changes) _disk.Apply(change);
     }
 

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Hosting;
 
-/// <summary>Paper 3.3.2: what programs on a node ask its components, and are answered.</summary>
+/// <summary>Paper 3.3.2: what clients on a node ask its components, and are answered.</summary>
 public sealed class HostClientTests
 {
     private static readonly ClientCall Call = new(1, 2);

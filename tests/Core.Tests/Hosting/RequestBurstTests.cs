@@ -9,7 +9,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>Programs ask for more at once than a link can queue, and their node stays a member.</summary>
+/// <summary>Clients ask for more at once than a link can queue, and their node stays a member.</summary>
 public sealed class RequestBurstTests
 {
     private const int Many = Link.MaxQueued + 100;
@@ -96,7 +96,7 @@ public sealed class RequestBurstTests
         Assert.Equal(2, count);
     }
 
-    /// <summary>A lost call releases its lock, and the program learns that only after all other answers.</summary>
+    /// <summary>A lost call releases its lock, and the client learns that only after all other answers.</summary>
     [Fact]
     public void A_lock_stays_while_the_last_answers_of_many_others_wait_for_its_client()
     {

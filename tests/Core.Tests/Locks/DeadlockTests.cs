@@ -79,7 +79,7 @@ public sealed class DeadlockTests
         Assert.Equal(LockOutcome.Granted, users[(refused + 2) % 3].OutcomeOf(second[(refused + 2) % 3]));
     }
 
-    /// <summary>The search spans lockspaces, and leaves out what a program takes care of itself.</summary>
+    /// <summary>The search spans lockspaces, and leaves out what a client takes care of itself.</summary>
     [Theory]
     [InlineData(LockFlags.None, 1)]
     [InlineData(LockFlags.NoDeadlockWait, 0)]

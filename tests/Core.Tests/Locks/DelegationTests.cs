@@ -108,7 +108,7 @@ public sealed class DelegationTests
     }
 
     /// <summary>
-    /// Before a node has sent what a program wants, it may hear that the name was left to it and is called back. The
+    /// Before a node has sent what a client wants, it may hear that the name was left to it and is called back. The
     /// master must hear of the wish once.
     /// </summary>
     [Fact]

@@ -39,7 +39,7 @@ internal sealed record LockModel(
     public string Key => string.Join(
         '/', string.Join(',', Held), string.Join(',', Wanted), string.Join(',', Converting), string.Join(',', Waiting));
 
-    /// <summary>Null if the program may not ask that now.</summary>
+    /// <summary>Null if the client may not ask that now.</summary>
     public (LockModel Next, string Told)? Do(LockStep step)
     {
         var (kind, at, mode) = step;
@@ -93,7 +93,7 @@ internal sealed record LockModel(
     }
 }
 
-/// <summary>One thing that a program does with one lock.</summary>
+/// <summary>One thing that a client does with one lock.</summary>
 internal readonly record struct LockStep(string Kind, int Lock, LockMode Mode)
 {
     public static IEnumerable<LockStep> All(int locks) =>

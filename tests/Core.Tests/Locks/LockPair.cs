@@ -7,7 +7,7 @@ namespace Ocf.Tests.Locks;
 
 /// <summary>
 /// The lock managers of two nodes and nothing else, so that millions of runs are cheap. The test decides when a message
-/// arrives, and when the alarms of the masters ring. No other time passes.
+/// arrives, and when the timers of the masters ring. No other time passes.
 /// </summary>
 internal sealed class LockPair
 {
@@ -32,7 +32,7 @@ internal sealed class LockPair
 
     public void Ask(int node, Event asked) => Step(node, node, asked);
 
-    /// <returns>How many messages and alarms have arrived.</returns>
+    /// <returns>How many messages and timers have arrived.</returns>
     public int Deliver(int most = int.MaxValue)
     {
         var count = 0;
@@ -48,7 +48,7 @@ internal sealed class LockPair
                 Step(next.From, next.To, next.Event);
     }
 
-    /// <summary>No program does anything for so long that the masters have nothing left to wait for.</summary>
+    /// <summary>No client does anything for so long that the masters have nothing left to wait for.</summary>
     /// <remarks>What they send meanwhile stays under way.</remarks>
     public void Rest()
     {

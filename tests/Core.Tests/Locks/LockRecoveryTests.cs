@@ -70,7 +70,7 @@ public sealed class LockRecoveryTests
         }
     }
 
-    /// <summary>Each node dies after each of its effects in turn, while three programs take one lock.</summary>
+    /// <summary>Each node dies after each of its effects in turn, while three clients take one lock.</summary>
     [Fact]
     public void Whenever_a_node_dies_the_lock_has_one_holder_and_gets_the_next()
     {
@@ -171,7 +171,7 @@ public sealed class LockRecoveryTests
         return cluster;
     }
 
-    /// <summary>One exclusive lock that a program wants, has, or has had.</summary>
+    /// <summary>One exclusive lock that a client wants, has, or has had.</summary>
     private sealed class Taken(MiniCluster cluster, int node, LockUser user, ulong call)
     {
         private bool _isEnded;

@@ -4,8 +4,8 @@ using Ocf.Locks;
 namespace Ocf.Tests.Locks;
 
 /// <summary>
-/// Runs lines such as <c>b take EX try -> b Busy</c> on a <see cref="LockPair"/>: a request, and all that programs are
-/// told because of it. A lock is called by the letter of its program and perhaps a digit. Programs a, c and e run on
+/// Runs lines such as <c>b take EX try -> b Busy</c> on a <see cref="LockPair"/>: a request, and all that clients are
+/// told because of it. A lock is called by the letter of its client and perhaps a digit. Clients a, c and e run on
 /// the first node, the others on the second one. A line that ends with a comma does not wait for messages.
 /// </summary>
 internal sealed class LockScript

@@ -4,7 +4,7 @@ using Ocf.Locks;
 
 namespace Ocf.Tests.Locks;
 
-/// <summary>A program on a node of a <see cref="MiniCluster"/> that uses locks.</summary>
+/// <summary>A client on a node of a <see cref="MiniCluster"/> that uses locks.</summary>
 internal sealed class LockUser(MiniCluster cluster, int node)
 {
     private static ulong _lastSession;

@@ -3,7 +3,7 @@ using Ocf.Locks;
 
 namespace Ocf.Tests.Locks;
 
-/// <summary>Three programs with a lock each on a <see cref="LockPair"/>, and what they were told.</summary>
+/// <summary>Three clients with a lock each on a <see cref="LockPair"/>, and what they were told.</summary>
 internal sealed class ModelRun
 {
     public const int Locks = 3;
@@ -16,14 +16,14 @@ internal sealed class ModelRun
     private readonly int[] _nodes;
     private ulong _calls;
 
-    /// <param name="nodes">By lock: the node of its program.</param>
+    /// <param name="nodes">By lock: the node of its client.</param>
     public ModelRun(int[] nodes) => (_nodes, Pair) = (nodes, new LockPair(Receive));
 
     public LockPair Pair { get; }
 
     public LockMode?[] Held { get; } = new LockMode?[Locks];
 
-    /// <summary>By lock: the last step, while the program waits for an answer.</summary>
+    /// <summary>By lock: the last step, while the client waits for an answer.</summary>
     public LockStep?[] Pending { get; } = new LockStep?[Locks];
 
     /// <summary>The grants and refusals since the last step began.</summary>

@@ -1,6 +1,6 @@
 namespace Ocf.Tests.Locks;
 
-/// <summary>Paper 4.5: persistent locks outlive their programs.</summary>
+/// <summary>Paper 4.5: persistent locks outlive their clients.</summary>
 public sealed class OrphanTests
 {
     [Fact]

@@ -6,9 +6,9 @@ namespace Ocf.Tests.Locks;
 /// <summary>
 /// Two lock managers do what <see cref="LockModel"/> says, for every
 /// step from every state. Then each node crashes after each message of that step. The tier sets the length of the
-/// sequences. A rest, in which the alarms of the masters ring, may follow each step and does not count. Two sequences
+/// sequences. A rest, in which the timers of the masters ring, may follow each step and does not count. Two sequences
 /// are one state if they agree in the model, the kind of value, the nodes that have asked, and the
-/// <see cref="MasterSketch"/>. Programs on one node are interchangeable.
+/// <see cref="MasterSketch"/>. Clients on one node are interchangeable.
 /// </summary>
 public sealed class TwoNodeModelTests(ITestOutputHelper output)
 {
@@ -137,7 +137,7 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
     }
 
     /// <summary>The model with the value of the name, and the steps that have led there.</summary>
-    /// <param name="IsCalm">No program has had or wanted a writing mode since the beginning, or the last rest.</param>
+    /// <param name="IsCalm">No client has had or wanted a writing mode since the beginning, or the last rest.</param>
     private sealed record State(
         LockModel Model, string Value, bool IsStale, bool IsCalm, ImmutableList<(LockStep Step, string? Value)> Way)
     {
@@ -146,7 +146,7 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
             + string.Concat(
                 Way.Where(each => each.Step.Kind != "rest").Select(each => nodes[each.Step.Lock]).Distinct().Order());
 
-        /// <summary>An earlier program on the same node has no lock either, and takes the same step.</summary>
+        /// <summary>An earlier client on the same node has no lock either, and takes the same step.</summary>
         public bool IsMirrored(LockStep step, int[] nodes) => Model.Held[step.Lock] is null
             && Enumerable.Range(0, step.Lock).Any(at => PlaceOf(at, nodes) == PlaceOf(step.Lock, nodes));
 

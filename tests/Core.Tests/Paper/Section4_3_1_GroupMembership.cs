@@ -5,10 +5,10 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Paper;
 
-/// <summary>Paper 4.3.1: groups of programs, and their members.</summary>
+/// <summary>Paper 4.3.1: groups of clients, and their members.</summary>
 public sealed class Section4_3_1_GroupMembership
 {
-    /// <summary>The first view of a program that joins includes itself.</summary>
+    /// <summary>The first view of a client that joins includes itself.</summary>
     [Fact]
     public void Members_see_each_other_come_and_go_with_the_reason()
     {
@@ -41,7 +41,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal([(false, process), (true, process)], joined.Skip(1).Select(each => (each.WasThere, each.Process)));
     }
 
-    /// <summary>The crash of a node is one change with all its programs.</summary>
+    /// <summary>The crash of a node is one change with all its clients.</summary>
     [Fact]
     public void A_node_that_crashes_takes_its_members_with_it_at_once()
     {
@@ -56,7 +56,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal([GoneReason.NodeGone, GoneReason.NodeGone], last.Gone.Select(gone => gone.Reason));
     }
 
-    /// <summary>The members do not see a program that only listens.</summary>
+    /// <summary>The members do not see a client that only listens.</summary>
     [Fact]
     public void A_listener_hears_and_is_not_seen()
     {
@@ -115,7 +115,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(outcome, Outcome(node, said, cluster));
     }
 
-    /// <summary>A program joins when a member lets it in, and a member can be sent away.</summary>
+    /// <summary>A client joins when a member lets it in, and a member can be sent away.</summary>
     [Fact]
     public void Members_decide_which_clients_may_join_and_stay()
     {
@@ -135,7 +135,7 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+a", "+b", "-Expelled"], Heard(cluster.Nodes[0], first));
     }
 
-    /// <summary>Where no member is left, a program that waits to be let in makes the group anew.</summary>
+    /// <summary>Where no member is left, a client that waits to be let in makes the group anew.</summary>
     [Fact]
     public void A_client_that_waits_joins_when_the_last_member_is_gone()
     {

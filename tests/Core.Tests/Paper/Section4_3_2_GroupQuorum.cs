@@ -137,7 +137,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
-    /// <summary>Members act before a primary is written, so only the life that tried it can refute it.</summary>
+    /// <summary>Members act before a primary is written, so only the incarnation that tried it can refute it.</summary>
     [Theory]
     [InlineData(0, "4:abc")]
     [InlineData(3, "3:bc 4:abc")]

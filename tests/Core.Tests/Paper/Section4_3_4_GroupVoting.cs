@@ -4,7 +4,7 @@ using static Ocf.Groups.Vote;
 
 namespace Ocf.Tests.Paper;
 
-/// <summary>Paper 4.3.4: the programs of a group decide on proposals.</summary>
+/// <summary>Paper 4.3.4: the clients of a group decide on proposals.</summary>
 public sealed class Section4_3_4_GroupVoting
 {
     private static readonly Proposal Upgrade = new("upgrade", TimeSpan.FromSeconds(20), "v2");

@@ -5,7 +5,7 @@ using static Ocf.Groups.BarrierOutcome;
 
 namespace Ocf.Tests.Paper;
 
-/// <summary>Paper 4.3.5: programs wait for each other.</summary>
+/// <summary>Paper 4.3.5: clients wait for each other.</summary>
 public sealed class Section4_3_5_GroupBarriers
 {
     private readonly MiniCluster _cluster = TestClient.Formed(3);

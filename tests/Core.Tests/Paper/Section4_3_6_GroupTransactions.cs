@@ -49,7 +49,7 @@ public sealed class Section4_3_6_GroupTransactions
         AssertClean(0);
     }
 
-    /// <summary>A program that comes too late hears that all is rolled back.</summary>
+    /// <summary>A client that comes too late hears that all is rolled back.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

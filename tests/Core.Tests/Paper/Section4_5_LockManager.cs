@@ -5,7 +5,7 @@ using Ocf.Tests.Locks;
 
 namespace Ocf.Tests.Paper;
 
-/// <summary>Paper 4.5: locks of programs on the nodes of a cluster.</summary>
+/// <summary>Paper 4.5: locks of clients on the nodes of a cluster.</summary>
 public sealed class Section4_5_LockManager
 {
     private readonly MiniCluster _cluster = new MiniCluster(3).BootAll();
@@ -33,7 +33,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal(tokens.Order().Distinct(), tokens);
     }
 
-    /// <summary>A program that does not want to wait, or not for long, is told so in time.</summary>
+    /// <summary>A client that does not want to wait, or not for long, is told so in time.</summary>
     [Fact]
     public void A_client_waits_as_long_as_it_wants()
     {
@@ -83,7 +83,7 @@ public sealed class Section4_5_LockManager
         Assert.Equal((LockOutcome.Granted, LockMode.Exclusive), Last(users[0], waiting));
     }
 
-    /// <summary>The lock keeps its old mode, and the program that gave up is told once.</summary>
+    /// <summary>The lock keeps its old mode, and the client that gave up is told once.</summary>
     [Fact]
     public void A_conversion_that_is_given_up_leaves_the_lock_as_it_was()
     {

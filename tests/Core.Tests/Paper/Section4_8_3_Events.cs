@@ -7,7 +7,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Paper;
 
-/// <summary>Paper 4.8.3: programs and the cluster publish events, and programs read them.</summary>
+/// <summary>Paper 4.8.3: clients and the cluster publish events, and clients read them.</summary>
 public sealed class Section4_8_3_Events
 {
     private static readonly PublishEvent News = new("t", "text", "", "test", 3, null, "", TimeSpan.FromSeconds(9));
@@ -166,7 +166,7 @@ public sealed class Section4_8_3_Events
         Assert.True(reader.Last<EventsTold>().IsLeaving);
     }
 
-    /// <summary>A topic that no program has opened costs nothing.</summary>
+    /// <summary>A topic that no client has opened costs nothing.</summary>
     [Fact]
     public void The_cluster_publishes_views_fencing_and_changes_of_its_configuration()
     {

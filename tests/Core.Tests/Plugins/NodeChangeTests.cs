@@ -8,7 +8,7 @@ using Ocf.Tests.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>Three nodes add a fourth within their lives.</summary>
+/// <summary>Three nodes add a fourth within their incarnations.</summary>
 public sealed class NodeChangeTests
 {
     private static readonly ClusterConfiguration Three = TestConfiguration.Of(3, new());

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.ViewCount;
 
 /// <summary>
-/// A component that the product does not have: it counts the lives of its node, and the views in each, and tells the
-/// other members how many views it has counted. A client can have it count these anew.
+/// A component that the product does not have: it counts the incarnations of its node, and the views in each, and tells
+/// the other members how many views it has counted. A client can have it count these anew.
 /// </summary>
 public sealed class ViewTally : IComponent, IReported
 {
@@ -68,7 +68,7 @@ public sealed partial record CountTold(int Count) : Message
 [Wire(ComponentKind.FirstPluginFamily, 1)]
 public sealed partial record CountAnew : Message;
 
-/// <summary>How many lives the node has had, this one included.</summary>
+/// <summary>How many incarnations the node has had, this one included.</summary>
 [Wire(ComponentKind.FirstPluginFamily, 2)]
 public sealed partial record LifeCounted(int Lives) : Record;
 

@@ -7,7 +7,9 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class BadAgentTests : IDisposable
 {
-    /// <summary>Lives as long as the folder of the test, so a runner that waited for it would time out.</summary>
+    /// <summary>
+    /// Incarnations as long as the folder of the test, so a runner that waited for it would time out.
+    /// </summary>
     private const string Daemon = "sh -c 'while [ -e $OCF_ROOT ]; do sleep 1; done'";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);

@@ -16,7 +16,7 @@ public sealed class DebianAgentTests : IDisposable
         "ip link add eth0 type veth peer name eth1; ip link set eth0 up; ip link set eth1 up; " +
         "ip addr add 192.0.2.1/24 dev eth0";
 
-    /// <summary>At once: more would only wait for each other, and some agents have little patience.</summary>
+    /// <summary>At once: more would only wait for each other, and some agents have short timeouts.</summary>
     private const int Parallel = 4;
 
     private static readonly TestedAgent[] Agents =

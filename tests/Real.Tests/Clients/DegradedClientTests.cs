@@ -27,7 +27,7 @@ public sealed class DegradedClientTests : ChangingCluster
     [Fact]
     public async Task The_others_hear_every_message()
     {
-        // A busy test machine must not change the view, which would part the two that are well.
+        // A busy test machine must not change the view, which would part the two that are healthy.
         var text = Text("a b c", "web", network: 170) + "timing: {token: 10s}\n";
         if (IsMeasured) (Lab, text) = (new NodeNamespaces(), NodeNamespaces.Readdress(text));
         await StartAsync("a b c", text);
@@ -51,7 +51,7 @@ public sealed class DegradedClientTests : ChangingCluster
         await PhaseAsync("a member never reads", 40);
         if (IsMeasured) Report();
 
-        // Each phase sends more than the socket of a sick member holds.
+        // Each phase sends more than the socket of a degraded member holds.
         async Task PhaseAsync(string name, int seconds)
         {
             var count = IsMeasured ? seconds * Rate : 500;
@@ -104,7 +104,7 @@ public sealed class DegradedClientTests : ChangingCluster
             Path.Combine(Path.GetDirectoryName(file) ?? "", "..", "..", "..", "reports", "sick-clients.md"),
             [
                 "# What a failed member of a group costs the others", "",
-                $"Written by `SickClientTests` with `OCF_FIGURES=1`: three nodes on {Environment.ProcessorCount} "
+                $"Written by `DegradedClientTests` with `OCF_FIGURES=1`: three nodes on {Environment.ProcessorCount} "
                 + "processors, each in a network namespace of",
                 $"its own. One member sends {Rate} messages of 1 KiB a second. The delays are those of this member and "
                 + "of one on",

@@ -38,7 +38,7 @@ public abstract class EveryRequestRules : AskedWorld
     }
 
     /// <summary>
-    /// The connection is readable exactly while an answer waits, so a program can take one answer or all of
+    /// The connection is readable exactly while an answer waits, so a client can take one answer or all of
     /// them without waiting. An answer stays as it is while later ones come.
     /// </summary>
     [Fact]
@@ -160,7 +160,7 @@ public abstract class EveryRequestRules : AskedWorld
             Assert.Equal(1UL, call);
     }
 
-    /// <summary>What a program held goes with it.</summary>
+    /// <summary>What a client held goes with it.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Leaves_nothing_behind_when_its_client_dies(string name)
@@ -212,7 +212,7 @@ public abstract class EveryRequestRules : AskedWorld
         while (told?.Call != last);
     }
 
-    /// <summary>The program learns that it has no node any more.</summary>
+    /// <summary>The client learns that it has no node any more.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Ends_with_the_node(string name)
@@ -234,7 +234,7 @@ public abstract class EveryRequestRules : AskedWorld
         Assert.Equal((1UL, ClientStatus.Forbidden), await StatusAsync(client));
     }
 
-    /// <summary>Nothing grows, and the program learns of each call that it is answered, refused or lost.</summary>
+    /// <summary>Nothing grows, and the client learns of each call that it is answered, refused or lost.</summary>
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Is_lost_if_its_client_does_not_read(string name)

@@ -40,7 +40,7 @@ public sealed class GroupMessageTests : IDisposable
         Assert.Equal(["plain", "b", "end", "plain", "end"], await heard.Take(5).ToArrayAsync());
     }
 
-    /// <summary>Only the life that has ended knew whether the message was heard.</summary>
+    /// <summary>Only the incarnation that has ended knew whether the message was heard.</summary>
     [Fact]
     public async Task A_key_of_an_earlier_incarnation_of_the_node_says_nothing()
     {

@@ -9,7 +9,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>Whatever a program on its machine does, the node works, and the administrator gets in.</summary>
+/// <summary>Whatever a client on its machine does, the node works, and the administrator gets in.</summary>
 public sealed class HostileClientTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
@@ -62,7 +62,7 @@ public sealed class HostileClientTests : IDisposable
         await AssertIsHealthyAsync();
     }
 
-    /// <summary>Nothing grows, and the program learns that it has to ask again.</summary>
+    /// <summary>Nothing grows, and the client learns that it has to ask again.</summary>
     [Fact]
     public async Task A_client_that_does_not_read_loses_answers_and_is_told_so()
     {

@@ -5,7 +5,7 @@ namespace Ocf.Tests;
 /// <summary>A program that wants only the changes of the membership.</summary>
 public sealed class MembershipChangeTests
 {
-    /// <param name="views">Each letter is a member, a capital one in its second life. Two have quorum.</param>
+    /// <param name="views">Each letter is a member, a capital one in its second incarnation. Two have quorum.</param>
     [Theory]
     [InlineData("a,ab,abc,abc,ac", "1 NewMembership +ab -, 2 NewMembership +c -, 3 NewMembership + -b")]
     [InlineData("abc,a,a,abc", "1 NewMembership +abc -, 1 NotPrimary + -, 1 PrimaryRestored + -")]

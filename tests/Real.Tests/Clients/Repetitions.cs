@@ -25,7 +25,9 @@ internal enum Repetition
     /// <summary>The request names a call of its own connection, and no other connection has that call.</summary>
     NamesItsCall,
 
-    /// <summary>The request names the life or instance that it is for, so the repetition spares a later one.</summary>
+    /// <summary>
+    /// The request names the incarnation or instance that it is for, so the repetition spares a later one.
+    /// </summary>
     NamesItsTarget,
 }
 

@@ -2,7 +2,7 @@ using Ocf.Client;
 
 namespace Ocf.Tests;
 
-/// <summary>Programs on each of three real nodes, which are processes of their own.</summary>
+/// <summary>Clients on each of three real nodes, which are processes of their own.</summary>
 [Slow]
 public sealed class ThreeNodeClientTests : ChangingCluster
 {
@@ -13,7 +13,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
     {
         await StartAsync(network: 174);
         await RunOnAllAsync("A group", said => said.All(lines => lines.Contains("3 at work")));
-        // The program that joins first hears the others.
+        // The client that joins first hears the others.
         await RunOnAllAsync("An ordered stream", said => said.Any(lines => lines is ["ready", "ready", "ready"]));
         await RunOnAllAsync("An election", said => said.SelectMany(lines => lines).ToArray() is ["leading"]);
         await RunOnAllAsync(
@@ -23,7 +23,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
         await RunOnAllAsync("Events", said => said.All(lines => lines.Count(line => line.EndsWith("is live")) == 3));
     }
 
-    /// <summary>What programs hold on a node that leaves ends. The last node has no quorum.</summary>
+    /// <summary>What clients hold on a node that leaves ends. The last node has no quorum.</summary>
     [Fact]
     public async Task Clients_learn_that_their_node_leaves_and_that_their_group_has_lost_its_quorum()
     {
@@ -53,7 +53,7 @@ public sealed class ThreeNodeClientTests : ChangingCluster
     private Task StartAsync(int network) =>
         StartAsync("a b c", Text("a b c", "web", network) + "timing: {token: 10s}\n");
 
-    /// <summary>Runs a part of the manual's program on each node, until the lines that they print are right.</summary>
+    /// <summary>Runs a part of the manual's client on each node, until the lines that they print are right.</summary>
     private async Task RunOnAllAsync(string part, Func<string[][], bool> isRight)
     {
         var parts = DocumentedProgram.ProgramOf("docs/develop/clients.md", 0).Split("\n\n");

@@ -42,7 +42,7 @@ public sealed class PoisonPillFileTests : IDisposable
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1000);
     }
 
-    /// <summary>Both have read the disk before one of them writes: the later life must still end.</summary>
+    /// <summary>Both have read the disk before one of them writes: the later incarnation must still end.</summary>
     [Fact]
     public void Of_two_that_condemn_at_once_neither_undoes_the_other()
     {

@@ -38,7 +38,7 @@ public sealed class LabPowerTests
         foreach (var network in held.Values) network.Dispose();
 
         Assert.True(await end == 0, run.ToString());
-        Assert.True(held.Count >= 6); // Of this test, of the lab, and of four lives of machines.
+        Assert.True(held.Count >= 6); // Of this test, of the lab, and of four incarnations of machines.
     }
 
     private static void HoldNetworks(int process, Dictionary<string, SafeFileHandle> held)

@@ -5,7 +5,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>
-/// Paper 4.2.2: integrity, no duplication, no creation; the wrong key, cluster, version or life is not heard.
+/// Paper 4.2.2: integrity, no duplication, no creation; the wrong key, cluster, version or incarnation is not heard.
 /// </summary>
 public sealed class SecureChannelTests
 {

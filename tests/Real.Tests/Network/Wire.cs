@@ -28,7 +28,7 @@ internal sealed class Wire
     public static ClusterKey Key(byte fill = 7, string cluster = "demo") =>
         ClusterKey.FromSecret(Enumerable.Repeat(fill, 32).ToArray(), cluster);
 
-    /// <summary>A new life of a node.</summary>
+    /// <summary>A new incarnation of a node.</summary>
     public SecureChannel Open(int node, ClusterKey key) => new(
         new NodeId((byte)node), _nodes, key, (to, _, frames) =>
         {

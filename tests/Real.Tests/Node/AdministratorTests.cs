@@ -187,7 +187,7 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("* web\t(ocf:test:still):\t Started alice");
     }
 
-    /// <summary>Only parameters that the agent can take up while the resource runs spare it a stop.</summary>
+    /// <summary>Only parameters that the agent can apply while the resource runs spare it a stop.</summary>
     [Fact]
     public async Task A_changed_parameter_need_not_stop_the_resource()
     {

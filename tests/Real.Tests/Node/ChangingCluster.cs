@@ -43,7 +43,7 @@ public abstract class ChangingCluster : IDisposable
 
     private protected async Task StartAsync(string nodes, string text)
     {
-        // The nodes also ask it whether it is well.
+        // The nodes also ask it whether it is healthy.
         Folder.Script("fence/fence_test", $"grep -qx action=off && echo fenced >> {Folder.At("fenced")}\nexit 0");
         (await OcfProgram.RunAsync(90, "node", "keygen", Folder.At("key"))).Dispose();
         foreach (var node in nodes.Split(' '))

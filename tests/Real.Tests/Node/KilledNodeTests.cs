@@ -11,7 +11,7 @@ public sealed class KilledNodeTests : IDisposable
     public async Task A_start_of_the_last_incarnation_never_ends_behind_the_back_of_the_next_one()
     {
         var log = _folder.At("agent.log");
-        // The first start lasts until it is killed: a busy machine takes seconds to start the next life.
+        // The first start lasts until it is killed: a busy machine takes seconds to start the next incarnation.
         _folder.Script("ocf/resource.d/test/slow", $"""
             case $1 in
                 monitor) echo "monitor $$" >> {log}; [ -e {_folder.At("state")} ] || exit 7 ;;

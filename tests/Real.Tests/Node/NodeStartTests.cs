@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ocf.Tests;
 
-/// <summary>What <c>ocf node run</c> finds at its start, and says with its cure.</summary>
+/// <summary>What <c>ocf node run</c> finds at its start, and says with its remedy.</summary>
 public sealed class NodeStartTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

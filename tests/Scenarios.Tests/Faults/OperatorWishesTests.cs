@@ -4,13 +4,13 @@ using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
-/// <summary>What promises may demand after orders of operators.</summary>
+/// <summary>What invariants may demand after orders of operators.</summary>
 public sealed class OperatorWishesTests
 {
     private static readonly NodeId Node = new(1);
 
     /// <summary>
-    /// Seed 5040497 of drawn clusters: 'standby' waited on a node without quorum, and was carried out after the
+    /// Seed 5040497 of generated clusters: 'standby' waited on a node without quorum, and was carried out after the
     /// 'unstandby' that an operator had meanwhile given elsewhere.
     /// </summary>
     [Fact]

@@ -3,7 +3,7 @@ using static Ocf.Tests.FakeFacts;
 
 namespace Ocf.Tests;
 
-/// <summary>The standing promises, judged in a world that does not know everything.</summary>
+/// <summary>The standing invariants, judged in a world that does not know everything.</summary>
 public sealed class PromiseJudgeTests
 {
     private readonly Scenario _scenario = Sample.Read(Sample.Text());

@@ -138,7 +138,7 @@ public sealed class AnsweredTests
         "L3");
 
     /// <summary>
-    /// Seed 5014645 of drawn clusters: the patience of a node begins when that can hear its operator.
+    /// Seed 5014645 of generated clusters: the timeout of a node begins when that can hear its operator.
     /// </summary>
     [Fact]
     public void A_node_that_was_frozen_has_all_its_time_for_an_answer()

@@ -7,7 +7,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// An operator that was told that an order is done does not give it again: a coordinator that says so too early is
+/// An operator that was told that a command is done does not give it again: a coordinator that says so too early is
 /// caught by the scenario that cuts it off just before.
 /// </summary>
 public sealed class ConfirmedCommandTests

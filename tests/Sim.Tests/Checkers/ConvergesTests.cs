@@ -36,7 +36,7 @@ public sealed class ConvergesTests
 
     /// <summary>
     /// What a node had promised on the disk that is gone, the others know only if they are a majority without it: seed
-    /// 5083241 of drawn clusters.
+    /// 5083241 of generated clusters.
     /// </summary>
     [Theory]
     [InlineData(true, false)]

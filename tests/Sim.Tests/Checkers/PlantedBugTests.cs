@@ -76,7 +76,7 @@ public sealed class PlantedBugTests
     {
         const string Name = "a-node-on-an-empty-disk-has-no-vote-until-it-is-told.yaml";
         var forgetful = Planting.Does<Accept>("membership", accept => accept with { IsNew = false, Memory = null });
-        // A claim or another invariant that fails ends the run before the promise is broken.
+        // A claim or another invariant that fails ends the run before the invariant is broken.
         var lines = File.ReadAllLines(Path.Combine(MuseumSwarm.Root, "scenarios", "hosting", Name));
         var text = string.Join('\n', lines.Where(line => !line.Contains("never:") && !line.Contains("two-decide")));
         ExplanationTests.AssertSays(

@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>L2: a node that is known to be off is fenced again only for a later life of that node.</summary>
+/// <summary>L2: a node that is known to be off is fenced again only for a later incarnation of that node.</summary>
 public sealed class RepeatedFencingTests
 {
     private const string OneLoss = """
@@ -18,7 +18,9 @@ public sealed class RepeatedFencingTests
         expect: {invariants: [no-needless-fencing]}
         """;
 
-    /// <summary>Before n4 is cut off, n2 has met its second life and n3 its third. They join one by one.</summary>
+    /// <summary>
+    /// Before n4 is cut off, n2 has met its second incarnation and n3 its third. They join one by one.
+    /// </summary>
     private const string HiddenIncarnations = """
         ocf: 1
         name: hidden-lives

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Bugs in how a node is cut off, and in which nodes are known to be off.</summary>
+/// <summary>Bugs in how a node is fenced, and in which nodes are known to be off.</summary>
 internal static class FencingBugs
 {
     public static IEnumerable<PlantedBug> All =>

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Bugs in what carries a node: its disk, its clock, its count of lives.</summary>
+/// <summary>Bugs in what carries a node: its disk, its clock, its count of incarnations.</summary>
 internal static class HostBugs
 {
     public static IEnumerable<PlantedBug> All =>

@@ -25,7 +25,7 @@ internal static class MembershipBugs
 
     private static PlantedBug Bug(string id, string story, RunOptions options) => new(id, "membership", story, options);
 
-    /// <summary>Completes a proposal with whatever life of a member answers it.</summary>
+    /// <summary>Completes a proposal with whatever incarnation of a member answers it.</summary>
     private sealed class TakesAnyIncarnation(IComponent sound) : IComponent
     {
         private readonly Effects _own = new();

@@ -6,7 +6,7 @@ namespace Ocf.Sim.Tests;
 /// One row of <c>reports/museum.md</c>: how a planted bug was found, and what was left of the faults that showed it.
 /// </summary>
 /// <param name="Nodes">Of the swarm in which it was found.</param>
-/// <param name="FoundBy">The promise or claim that was broken; <c>bug</c> for an assertion of our own.</param>
+/// <param name="FoundBy">The invariant or claim that was broken; <c>bug</c> for an assertion of our own.</param>
 /// <param name="Seed">
 /// The first whose storm became small; the search begins with 1, so it is the number of seeds too. An earlier one may
 /// show the bug as well, by a storm that stayed large.

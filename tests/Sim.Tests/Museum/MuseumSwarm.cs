@@ -22,13 +22,13 @@ internal static class MuseumSwarm
     /// <summary>Virtual machines move alive, and fail to.</summary>
     public static Scenario Migrations { get; } = Read("resources", "a-broken-live-migration-leaves-one-copy.yaml");
 
-    /// <summary>Programs use the replicated state.</summary>
+    /// <summary>Clients use the replicated state.</summary>
     public static Scenario State { get; } = Read("state", "the-replicated-state-survives-random-faults.yaml");
 
     /// <summary>Clients retry changes, and their sessions expire.</summary>
     public static Scenario Retries { get; } = Read("state", "a-retried-change-takes-effect-at-most-once.yaml");
 
-    /// <summary>Programs speak in groups.</summary>
+    /// <summary>Clients speak in groups.</summary>
     public static Scenario Messaging { get; } =
         Read("messaging", "members-of-groups-survive-random-faults.yaml");
 
@@ -51,14 +51,14 @@ internal static class MuseumSwarm
     public static Scenario GroupTransactions { get; } =
         Read("transactions", "transactions-that-name-a-group-survive-random-faults.yaml");
 
-    /// <summary>Programs take locks.</summary>
+    /// <summary>Clients take locks.</summary>
     public static Scenario Locks { get; } = Read("locks", "locks-survive-random-faults.yaml");
 
-    /// <summary>Programs run transactions over several stores.</summary>
+    /// <summary>Clients run transactions over several stores.</summary>
     public static Scenario Transactions { get; } =
         Read("transactions", "transactions-survive-random-faults.yaml");
 
-    /// <summary>Programs run transactions over the stores of nodes.</summary>
+    /// <summary>Clients run transactions over the stores of nodes.</summary>
     public static Scenario Stores { get; } =
         Read("transactions", "stores-of-nodes-survive-random-faults.yaml");
 

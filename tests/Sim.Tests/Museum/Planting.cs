@@ -5,7 +5,7 @@ using Ocf.Plugins;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Where a bug is planted: one component of one life of one node.</summary>
+/// <summary>Where a bug is planted: one component of one incarnation of one node.</summary>
 internal sealed record Site(ClusterConfiguration Cluster, NodeId Self, IComponent Sound);
 
 /// <summary>Puts bugs among the components of every node.</summary>

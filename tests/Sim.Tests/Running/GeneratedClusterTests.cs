@@ -2,7 +2,7 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>A run whose cluster is drawn can be made again, looked into and shrunk like any other.</summary>
+/// <summary>A run whose cluster is generated can be made again, looked into and shrunk like any other.</summary>
 public sealed class GeneratedClusterTests
 {
     private const string Swarm = """

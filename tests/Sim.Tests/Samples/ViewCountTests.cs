@@ -7,7 +7,7 @@ namespace Ocf.Sim.Tests;
 
 /// <summary>
 /// The component of <c>tests/Fixtures/ViewCount</c> joins from outside the product, with all that belongs to one; its
-/// promise is proved by a planted bug.
+/// invariant is proved by a planted bug.
 /// </summary>
 public sealed class ViewCountTests
 {

@@ -48,7 +48,7 @@ public sealed class DepthFirstSearchTests
         Assert.Equal(5, cut.Runs);
     }
 
-    /// <summary>All orders of one slot of 20 ms, in which heartbeats, alarms and the first view meet.</summary>
+    /// <summary>All orders of one slot of 20 ms, in which heartbeats, timers and the first view meet.</summary>
     private static (int Runs, SortedSet<ulong> Histories, bool IsComplete) Search(bool reduce, int limit)
     {
         var runs = 0;

@@ -7,7 +7,7 @@ using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>A storm that breaks a promise becomes a small file that breaks the same one.</summary>
+/// <summary>A storm that breaks an invariant becomes a small file that breaks the same one.</summary>
 [Slow]
 public sealed class ShrinkerTests
 {

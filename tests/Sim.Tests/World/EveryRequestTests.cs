@@ -10,7 +10,7 @@ using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>The rules for every request, on a simulated node. Time passes only while a program listens.</summary>
+/// <summary>The rules for every request, on a simulated node. Time passes only while a client listens.</summary>
 public sealed class EveryRequestTests : EveryRequestRules
 {
     private World _world;

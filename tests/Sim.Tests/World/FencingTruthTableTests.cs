@@ -3,7 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// What becomes of the resource of a node that is cut off, for each fault of its fence devices, on the
+/// What becomes of the resource of a node that is fenced, for each fault of its fence devices, on the
 /// first level or on both, in a partition with quorum or without. Only a confirmed fencing releases recovery.
 /// </summary>
 public sealed class FencingTruthTableTests

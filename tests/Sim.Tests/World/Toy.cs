@@ -69,7 +69,9 @@ internal sealed class ToyFormat : IWireFormat
     }
 }
 
-/// <summary>A world of toys. Every life of a node has its own toy; the last one stands in <see cref="Toys"/>.</summary>
+/// <summary>
+/// A world of toys. Every incarnation of a node has its own toy; the last one stands in <see cref="Toys"/>.
+/// </summary>
 internal sealed class ToyWorld
 {
     public ToyWorld(

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// What programs on this node have said of attributes, until the replicated state has it. Of each attribute only the
+/// What clients on this node have said of attributes, until the replicated state has it. Of each attribute only the
 /// last word counts, so a cluster without quorum fills no memory.
 /// </summary>
 internal sealed class AttributeChanges
@@ -86,7 +86,7 @@ internal sealed class AttributeChanges
         }
     }
 
-    /// <summary>A program hears that its change may have been done, or may yet be.</summary>
+    /// <summary>A client hears that its change may have been done, or may yet be.</summary>
     public void GiveUp(ClientCall call, Effects effects)
     {
         foreach (var change in _changes.Values)
@@ -136,6 +136,6 @@ internal sealed class AttributeChange(AttributeName name)
     /// <summary>It waits for further changes.</summary>
     public bool IsDelayed { get; set; }
 
-    /// <summary>The programs that are answered when it is done.</summary>
+    /// <summary>The clients that are answered when it is done.</summary>
     public List<ClientCall> Waiting { get; } = [];
 }

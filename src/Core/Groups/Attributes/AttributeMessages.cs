@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program on this node sets an attribute for all nodes.</summary>
+/// <summary>A client on this node sets an attribute for all nodes.</summary>
 /// <param name="Value">Null: the attribute is removed.</param>
 /// <param name="Delay">
 /// How long the node waits for further changes (dampening), at most an hour. The answer then says only that it does.
@@ -78,5 +78,5 @@ internal sealed record ScoresOverdue(IReadOnlyList<string> Resources) : Event;
 /// <summary>The delay of a change is over. One that was set for an earlier change may end it early.</summary>
 internal sealed record DelayOver(string Key) : Alarm;
 
-/// <summary>A program has waited long enough for the cluster.</summary>
+/// <summary>A client has waited long enough for the cluster.</summary>
 internal sealed record AnswerDue(ClientCall Call) : Alarm;

@@ -27,7 +27,7 @@ internal sealed class HeldAttributes
         if (!hold.Names.Contains(name)) hold.Names.Add(name);
         if ((now - hold.Since + hold.Calm).Ticks <= MaxCalms * hold.Calm.Ticks)
             effects.After(hold.Calm, new AttributeRests(name.Name, hold.LastChange = ++_changes));
-        Invariant.That(hold.LastChange > 0); // An alarm ends each hold.
+        Invariant.That(hold.LastChange > 0); // A timer ends each hold.
         return true;
     }
 

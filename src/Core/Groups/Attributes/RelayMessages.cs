@@ -36,7 +36,7 @@ public readonly partial record struct RelayedEntry(
     [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value, ulong Revision);
 
 /// <summary>A remote node has the coordinator of that view change an attribute.</summary>
-/// <param name="Number">Grows with each command of a life of the node.</param>
+/// <param name="Number">Grows with each command of an incarnation of the node.</param>
 [Wire(30, 2), Since(2)]
 public sealed partial record CommandRelayed(ViewId View, ulong Number, StateCommand Command) : Message
 {

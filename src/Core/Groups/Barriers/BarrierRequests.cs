@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A program is a party of a barrier for as long as this request lasts. The first party makes the barrier, and the
+/// A client is a party of a barrier for as long as this request lasts. The first party makes the barrier, and the
 /// others must name the same rules.
 /// </summary>
 /// <param name="Count">With <see cref="BarrierParties.Count"/>: how many parties a generation has.</param>
@@ -46,7 +46,7 @@ public enum PartyLoss
 }
 
 /// <summary>A party has reached the barrier. The last answer says whether it may go on.</summary>
-/// <param name="Party">The number of the call by which the program has joined.</param>
+/// <param name="Party">The number of the call by which the client has joined.</param>
 [Wire(25, 17), Since(2)]
 public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) : ClientRequest
 {
@@ -111,7 +111,7 @@ public enum BarrierOutcome
     /// <summary>This party has timed out or withdrawn, and was not counted. It can enter again.</summary>
     Withdrawn,
 
-    /// <summary>The program is to order that the nodes are fenced. Another answer follows.</summary>
+    /// <summary>The client is to order that the nodes are fenced. Another answer follows.</summary>
     Fence,
 
     /// <summary>The barrier is broken and gone, because a party was lost.</summary>

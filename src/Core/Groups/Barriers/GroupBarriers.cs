@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Barriers (paper 4.3.5): programs go on only when all of them have reached the same point. This component checks the
+/// Barriers (paper 4.3.5): clients go on only when all of them have reached the same point. This component checks the
 /// requests. The replicated state carries them out by the rules of <see cref="CyclicBarrier"/>.
 /// </summary>
 public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The programs on this node that are in groups or speak there: what they do becomes items of the common order, and
+/// The clients on this node that are in groups or speak there: what they do becomes items of the common order, and
 /// what happens in their groups is told to them.
 /// </summary>
 internal sealed class GroupClients
@@ -62,7 +62,7 @@ internal sealed class GroupClients
         else if (view is not null) seat.ReportAll(view, _table.MembersOf(join.Group), effects);
     }
 
-    /// <summary>A program wants no more answers, or has died.</summary>
+    /// <summary>A client wants no more answers, or has died.</summary>
     public void End(CallEnded ended)
     {
         if (_seats.Find(ended.Call) is not { } seat) return;
@@ -78,7 +78,7 @@ internal sealed class GroupClients
     /// <summary>A new view begins. Members on nodes that are not in it, or come from elsewhere, are gone.</summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
-        Invariant.That(News.IsAllTold); // No program hears something of the old view after the new one.
+        Invariant.That(News.IsAllTold); // No client receives something of the old view after the new one.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) ReportEnds(group, effects);
@@ -95,7 +95,7 @@ internal sealed class GroupClients
         Quorum.Renew(_view, 0, effects);
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.ReportAll(view, _table.MembersOf(seat.Group), effects);
-            // Members that were not asked may let a program in.
+            // Members that were not asked may let a client in.
             else if (seat.Deciders is not null && together != view.Nodes) _members.AskAgain(seat);
     }
 
@@ -146,7 +146,7 @@ internal sealed class GroupClients
         foreach (var seat in _seats.Of(group)) seat.ReportEnds(_ends, effects);
     }
 
-    /// <summary>Something happens in a group: tells the programs that it is for.</summary>
+    /// <summary>Something happens in a group: tells the clients that it is for.</summary>
     private void Take(GroupItem item, Effects effects)
     {
         Invariant.That(_begun is not null && item.Kind != GroupItemKind.Announced);

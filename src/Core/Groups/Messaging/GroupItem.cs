@@ -6,10 +6,10 @@ namespace Ocf.Groups;
 /// <summary>What can happen in a group, in one order for all.</summary>
 public enum GroupItemKind
 {
-    /// <summary>A program says something.</summary>
+    /// <summary>A client says something.</summary>
     Said,
 
-    /// <summary>A program joins, or asks the members to let it in.</summary>
+    /// <summary>A client joins, or asks the members to let it in.</summary>
     Joined,
 
     /// <summary>A member was there before: its node tells those that did not know it.</summary>
@@ -27,13 +27,13 @@ public enum GroupItemKind
     /// <summary>A member sends another one away.</summary>
     Expelled,
 
-    /// <summary>A member lets a program in.</summary>
+    /// <summary>A member lets a client in.</summary>
     Allowed,
 
-    /// <summary>A member does not let a program in.</summary>
+    /// <summary>A member does not let a client in.</summary>
     Refused,
 
-    /// <summary>A program joins that a member has let in.</summary>
+    /// <summary>A client joins that a member has let in.</summary>
     Admitted,
 
     /// <summary>A new member asks another one for the state of the group.</summary>
@@ -48,10 +48,10 @@ public enum GroupItemKind
     /// <summary>A node has named all its members to those that did not know them.</summary>
     Announced,
 
-    /// <summary>A member answers a message. Only the sender of that message hears it.</summary>
+    /// <summary>A member answers a message. Only the sender of that message receives it.</summary>
     Replied,
 
-    /// <summary>A long message will never be whole. No program hears its other parts.</summary>
+    /// <summary>A long message will never be whole. No client receives its other parts.</summary>
     Abandoned,
 
     /// <summary>A long message has begun: its node tells those that did not know it.</summary>
@@ -72,17 +72,17 @@ public enum QuorumCheck
 }
 
 /// <summary>One thing that happens in a group.</summary>
-/// <param name="From">The program: the request by which it joined, or spoke from outside.</param>
+/// <param name="From">The client: the request by which it joined, or spoke from outside.</param>
 /// <param name="Number">Grows with each item of one node.</param>
-/// <param name="Content">What is said, or what a member tells about itself.</param>
-/// <param name="IsSafe">No program hears it before all members of the view have it.</param>
-/// <param name="IsPart">More of the same message follows from the same program.</param>
-/// <param name="To">The program that it is about.</param>
-/// <param name="Rules">Those that a program joins with.</param>
-/// <param name="State">Whether a program that joins keeps the state of the group.</param>
-/// <param name="IsRest">An earlier part of the same message has come from the same program.</param>
+/// <param name="Content">What is sent, or what a member tells about itself.</param>
+/// <param name="IsSafe">No client receives it before all members of the view have it.</param>
+/// <param name="IsPart">More of the same message follows from the same client.</param>
+/// <param name="To">The client that it is about.</param>
+/// <param name="Rules">Those that a client joins with.</param>
+/// <param name="State">Whether a client that joins keeps the state of the group.</param>
+/// <param name="IsRest">An earlier part of the same message has come from the same client.</param>
 /// <param name="About">Of a reply or a state: the number of the item that it answers.</param>
-/// <param name="Process">Of a program that joins, is present, or speaks and is no member.</param>
+/// <param name="Process">Of a client that joins, is present, or speaks and is no member.</param>
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,

@@ -20,7 +20,7 @@ public sealed partial record TurnGiven(ViewId View, ulong Turn, ulong Stable) : 
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Every member has the items up to that place, so safe ones can be heard.</summary>
+/// <summary>Every member has the items up to that place, so safe ones can be received.</summary>
 [Wire(11, 11), Since(2)]
 public sealed partial record OrderStable(ViewId View, ulong Stable) : Message
 {
@@ -63,7 +63,7 @@ public sealed partial record ItemsOrdered(
 }
 
 /// <summary>There is a new view. A member tells its coordinator how much it has of the order of its last one.</summary>
-/// <param name="Last">The last order that the member had; none in a new life.</param>
+/// <param name="Last">The last order that the member had; none in a new incarnation.</param>
 [Wire(11, 2), Since(2)]
 public sealed partial record OrderEnds(ViewId View, OrderId Last, ulong Received) : Message
 {
@@ -71,8 +71,8 @@ public sealed partial record OrderEnds(ViewId View, OrderId Last, ulong Received
 }
 
 /// <summary>
-/// Some program wants to be heard in the new view: the coordinator asks each member how its last order ended. Where no
-/// program uses groups, a new view costs them nothing.
+/// Some client wants to send in the new view: the coordinator asks each member how its last order ended. Where no
+/// client uses groups, a new view costs them nothing.
 /// </summary>
 [Wire(11, 8), Since(2)]
 public sealed partial record EndsWanted(ViewId View) : Message
@@ -96,7 +96,7 @@ public readonly partial record struct PlannedEnd(OrderId Last, NodeSet Members, 
 
 /// <summary>
 /// Names the order of one view. A node on an empty disk counts its views anew, so two views that never met may have one
-/// number: the life of their founder tells them apart.
+/// number: the incarnation of their founder tells them apart.
 /// </summary>
 [Wire]
 public readonly partial record struct OrderId(ViewId View, ulong FounderLife) : IComparable<OrderId>

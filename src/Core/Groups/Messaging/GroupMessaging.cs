@@ -5,13 +5,13 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Groups of programs and their messages (paper 4.3.1 and 4.3.3): joins, leaves and messages come to all members of
-/// a group in one order, and members that stay together hear the same (virtual synchrony). It works in every partition,
-/// with quorum or without, and writes nothing.
+/// Groups of clients and their messages (paper 4.3.1 and 4.3.3): joins, leaves and messages come to all members of
+/// a group in one order, and members that stay together receive the same (virtual synchrony). It works in every
+/// partition, with quorum or without, and writes nothing.
 /// </summary>
 /// <remarks>
 /// The nodes put their items in order in <see cref="Turns"/>. This order is also causal and that of each sender, so
-/// weaker guarantees need nothing of their own. What must not be heard before all nodes have it is sent as safe.
+/// weaker guarantees need nothing of their own. What must not be received before all nodes have it is sent as safe.
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
@@ -59,10 +59,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         ],
     };
 
-    /// <summary>How many programs on this node are in groups.</summary>
+    /// <summary>How many clients on this node are in groups.</summary>
     public int Programs => _clients.Count;
 
-    /// <summary>Programs are in groups, or something waits for its place in the order.</summary>
+    /// <summary>Clients are in groups, or something waits for its place in the order.</summary>
     private bool HasWork => Programs > 0 || !_own.IsEmpty;
 
     public IEnumerable<StatusValue> Status =>
@@ -251,11 +251,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     /// <summary>
     /// After a change of a group its quorum is decided first, so members hear of a loss before the next message. Each
-    /// member is told of each change, so a batch of joins can make enough answers to hold up the heartbeats.
+    /// member is notified of each change, so a batch of joins can make enough answers to hold up the heartbeats.
     /// </summary>
     private bool MustPause(Effects effects) => _clients.Quorum.HasAsked || effects.Count >= MaxEffects;
 
-    /// <summary>What comes in one moment goes out together: the alarm rings after everything that waits now.</summary>
+    /// <summary>What comes in one moment goes out together: the timer fires after everything that waits now.</summary>
     private void SendSoon(Effects effects)
     {
         if (HasWork) _change?.Begin(effects);

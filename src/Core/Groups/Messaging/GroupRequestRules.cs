@@ -18,7 +18,7 @@ internal static class GroupRequestRules
         if (sets.Count > QuorumSets.MaxSets || sets.Count > 0 != (join.Rules.Quorum == GroupQuorumRule.Sets))
             return null;
         if (!sets.All(set => configuration.MemberNodes.Contains(set) && sets.All(set.Overlaps))) return null;
-        // Programs that list the same sets in another order name the same rules.
+        // Clients that list the same sets in another order name the same rules.
         var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
         if (rules is { Quorum: GroupQuorumRule.None } and ({ NeedsCluster: true } or { IsPrimaryOnly: true }))

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A program joins a group, until it wants no more answers or dies. It is told which programs are in the group
-/// and what is said there, in the same order as every other member.
+/// A client joins a group, until it wants no more answers or dies. It is told which clients are in the group
+/// and what is sent there, in the same order as every other member.
 /// </summary>
 /// <param name="Text">What the others are told about it.</param>
 /// <param name="IsMember">False: it only listens, and the members do not see it.</param>
@@ -26,7 +26,7 @@ public sealed partial record JoinGroup(
 {
     public const int MaxNames = NodeSet.Capacity * 256;
 
-    /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
+    /// <summary>It does not travel, so no client can choose it: the local socket fills it in.</summary>
     public ProgramProcess? Process { get; init; }
 
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
@@ -35,7 +35,7 @@ public sealed partial record JoinGroup(
 }
 
 /// <summary>
-/// Who has come and gone. The first one names all members, of which only the program itself was not there before. A
+/// Who has come and gone. The first one names all members, of which only the client itself was not there before. A
 /// member that is named again says something else about itself.
 /// </summary>
 /// <param name="View">The view of the node, as one number. It grows.</param>
@@ -74,10 +74,10 @@ public enum GoneReason
 
 /// <summary>
 /// A view ends, and nodes of it are lost (the transitional signal of extended virtual synchrony). The lost nodes may
-/// lack the messages of that view that follow, also safe ones. Told before such a message, and before members go with
+/// lack the messages of that view that follow, also safe ones. Sent before such a message, and before members go with
 /// their node.
 /// </summary>
-/// <param name="Together">The nodes that go on with this one. All of them hear the same of that view.</param>
+/// <param name="Together">The nodes that go on with this one. All of them receive the same of that view.</param>
 [Wire(11, 27), Since(2)]
 public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
@@ -87,11 +87,11 @@ public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : Clien
 public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes)
     : ClientAnswer;
 
-/// <summary>A program wants to join, and needs a member that lets it in.</summary>
+/// <summary>A client wants to join, and needs a member that lets it in.</summary>
 [Wire(11, 24), Since(2)]
 public sealed partial record GroupAsked(MemberJoined Program) : ClientAnswer;
 
-/// <summary>Whether the members here may act for the group. Told when a program joins, and when it changes.</summary>
+/// <summary>Whether the members here may act for the group. Sent when a client joins, and when it changes.</summary>
 [Wire(11, 26), Since(2)]
 public sealed partial record GroupQuorumTold(bool IsQuorate) : ClientAnswer;
 
@@ -109,10 +109,10 @@ public enum GroupStateStep
     /// <summary>A member shall give the state that it has now to another one.</summary>
     Wanted,
 
-    /// <summary>The program will get the state, and has nothing to do before that.</summary>
+    /// <summary>The client will get the state, and has nothing to do before that.</summary>
     Coming,
 
-    /// <summary>The state will hold what was said until now.</summary>
+    /// <summary>The state will hold what was sent until now.</summary>
     Begins,
 
     Part,
@@ -124,17 +124,17 @@ public enum GroupStateStep
     Lost,
 }
 
-/// <summary>What was said in the group, in order.</summary>
+/// <summary>What was sent in the group, in order.</summary>
 [Wire(11, 18), Since(2)]
 public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyList<MessageTold> Messages) : ClientAnswer;
 
-/// <param name="From">The member, or a program that is none.</param>
-/// <param name="IsPart">More of the same message follows from the same program.</param>
+/// <param name="From">The member, or a client that is none.</param>
+/// <param name="IsPart">More of the same message follows from the same client.</param>
 /// <param name="IsRest">
-/// The message began earlier. A program that joined in the meantime does not know its beginning, and passes it over.
+/// The message began earlier. A client that joined in the meantime does not know its beginning, and passes it over.
 /// </param>
 /// <param name="Number">Tells it from the other messages of its sender. A long one has that of its last part.</param>
-/// <param name="View">The view in which it is heard, as one number.</param>
+/// <param name="View">The view in which it is received, as one number.</param>
 /// <param name="About">Of a reply: the number of the message that it answers.</param>
 /// <param name="Outsider">Present if the sender was no member when it spoke.</param>
 [Wire]
@@ -142,29 +142,30 @@ public sealed partial record MessageTold(
     ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
     bool IsSafe, ulong About, Outsider? Outsider = null);
 
-/// <summary>Where a program runs that speaks in a group and is no member.</summary>
+/// <summary>Where a client runs that speaks in a group and is no member.</summary>
 [Wire]
 public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Process);
 
-/// <summary>The long message that this program has begun will never be whole. Its parts can be forgotten.</summary>
+/// <summary>The long message that this client has begun will never be whole. Its parts can be forgotten.</summary>
 [Wire(11, 30), Since(2)]
 public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 
-/// <summary>A program says something in a group. It is answered once this node has it in the common order.</summary>
-/// <param name="Member">The number of the open call by which this program joined or hears the group, or zero.</param>
-/// <param name="IsSafe">No program hears it before all nodes of the view have it.</param>
+/// <summary>A client sends a message to a group. It is answered once this node has it in the common order.</summary>
+/// <param name="Member">The number of the open call by which this client joined or hears the group, or zero.</param>
+/// <param name="IsSafe">No client receives it before all nodes of the view have it.</param>
 /// <param name="IsPart">
 /// More of the last message follows with the next request. That needs <c>Member</c>. A long message is done only if
 /// each of its parts is.
 /// </param>
-/// <param name="NeedsQuorum">It is said only while the group has quorum.</param>
+/// <param name="NeedsQuorum">It is sent only while the group has quorum.</param>
 /// <param name="Once">
-/// Chosen by the program: a second request with the same text in this group says nothing, and is answered as the first.
+/// Chosen by the client: a second request with the same text in this group sends nothing, and is answered as the first.
 /// Empty for none, and for the parts of a long message.
 /// </param>
 /// <param name="Node">With a key: the name of the node that was asked first.</param>
 /// <param name="Life">
-/// With a key: the incarnation of that node as a member. Any other life or node says nothing, and answers Unknown.
+/// With a key: the incarnation of that node as a member. Any other incarnation or node sends nothing, and answers
+/// Unknown.
 /// </param>
 [Wire(11, 19), Since(2)]
 public sealed partial record SayInGroup(
@@ -191,7 +192,7 @@ public sealed partial record SayInGroup(
 
 /// <summary>A member does something else than speak. It is answered as if it had spoken.</summary>
 /// <param name="Kind">
-/// It changes its text, sends another one away, lets a program in or not, gives the state to another one, or replies.
+/// It changes its text, sends another one away, lets a client in or not, gives the state to another one, or replies.
 /// </param>
 /// <param name="To">The other one.</param>
 /// <param name="About">Of a reply or a state: the number of the message or request that it answers.</param>
@@ -215,14 +216,14 @@ public sealed partial record SaidInGroup(GroupOutcome Outcome) : ClientAnswer;
 public enum GroupOutcome
 {
     /// <summary>
-    /// It has its place, and all members that stay with this node hear it there. A safe message that needs quorum has
-    /// reached all nodes of its view.
+    /// It has its place, and all members that stay with this node receive it there. A safe message that needs quorum
+    /// has reached all nodes of its view.
     /// </summary>
     Done,
 
     /// <summary>
-    /// Nothing was said: too much is under way, or the view has changed before a message that needs quorum was sent.
-    /// The program can try again. A long message is refused up to its last part, and must be repeated whole.
+    /// Nothing was sent: too much is under way, or the view has changed before a message that needs quorum was sent.
+    /// The client can try again. A long message is refused up to its last part, and must be repeated whole.
     /// </summary>
     Busy,
 
@@ -232,28 +233,28 @@ public enum GroupOutcome
     /// <summary>Only members may do that.</summary>
     NoMember,
 
-    /// <summary>Nothing was said: the group has no quorum here.</summary>
+    /// <summary>Nothing was sent: the group has no quorum here.</summary>
     NoQuorum,
 
     /// <summary>
     /// Only some messages of the request were said, or a view has ended before a safe one with quorum was at all nodes.
-    /// Or its key belongs to another life of a node, or a repetition has taken over its answer.
+    /// Or its key belongs to another incarnation of a node, or a repetition has taken over its answer.
     /// </summary>
     Unknown,
 
-    /// <summary>The program cannot join: the group has other rules.</summary>
+    /// <summary>The client cannot join: the group has other rules.</summary>
     OtherRules,
 
-    /// <summary>The program cannot join: a member has refused it.</summary>
+    /// <summary>The client cannot join: a member has refused it.</summary>
     Refused,
 
-    /// <summary>The program is no member any more: another member has sent it away.</summary>
+    /// <summary>The client is no member any more: another member has sent it away.</summary>
     Expelled,
 
-    /// <summary>The program cannot join: the cluster has as many groups with dynamic voting as it can have.</summary>
+    /// <summary>The client cannot join: the cluster has as many groups with dynamic voting as it can have.</summary>
     Full,
 
-    /// <summary>No program hears the long message: its sender has paused for five seconds or more.</summary>
+    /// <summary>No client receives the long message: its sender has paused for five seconds or more.</summary>
     TimedOut,
 }
 

@@ -3,16 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// What the first member of a group decides for it. A program that names other rules cannot join; one that names none
+/// What the first member of a group decides for it. A client that names other rules cannot join; one that names none
 /// accepts them.
 /// </summary>
 /// <param name="IsClosed">Only members speak.</param>
-/// <param name="AsksMembers">A program joins only when a member lets it in.</param>
+/// <param name="AsksMembers">A client joins only when a member lets it in.</param>
 /// <param name="Quorum">When the members in one partition may act for the group.</param>
 /// <param name="Voters">The nodes whose votes count for that; none for all nodes of the cluster.</param>
 /// <param name="NeedsCluster">The nodes of the partition must have quorum too.</param>
 /// <param name="Own">The rule <see cref="GroupQuorumRule.Sets"/>; absent with any other.</param>
-/// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions hear none.</param>
+/// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions receive none.</param>
 [Wire]
 public readonly partial record struct GroupRules(
     bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
@@ -54,6 +54,6 @@ public enum MemberState
     /// <summary>It waits for it.</summary>
     Wanted,
 
-    /// <summary>It has heard everything that the state depends on, and can give it to others.</summary>
+    /// <summary>It has received everything that the state depends on, and can give it to others.</summary>
     Kept,
 }

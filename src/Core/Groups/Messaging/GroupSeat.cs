@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>A program on this node that is in a group, or wants to be, and what it is told.</summary>
+/// <summary>A client on this node that is in a group, or wants to be, and what it is told.</summary>
 internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
 {
     /// <summary>An answer that has reached so many bytes is full.</summary>
@@ -29,13 +29,13 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     public ProgramProcess? Process => join.Process;
 
-    /// <summary>The rules that the program has named.</summary>
+    /// <summary>The rules that the client has named.</summary>
     public GroupRules Rules => join.Rules;
 
     /// <summary>What the members are told about it.</summary>
     public Payload Text { get; set; } = new(Encoding.UTF8.GetBytes(join.Text));
 
-    /// <summary>It has been told the members, and hears what comes after that.</summary>
+    /// <summary>It has been told the members, and receives what comes after that.</summary>
     public bool IsIn { get; private set; }
 
     /// <summary>The members that were asked to let it in; null unless it waits for their first answer.</summary>
@@ -56,7 +56,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>Why the beginning of its message was not said, or was abandoned. The rest is not said.</summary>
     public GroupOutcome? Refusal { get; set; }
 
-    /// <summary>The programs that were within a message when it joined: it does not hear those messages.</summary>
+    /// <summary>The clients that were within a message when it joined: it does not receive those messages.</summary>
     public SortedSet<ProgramCall> Missed { get; } = [];
 
     /// <summary>The member that was asked for the state; null: none, and default: there was no such member.</summary>
@@ -71,14 +71,14 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <returns>True for the first one that is kept.</returns>
     public bool Receive(MessageTold message)
     {
-        // Before its own place in the order a member hears nothing: its first news is the list of members.
+        // Before its own place in the order a member receives nothing: its first news is the list of members.
         if (!IsIn) return false;
         Invariant.That(message.View >= _endedView);
         _heard.Add(message);
         return _heard.Count == 1;
     }
 
-    /// <summary>Tells the program what it has heard in this moment, in as few answers as can hold it.</summary>
+    /// <summary>Tells the client what it has received in this moment, in as few answers as can hold it.</summary>
     public void DeliverReceived(Effects effects)
     {
         Invariant.That(IsIn || _heard.Count == 0);
@@ -127,14 +127,14 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         Send(ends, effects);
     }
 
-    /// <summary>A program wants to join.</summary>
+    /// <summary>A client wants to join.</summary>
     public void ReportAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
         if (IsMember) Send(new GroupAsked(Told(item.From, item.Content, item.Process, false)), effects);
     }
 
-    /// <summary>Tells it something, after all that it has heard before.</summary>
+    /// <summary>Tells it something, after all that it has received before.</summary>
     public void Send(ClientAnswer answer, Effects effects)
     {
         if (!IsIn) return;

@@ -3,19 +3,19 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Makes items of what the programs on this node say (paper 4.3.3). A long message has a limit in length and in time,
+/// Makes items of what the clients on this node say (paper 4.3.3). A long message has a limit in length and in time,
 /// because all hearers keep its parts, and new members wait for its end.
 /// </summary>
 internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems own, QuorumRules quorum)
 {
-    /// <summary>A program is taken to hang if it has all its answers and is silent for so long.</summary>
+    /// <summary>A client is taken to hang if it has all its answers and is silent for so long.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     public void Send(SayInGroup say, Speech speech, Effects effects)
     {
         Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
         var seat = seats.Find(say.Group, say.Member, say.Call);
-        // A program may speak before its join has made the group. The group has no quorum until then.
+        // A client may speak before its join has made the group. The group has no quorum until then.
         var rules = table.RulesOf(say.Group) ?? seat?.Rules ?? default;
         speech.NeedsQuorum |= rules.IsPrimaryOnly;
         var check = Check(say.Group, rules, speech.NeedsQuorum);
@@ -78,7 +78,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     /// The rules of a group may have changed while a message waited, as when partitions meet. So each node applies them
     /// again at the place of the message, where all have the same table.
     /// </summary>
-    /// <returns>Null if programs hear the message.</returns>
+    /// <returns>Null if clients receive the message.</returns>
     public GroupOutcome? WhyNotHeard(GroupItem item)
     {
         Invariant.That(item.IsMessage);
@@ -101,7 +101,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         if (seat.IsWatched) effects.After(Timeout, due with { Answered = answered });
     }
 
-    /// <summary>Ends the long message of a program, if there is one, so that no program hears it.</summary>
+    /// <summary>Ends the long message of a client, if there is one, so that no client receives it.</summary>
     /// <param name="refusal">The answer to its further parts; null if none will come.</param>
     public void Abandon(GroupSeat seat, GroupOutcome? refusal)
     {
@@ -120,7 +120,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     {
         Invariant.That(seat is not { IsWithinMessage: true, Refusal: not null });
         if (seat?.Refusal is { } refusal) return refusal;
-        // The part before has failed while it was under way, so no program will hear this message.
+        // The part before has failed while it was under way, so no client will receive this message.
         if (seat?.Unfinished?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
         var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the end of a long message.
         if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
@@ -136,6 +136,6 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     }
 }
 
-/// <summary>Time to see whether a program goes on with its long message.</summary>
-/// <param name="Answered">The request with its last part, if that was answered when the alarm was set.</param>
+/// <summary>Time to see whether a client goes on with its long message.</summary>
+/// <param name="Answered">The request with its last part, if that was answered when the timer was set.</param>
 internal sealed record RestDue(string Group, ProgramCall Seat, ClientCall? Answered) : Alarm;

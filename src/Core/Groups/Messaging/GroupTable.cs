@@ -13,7 +13,7 @@ internal sealed record MemberEntry(
 
 /// <summary>
 /// The members of all groups (paper 4.3.1). It follows from the common order alone, so members of a view that have
-/// heard the same have the same table.
+/// received the same have the same table.
 /// </summary>
 internal sealed class GroupTable
 {

@@ -18,7 +18,7 @@ internal sealed class ItemStream(OrderId id)
     /// <summary>The last place that this node has.</summary>
     public ulong Received => _before + (ulong)_items.Count;
 
-    /// <summary>The last place that programs have been told.</summary>
+    /// <summary>The last place that clients have been told.</summary>
     public ulong Delivered { get; private set; }
 
     /// <summary>All members of the view have everything up to there.</summary>
@@ -40,10 +40,10 @@ internal sealed class ItemStream(OrderId id)
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _before += (ulong)unneeded;
-        Invariant.That(_before <= Stable && _before <= Delivered); // What is dropped, no member or program needs.
+        Invariant.That(_before <= Stable && _before <= Delivered); // What is dropped, no member or client needs.
     }
 
-    /// <summary>The next item that programs may be told; null if there is none.</summary>
+    /// <summary>The next item that clients may be told; null if there is none.</summary>
     /// <param name="isEnding">The view is over, and no member will get more of it.</param>
     public GroupItem? Next(bool isEnding)
     {

@@ -7,7 +7,7 @@ internal sealed class LongMessages(SeatList seats)
 {
     private readonly List<(string Group, ProgramCall From)> _unfinished = [];
 
-    // Those of them of which this node lacks a part, because it was said in another partition.
+    // Those of them of which this node lacks a part, because it was sent in another partition.
     private readonly List<(string Group, ProgramCall From)> _torn = [];
 
     // Those of them within which partitions have met. Unlike the torn ones, they are the same on all nodes.
@@ -15,10 +15,10 @@ internal sealed class LongMessages(SeatList seats)
 
     public IReadOnlyList<(string Group, ProgramCall From)> Unfinished => _unfinished;
 
-    /// <summary>Only one side of a former partition will hear a message, so a state must not go to the other.</summary>
+    /// <summary>Only one side of a former partition receives a message, so a state must not go to the other.</summary>
     public bool IsDivided(string group) => _divided.Exists(each => each.Group == group);
 
-    /// <returns>False if the part must not be told: a program would join it to a beginning with a gap.</returns>
+    /// <returns>False if the part must not be told: a client would join it to a beginning with a gap.</returns>
     public bool OnPart(GroupItem item)
     {
         Invariant.That(item is { Kind: GroupItemKind.Said } and ({ IsPart: true } or { IsRest: true }));
@@ -36,7 +36,7 @@ internal sealed class LongMessages(SeatList seats)
         if (!_divided.Contains((item.Group, item.From))) _divided.Add((item.Group, item.From));
     }
 
-    /// <summary>If the program is within a message, the hearers can forget its parts.</summary>
+    /// <summary>If the client is within a message, the hearers can forget its parts.</summary>
     /// <returns>False if it is not.</returns>
     public bool Abandon(string group, ProgramCall from, Effects effects)
     {

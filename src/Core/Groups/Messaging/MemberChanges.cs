@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Programs come into groups and go (paper 4.3.1): each change is made in the table, and is told to the programs on
+/// Clients come into groups and go (paper 4.3.1): each change is made in the table, and is sent to the clients on
 /// this node.
 /// </summary>
 internal sealed class MemberChanges(
@@ -38,7 +38,7 @@ internal sealed class MemberChanges(
             return;
         }
 
-        // Within a long message it cannot begin a state: it will not hear the message, and members that wait will.
+        // Within a long message it cannot begin a state: it will not receive the message, and members that wait will.
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
             && table.KeeperOf(item.Group) is null && !messages.Unfinished.Any(each => each.Group == item.Group);
         var state = isFirst ? MemberState.Kept : item.State;
@@ -57,12 +57,12 @@ internal sealed class MemberChanges(
         states.OnJoined(mine);
     }
 
-    /// <summary>A member has decided about a program that wants to join.</summary>
+    /// <summary>A member has decided about a client that wants to join.</summary>
     public void OnAnswered(GroupItem item, Effects effects)
     {
         if (seats.Find(item.Group, item.To) is not { Deciders: not null } seat) return;
         Invariant.That(seat is { IsMember: true, IsIn: false });
-        // Only the first answer counts: a refusal behind it would leave a member without a program.
+        // Only the first answer counts: a refusal behind it would leave a member without a client.
         (seat.Deciders, seat.IsAllowed) = (null, item.Kind == GroupItemKind.Allowed);
         if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
         else own.Add(seat.Joins(GroupItemKind.Admitted));
@@ -94,7 +94,7 @@ internal sealed class MemberChanges(
             if (seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
         }
 
-        // Programs that were let in ask again, because the member that has decided may be gone.
+        // Clients that were let in ask again, because the member that has decided may be gone.
         var putOut = new SortedSet<ProgramCall>(gone);
         own.Drop(
             item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
@@ -114,13 +114,13 @@ internal sealed class MemberChanges(
             seat.Send(new GroupChanged(view, [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
-        // No member that was asked is left to let the program in.
+        // No member that was asked is left to let the client in.
         foreach (var seat in seats.Of(group))
             if (seat.Deciders?.Any(table.MembersOf(group).ContainsKey) == false)
                 AskAgain(seat);
     }
 
-    /// <summary>No answer counts until the request has its place, so a program has one request under way.</summary>
+    /// <summary>No answer counts until the request has its place, so a client has one request under way.</summary>
     public void AskAgain(GroupSeat seat)
     {
         Invariant.That(seat is { IsMember: true, IsIn: false });
@@ -128,7 +128,7 @@ internal sealed class MemberChanges(
         own.Add(seat.Joins(GroupItemKind.Joined));
     }
 
-    /// <summary>The program is not, or no longer, in the group.</summary>
+    /// <summary>The client is not, or no longer, in the group.</summary>
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
         Invariant.That(seats.Find(seat.Call) == seat);

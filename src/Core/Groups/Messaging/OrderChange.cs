@@ -19,7 +19,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
 
     public View View => view;
 
-    /// <summary>The members that come from the same view as this node, and hear the same of it.</summary>
+    /// <summary>The members that come from the same view as this node, and receive the same of it.</summary>
     public NodeSet Together => _plan?.Members ?? NodeSet.Of(self);
 
     /// <summary>This node has all that was planned.</summary>
@@ -39,7 +39,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         _ => true,
     };
 
-    /// <summary>Programs on this node are in groups, or want to be.</summary>
+    /// <summary>Clients on this node are in groups, or want to be.</summary>
     public void Begin(Effects effects)
     {
         if (_isBegun) return;
@@ -71,7 +71,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         foreach (var node in view.Nodes)
         {
             if (_ends[node.Index] is not { } end) return;
-            // Nodes that begin a life have nothing in common.
+            // Nodes that begin an incarnation have nothing in common.
             var key = (end.Last, end.Last == default ? node.Index : 0);
             if (!plans.TryGetValue(key, out var plan)) plan = new PlannedEnd(end.Last, NodeSet.Empty, 0, node);
             var isFurther = end.Received > plan.Received;
@@ -141,7 +141,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     {
         Invariant.That(_plan is not null);
         var plan = _plan.Value;
-        Invariant.That(last.Received <= plan.Received); // Else this node would tell what the others never hear.
+        Invariant.That(last.Received <= plan.Received); // Else this node would tell what the others never receive.
         if (HasEnded) effects.Send(view.Coordinator, new OrderEnded(view.Id));
         else effects.Send(plan.Source, new ItemsWanted(view.Id, last.Id, last.Received + 1));
     }

@@ -5,7 +5,7 @@ namespace Ocf.Groups;
 
 /// <summary>The order of a view begins on this node. Told to checkers.</summary>
 /// <param name="Last">The order that this node had before it.</param>
-/// <param name="Delivered">How many items of that order it has told its programs.</param>
+/// <param name="Delivered">How many items of that order it has told its clients.</param>
 /// <param name="Together">The members that had that order too.</param>
 public sealed record OrderBegun(View View, OrderId Last, ulong Delivered, NodeSet Together) : Event;
 

@@ -3,12 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// What the programs on this node do in groups, until it is delivered here. An item is sent once, and is delivered in
+/// What the clients on this node do in groups, until it is delivered here. An item is sent once, and is delivered in
 /// the view in which it was sent.
 /// </summary>
 internal sealed class OwnItems(NodeId self)
 {
-    /// <summary>The most items of programs that wait here. Leaving is always possible.</summary>
+    /// <summary>The most items of clients that wait here. Leaving is always possible.</summary>
     private const int Max = 65_536;
 
     /// <summary>The most bytes of their contents.</summary>
@@ -23,7 +23,7 @@ internal sealed class OwnItems(NodeId self)
     private ulong _last;
     private long _bytes;
 
-    /// <summary>Which life of this node it is.</summary>
+    /// <summary>Which incarnation of this node it is.</summary>
     public ulong Incarnation { get; set; }
 
     public bool IsEmpty => Count == 0;
@@ -65,7 +65,7 @@ internal sealed class OwnItems(NodeId self)
         return items;
     }
 
-    /// <summary>What needs quorum may not wait for another view: the program is told, and decides itself.</summary>
+    /// <summary>What needs quorum may not wait for another view: the client is told, and decides itself.</summary>
     public void EndView(Effects effects)
     {
         Invariant.That(_sent.Count == 0);
@@ -95,7 +95,7 @@ internal sealed class OwnItems(NodeId self)
         while (_held.TryDequeue(out var own)) _new.Enqueue(own);
     }
 
-    /// <summary>Takes back what programs did while partitions met. A request is dropped with all its items.</summary>
+    /// <summary>Takes back what clients did while partitions met. A request is dropped with all its items.</summary>
     public void Drop(Func<GroupItem, bool> isVoid, Effects effects)
     {
         Invariant.That(_held.Count == 0);
@@ -106,7 +106,7 @@ internal sealed class OwnItems(NodeId self)
     }
 
     /// <summary>An item is in the common order.</summary>
-    /// <param name="refusal">Why no program hears it, if none does.</param>
+    /// <param name="refusal">Why no client receives it, if none does.</param>
     /// <param name="isTransitional">Nodes that are lost may lack it, and the quorum may have gone with them.</param>
     public void Settle(GroupItem item, GroupOutcome? refusal, bool isTransitional, Effects effects)
     {
@@ -127,7 +127,7 @@ internal sealed class OwnItems(NodeId self)
         queue.Enqueue(new Item(item with { Number = ++_last }, speech));
     }
 
-    /// <summary>A part that needs quorum leaves a mark, or programs would join the parts around the gap.</summary>
+    /// <summary>A part that needs quorum leaves a mark, or clients would join the parts around the gap.</summary>
     private static Item? WithoutQuorum(Item own) => own switch
     {
         { Speech: not { NeedsQuorum: true } } => own,

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The programs on this node that are in groups, or want to be.</summary>
+/// <summary>The clients on this node that are in groups, or want to be.</summary>
 internal sealed class SeatList
 {
     private static readonly List<GroupSeat> Nobody = [];
@@ -21,7 +21,7 @@ internal sealed class SeatList
 
     public GroupSeat? Find(ClientCall call) => _calls.GetValueOrDefault((call.Session, call.Number));
 
-    /// <summary>The seat that the program of a call has in a group, by the number of the call that took it.</summary>
+    /// <summary>The seat that the client of a call has in a group, by the number of the call that took it.</summary>
     public GroupSeat? Find(string group, ulong member, ClientCall call) =>
         Find(call with { Number = member }) is { } seat && seat.Group == group ? seat : null;
 

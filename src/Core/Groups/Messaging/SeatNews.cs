@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>When the programs on this node are told what they have heard.</summary>
+/// <summary>When the clients on this node are told what they have received.</summary>
 /// <remarks>
 /// The last items of a view are delivered in one step, and the quorum that they and the lost nodes leave is decided
 /// after that step. So the news of groups with quorum wait for the decision, and a loss passes the messages.
@@ -14,7 +14,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
 
     public bool IsAllTold => _hearing.Count == 0;
 
-    /// <param name="only">The only program that hears the message; null for all of the group.</param>
+    /// <param name="only">The only client that receives the message; null for all of the group.</param>
     public void Receive(string group, MessageTold message, ProgramCall? only)
     {
         Invariant.That((only is null) == (message.About == 0));
@@ -23,7 +23,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
                 _hearing.Add(seat);
     }
 
-    /// <summary>Tells programs in one answer what they have heard in this moment.</summary>
+    /// <summary>Tells clients in one answer what they have received in this moment.</summary>
     public void DeliverReceived(Effects effects)
     {
         foreach (var seat in _hearing) seat.DeliverReceived(effects);

@@ -2,10 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The keys of the last requests to say something that this life of a node has taken.</summary>
+/// <summary>The keys of the last requests to say something that this incarnation of a node has taken.</summary>
 /// <remarks>
-/// Groups write nothing and work in every partition, so no other life or node can know whether a message was heard.
-/// A request with a key therefore names the life that keeps the key.
+/// Groups write nothing and work in every partition, so no other incarnation or node can know whether a message was
+/// received. A request with a key therefore names the incarnation that keeps the key.
 /// </remarks>
 internal sealed class SpeechKeys(string node)
 {
@@ -14,7 +14,7 @@ internal sealed class SpeechKeys(string node)
     private readonly SortedDictionary<string, Speech> _speeches = new(StringComparer.Ordinal);
     private readonly Queue<string> _inOrder = new();
 
-    /// <returns>Null if the request is answered here, and nothing is to be said.</returns>
+    /// <returns>Null if the request is answered here, and nothing is to be sent.</returns>
     public Speech? Admit(SayInGroup say, ulong incarnation, Effects effects)
     {
         var speech = new Speech(say.Call, say.Messages.Count, say.NeedsQuorum);

@@ -3,13 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A program that joins gets the state that the members keep in common (virtual synchrony makes it the same at all of
+/// A client that joins gets the state that the members keep in common (virtual synchrony makes it the same at all of
 /// them). The new member asks one that has it. The request has a place in the common order: the other one gives the
 /// state that it has at this place, and the new member goes on from there.
 /// </summary>
 /// <remarks>
-/// A long message has several places. If a program joins in the middle of one, it asks only after the end of that
-/// message, so that the state holds what it has not heard.
+/// A long message has several places. If a client joins in the middle of one, it asks only after the end of that
+/// message, so that the state holds what it has not received.
 /// </remarks>
 internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems own, LongMessages messages)
 {
@@ -65,7 +65,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         var members = table.MembersOf(item.Group);
         // A member that was sent away has given what the others may have given up.
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
-        // The answer to an earlier request lacks what was said between the two.
+        // The answer to an earlier request lacks what was sent between the two.
         if (member.State != MemberState.Wanted || (member.Donor, member.Request) != (item.From, item.About)) return;
         if (!item.IsPart) SetKept(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;

@@ -8,8 +8,8 @@ namespace Ocf.Groups;
 /// has all earlier turns, and then sends its items to the others, each with its place.
 /// </summary>
 /// <remarks>
-/// So a node has the whole order up to its own last item, and each partition hears its own items in the view and at
-/// the places where any other partition hears them. A sequencer that placed the items itself could be cut off with
+/// So a node has the whole order up to its own last item, and each partition receives its own items in the view and at
+/// the places where any other partition receives them. A sequencer that placed the items itself could be cut off with
 /// places that their senders never learn (<c>groups-registers-and-events-survive-dense-faults</c>).
 /// </remarks>
 internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems own)

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Durable queues that give each message to one of several programs (paper 4.3.3), as the queue groups of the SAF
+/// Durable queues that give each message to one of several clients (paper 4.3.3), as the queue groups of the SAF
 /// Message Service do. This component checks the requests. The replicated state carries them out by the rules of
 /// <see cref="WorkQueue"/>.
 /// </summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program puts a message into a queue. A <see cref="StateChanged"/> gives its number.</summary>
+/// <summary>A client puts a message into a queue. A <see cref="StateChanged"/> gives its number.</summary>
 /// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
@@ -20,7 +20,7 @@ public sealed partial record PutInQueue(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A program is a worker of a queue for as long as this request lasts.</summary>
+/// <summary>A client is a worker of a queue for as long as this request lasts.</summary>
 [Wire(27, 17), Since(2)]
 public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) : ClientRequest
 {
@@ -31,7 +31,7 @@ public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) :
 /// A worker waits for the next message. It gives back the message that it has and has not finished, and so it does
 /// when it leaves, dies or loses its node.
 /// </summary>
-/// <param name="Worker">The number of the call by which the program has joined.</param>
+/// <param name="Worker">The number of the call by which the client has joined.</param>
 [Wire(27, 18), Since(2)]
 public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
 {
@@ -39,7 +39,7 @@ public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
 }
 
 /// <summary>A worker is done with its message, which goes from the queue.</summary>
-/// <param name="Worker">The number of the call by which the program has joined.</param>
+/// <param name="Worker">The number of the call by which the client has joined.</param>
 /// <param name="Token">That of the <see cref="QueuedMessage"/>.</param>
 [Wire(27, 19), Since(2)]
 public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRequest

@@ -49,7 +49,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
 
     protected override void OnCancel(Worker member, ulong request)
     {
-        // A message that was given meanwhile goes back, because the program is not told of it.
+        // A message that was given meanwhile goes back, because the client is not told of it.
         if (member.Data.Wish?.Number == request) member.Data = new WorkerEntry();
     }
 

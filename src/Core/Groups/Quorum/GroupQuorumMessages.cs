@@ -8,7 +8,9 @@ namespace Ocf.Groups;
 /// <param name="Tried">Those after it that were perhaps formed.</param>
 /// <param name="Disks">See <see cref="PrimaryRecord.Disks"/>.</param>
 /// <param name="MayHaveForgotten">There may have been more, on a lost disk or among other voters.</param>
-/// <param name="Doubted">The last attempt of an earlier life or disk, which may have known that it was formed.</param>
+/// <param name="Doubted">
+/// The last attempt of an earlier incarnation or disk, which may have known that it was formed.
+/// </param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">Tells the disk of the node from its earlier ones, which have lower numbers.</param>
 [Wire(19, 0), Since(2)]

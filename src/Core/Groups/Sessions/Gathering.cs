@@ -3,11 +3,11 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The programs that have joined under one name: what barriers, voting groups and queues have in common. The object
+/// The clients that have joined under one name: what barriers, voting groups and queues have in common. The object
 /// lives for one command. It reads the entries of the name, has the rules change them, and writes back the changes.
 /// </summary>
 /// <typeparam name="THead">What is kept of the name as a whole.</typeparam>
-/// <typeparam name="TMember">What is kept of each program.</typeparam>
+/// <typeparam name="TMember">What is kept of each client.</typeparam>
 internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
@@ -103,7 +103,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         return Members[^1];
     }
 
-    /// <param name="last">The answer with which the session ends; null if its program is gone.</param>
+    /// <param name="last">The answer with which the session ends; null if its client is gone.</param>
     protected void Remove(Session<TMember> member, ClientAnswer? last = null)
     {
         Invariant.That(last is not null || !member.IsOpen);

@@ -8,8 +8,8 @@ namespace Ocf.Groups;
 [Wire]
 public sealed partial record SessionEntry(ProgramCall Call, ulong Timer, [Max(StateLimits.Data)] Payload Data);
 
-/// <summary>One program at a barrier or in a voting group, while a command is applied.</summary>
-/// <param name="id">The revision at which the program joined.</param>
+/// <summary>One client at a barrier or in a voting group, while a command is applied.</summary>
+/// <param name="id">The revision at which the client joined.</param>
 internal sealed class Session<T>(ulong id, ProgramCall call, T data)
     where T : class
 {
@@ -19,7 +19,7 @@ internal sealed class Session<T>(ulong id, ProgramCall call, T data)
 
     public T Data { get; set; } = data;
 
-    /// <summary>False once the program is gone.</summary>
+    /// <summary>False once the client is gone.</summary>
     public bool IsOpen { get; set; } = true;
 
     public ulong Timer { get; set; }
@@ -37,7 +37,7 @@ public static class SessionLimits
     /// <summary>The longest text, state value or message, in bytes.</summary>
     public const int Text = 256;
 
-    /// <summary>The most programs at one barrier, or in one voting group.</summary>
+    /// <summary>The most clients at one barrier, or in one voting group.</summary>
     public const int Programs = 256;
 
     /// <summary>The most barriers and parties of a cluster together, and the most voting groups and voters.</summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A procedure whose entries are gatherings of programs, each under its name behind a prefix.</summary>
+/// <summary>A procedure whose entries are gatherings of clients, each under its name behind a prefix.</summary>
 /// <param name="accepts">Checks the data of a call that opens a session, or acts in one.</param>
 internal sealed class SessionProcedure<THead, TMember>(
     string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load, Func<SessionCall, bool> accepts)

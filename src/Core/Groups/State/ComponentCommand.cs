@@ -22,10 +22,10 @@ public sealed record ComponentCommand(StateCommand Command, object? Purpose = nu
 public sealed record ComponentCommandDone(object Purpose, StateResult Result, IReadOnlyList<StateEntry> Seen) : Event;
 
 /// <summary>
-/// A component has made a command of the request of a program. The program is answered as for a
+/// A component has made a command of the request of a client. The client is answered as for a
 /// <see cref="ChangeState"/>.
 /// </summary>
-/// <param name="Call">Null if no program waits. The command is then dropped while too many are under way.</param>
+/// <param name="Call">Null if no client waits. The command is then dropped while too many are under way.</param>
 public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = null, TimeSpan Patience = default) : Event;
 
 /// <summary>The commands of components of this node that have yet to be applied.</summary>

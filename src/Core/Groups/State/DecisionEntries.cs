@@ -20,7 +20,7 @@ public sealed record DecisionsWanted(ViewId View) : Event;
 /// </summary>
 /// <remarks>
 /// The end of the log shows what these entries will be, because their commands have no conditions and are taken also by
-/// a full state. No program can write them.
+/// a full state. No client can write them.
 /// </remarks>
 internal sealed class DecisionEntries(ReplicatedLog log, StateMachine machine)
 {

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The sessions that programs on this node have with procedures. A session is told every result in the order of the
+/// The sessions that clients on this node have with procedures. A session is told every result in the order of the
 /// log, or ends as lost: it never goes on after a gap.
 /// </summary>
 internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
@@ -26,7 +26,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (happened is SessionDue due) OnDue(due, effects);
     }
 
-    /// <summary>A program wants no more answers, or has ended.</summary>
+    /// <summary>A client wants no more answers, or has ended.</summary>
     public void End(CallEnded ended, Effects effects)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
@@ -37,7 +37,7 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
-    /// <summary>This node cannot tell its programs every result any more. For the others they have died.</summary>
+    /// <summary>This node cannot tell its clients every result any more. For the others they have died.</summary>
     public void Lose(string why, Effects effects)
     {
         if (_calls.Count == 0) return;

@@ -12,7 +12,7 @@ internal sealed class LocalState(ComponentContext node)
 {
     private const int MaxWaiting = 256;
 
-    /// <summary>So many results outlive the process, for programs that repeat their change.</summary>
+    /// <summary>So many results outlive the process, for clients that repeat their change.</summary>
     private const int MaxResults = 128;
 
     // Changes wait while a record is on its way to the disk, so no flood of them fills the queue of the disk.
@@ -21,7 +21,7 @@ internal sealed class LocalState(ComponentContext node)
     private int _level;
     private ulong _incarnation;
 
-    // Null until there is an entry, or a program asks for one.
+    // Null until there is an entry, or a client asks for one.
     private StateMachine? _machine;
     private StateReaders? _readers;
 

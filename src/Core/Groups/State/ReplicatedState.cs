@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The replicated state of a cluster (paper 4.3 and 4.7): one log of commands, in one order, which every member applies
-/// to its copy of the state. What a program was told to be done is on the disks of most nodes, and is not lost while
+/// to its copy of the state. What a client was told to be done is on the disks of a majority, and is not lost while
 /// fewer than half of these disks are.
 /// </summary>
 /// <remarks>
@@ -96,7 +96,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         ],
     };
 
-    /// <summary>How many programs on this node watch or hold something.</summary>
+    /// <summary>How many clients on this node watch or hold something.</summary>
     public int Programs => _readers.Watches + _holds.Count + _sessions.Count + _local.Watches;
 
     public IEnumerable<StatusValue> Status =>

@@ -23,7 +23,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     // One question for the newest state is under way at a time. Its answer is good for all reads before it.
     private bool _isAsking;
 
-    /// <summary>Which life of this node it is.</summary>
+    /// <summary>Which incarnation of this node it is.</summary>
     public ulong Incarnation { get; set; }
 
     /// <summary>Where commands go; null while the log has no leader.</summary>
@@ -71,7 +71,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     }
 
     /// <summary>
-    /// The program waits until this node has what was agreed on before the question, or what the program knows already
+    /// The client waits until this node has what was agreed on before the question, or what the client knows already
     /// from another one.
     /// </summary>
     public void Read(ReadState read, Effects effects)
@@ -104,7 +104,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         return [.. ready.Select(each => each.Read)];
     }
 
-    /// <summary>A program wants no more answers, or has ended.</summary>
+    /// <summary>A client wants no more answers, or has ended.</summary>
     public void End(ClientCall call)
     {
         foreach (var command in _commands.Values)
@@ -133,7 +133,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         Invariant.That(number <= _last, number, _last);
         if (!_commands.Remove(number, out var command)) return;
-        // Else a program may have been told that it will never be done.
+        // Else a client may have been told that it will never be done.
         Invariant.That(command.IsGiven, number, _lastGiven);
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
         if (_commands.Count < Window) return;
@@ -172,7 +172,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     }
 
     /// <summary>Has a command carried out.</summary>
-    /// <param name="call">The program that waits for its result; null if none does.</param>
+    /// <param name="call">The client that waits for its result; null if none does.</param>
     /// <param name="onlyIn">See <see cref="ComponentCommand.OnlyIn"/>.</param>
     /// <returns>Its number.</returns>
     public ulong Give(StateCommand command, ClientCall? call, Effects effects, ViewId onlyIn = default)
@@ -212,7 +212,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
 
         public ViewId OnlyIn { get; init; }
 
-        /// <summary>The program that waits for the result; null if none does.</summary>
+        /// <summary>The client that waits for the result; null if none does.</summary>
         public ClientCall? Call { get; set; }
 
         /// <summary>Some leader has been told.</summary>
@@ -222,7 +222,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         public ulong Previous { get; set; }
     }
 
-    /// <summary>A program that waits until the state is new enough.</summary>
+    /// <summary>A client that waits until the state is new enough.</summary>
     private sealed class Reading(ReadState read)
     {
         public ReadState Read => read;

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The entries of the replicated state that programs on this node hold, or wait for. What a program is told follows
+/// The entries of the replicated state that clients on this node hold, or wait for. What a client is told follows
 /// from the state alone: whether its request is the holder of the entry, or among those that wait.
 /// </summary>
 internal sealed class StateHolds(
@@ -54,7 +54,7 @@ internal sealed class StateHolds(
         }
     }
 
-    /// <summary>This node is about to leave: its programs hold nothing any more, and will not.</summary>
+    /// <summary>This node is about to leave: its clients hold nothing any more, and will not.</summary>
     public void Leave(Effects effects)
     {
         BeginDeferred(effects);
@@ -67,7 +67,7 @@ internal sealed class StateHolds(
         Invariant.That(_holds.Count == 0, _holds.Count);
     }
 
-    /// <summary>A program wants no more answers, or has ended.</summary>
+    /// <summary>A client wants no more answers, or has ended.</summary>
     public void End(ClientCall call, Effects effects)
     {
         _deferred.RemoveAll(each => each.Call == call);
@@ -150,7 +150,7 @@ internal sealed class StateHolds(
             Check(caller.Number, hold, outcome, effects);
     }
 
-    /// <summary>Tells a program how it stands with its hold, if it does not know yet.</summary>
+    /// <summary>Tells a client how it stands with its hold, if it does not know yet.</summary>
     /// <param name="outcome">Why it does not hold the entry, if it neither does nor waits.</param>
     private void Check(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
@@ -181,14 +181,14 @@ internal sealed class StateHolds(
 
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
-        // Else the entry could be taken for no program.
+        // Else the entry could be taken for no client.
         Invariant.That(mandate.IsLeaving || !requests.IsUnderWay(number), number);
         var isKnown = _holds.Remove(number);
         Invariant.That(isKnown, number);
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));
     }
 
-    /// <param name="Told">What the program knows; null while its command is under way.</param>
+    /// <param name="Told">What the client knows; null while its command is under way.</param>
     private sealed record Hold(HoldEntry Request, HoldState? Told)
     {
         public ClientCall Call => Request.Call;

@@ -3,10 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What programs on this node are told of the replicated state, at once and with every change.</summary>
+/// <summary>What clients on this node are notified of the replicated state, at once and with every change.</summary>
 internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 {
-    /// <summary>The changes of so many commands are kept for programs that come back.</summary>
+    /// <summary>The changes of so many commands are kept for clients that come back.</summary>
     private const int MaxRecent = 1000;
 
     /// <summary>So many watches are told the whole state in one step. Thousands would hold up the heartbeats.</summary>
@@ -21,7 +21,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     // Every later change is among the recent ones.
     private ulong _recentAfter = ulong.MaxValue;
 
-    /// <summary>How many programs watch.</summary>
+    /// <summary>How many clients watch.</summary>
     public int Watches => _watches.Count + _behind.Count;
 
     public void Answer(ReadState read, Effects effects)
@@ -87,16 +87,16 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     private void ReportSince(ReadState watch, Effects effects)
     {
-        Invariant.That(watch.After >= _recentAfter, watch.After, _recentAfter); // Else the program would miss a change.
+        Invariant.That(watch.After >= _recentAfter, watch.After, _recentAfter); // Else the client would miss a change.
         Invariant.That(watch.IsWatch);
         foreach (var change in _recent)
             if (change.Revision > watch.After)
                 Send(watch, change, effects);
-        // The program learns that it has everything, even if nothing was changed.
+        // The client learns that it has everything, even if nothing was changed.
         Send(watch, machine.At.Position, isWhole: false, [], [], effects);
     }
 
-    /// <summary>Tells what one command has done to the entries that the program watches.</summary>
+    /// <summary>Tells what one command has done to the entries that the client watches.</summary>
     private void Send(ReadState watch, Change change, Effects effects)
     {
         Invariant.That(change.Parts.Length > 0, change.Parts.Length);

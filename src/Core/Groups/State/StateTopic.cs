@@ -4,7 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// How the replicated state keeps the events of a topic (paper 4.8.3): each is an entry of its own, with a number that
-/// follows the one before. So all nodes have the same events in the same order, and a program can go on where it was.
+/// follows the one before. So all nodes have the same events in the same order, and a client can go on where it was.
 /// </summary>
 public static class StateTopic
 {

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// What is to be done with branches whose program, node or store was lost. The state was looked at after the branches
+/// What is to be done with branches whose client, node or store was lost. The state was looked at after the branches
 /// were found prepared, and a transaction is open before its first branch is prepared. So a branch that is neither to
 /// be committed nor of an open transaction will never be committed.
 /// </summary>
@@ -27,7 +27,7 @@ internal static class BranchRecovery
                 && !keys.Contains(own + branch) && !keys.Contains(TransactionEntries.Open(transaction)))
                 orders.Add(new BranchOrder(asked.Participant, branch, BranchAction.Rollback));
         Invariant.That(orders.All(order => order.Branch != ""));
-        // A program asks again until there is nothing left.
+        // A client asks again until there is nothing left.
         return [.. orders.Take(TransactionLimits.Branches)];
     }
 }

@@ -64,7 +64,7 @@ internal sealed class DoubtfulTransactions
             ? id[(id.LastIndexOf('-') + 1)..]
             : key;
 
-    /// <summary>Programs begin their text with the time; null if this one has not.</summary>
+    /// <summary>Clients begin their text with the time; null if this one has not.</summary>
     private static string? BeganAt(string text) =>
         text.Split(' ')[0] is var word && word.Length == Format.Length && word[^1] == Format[^1]
             ? word

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A program reads the store of its node: what is committed there, all at one moment. It waits for no other program.
+/// A client reads the store of its node: what is committed there, all at one moment. It waits for no other client.
 /// </summary>
 [Wire(20, 16), Since(2)]
 public sealed partial record ReadStore(
@@ -23,13 +23,13 @@ public sealed partial record StoreTold(
 public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string? Value, ulong Version);
 
 /// <summary>
-/// A program has done its work in a branch of a transaction, and the store makes sure that it can be committed.
+/// A client has done its work in a branch of a transaction, and the store makes sure that it can be committed.
 /// </summary>
 /// <param name="Branch">A name that no other branch has. To prepare it again while it is prepared does nothing.</param>
-/// <param name="Reads">What the program has read.</param>
+/// <param name="Reads">What the client has read.</param>
 /// <param name="IsAlone">No other store takes part, so the branch is committed at once.</param>
 /// <param name="Once">
-/// Chosen by the program for a branch that is alone: a second one with the same text changes nothing, and is answered
+/// Chosen by the client for a branch that is alone: a second one with the same text changes nothing, and is answered
 /// as done. Empty for none.
 /// </param>
 /// <param name="IsRetry">
@@ -48,7 +48,7 @@ public sealed partial record PrepareBranch(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>An entry, and which of its values a program has read.</summary>
+/// <summary>An entry, and which of its values a client has read.</summary>
 [Wire]
 public readonly partial record struct StoreRead([Max(StoreLimits.Key)] string Key, ulong Version);
 
@@ -69,7 +69,7 @@ public sealed partial record EndBranch([Max(TransactionLimits.Branch)] string Br
 [Wire(20, 20), Since(2)]
 public sealed partial record BranchTold(BranchState State, [Max(400)] string Why) : ClientAnswer;
 
-/// <summary>A program looks after the branches that others have left prepared.</summary>
+/// <summary>A client looks after the branches that others have left prepared.</summary>
 [Wire(20, 21), Since(2)]
 public sealed partial record ListBranches : ClientRequest
 {

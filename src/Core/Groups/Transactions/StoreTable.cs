@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The entries of a node's store, and the branches that are prepared there. Programs read and work without any lock. A
+/// The entries of a node's store, and the branches that are prepared there. Clients read and work without any lock. A
 /// branch is prepared if everything that it has read is still so, and from then until it ends nobody changes what it
 /// has read, or uses what it writes (optimistic concurrency control, Kung and Robinson 1981).
 /// </summary>
@@ -14,7 +14,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class StoreTable
 {
-    /// <summary>No life of a node commits more branches.</summary>
+    /// <summary>No incarnation of a node commits more branches.</summary>
     private const int CommitBits = 24;
 
     private readonly SortedDictionary<string, EntryRecord> _entries = new(StringComparer.Ordinal);
@@ -29,7 +29,7 @@ internal sealed class StoreTable
 
     public IReadOnlyCollection<string> Prepared => _prepared.Keys;
 
-    /// <summary>Goes on after the last life: a branch that was committed gets into all its entries now.</summary>
+    /// <summary>Goes on after the last incarnation: a branch that was committed gets into all its entries.</summary>
     public void Restore(Started started, Effects effects)
     {
         Invariant.That(_entries.Count + _prepared.Count == 0);

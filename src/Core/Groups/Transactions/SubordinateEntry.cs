@@ -2,7 +2,7 @@ namespace Ocf.Groups;
 
 /// <summary>What the replicated state holds of a transaction that waits for a superior coordinator.</summary>
 /// <param name="Name">That of the transaction in this cluster.</param>
-/// <param name="Text">What its program has said about it.</param>
+/// <param name="Text">What its client has said about it.</param>
 public sealed record SubordinateEntry(SubordinateState State, string Name, string Text)
 {
     internal string Value => $"{State} {Name} {Text}";

@@ -9,7 +9,7 @@ public sealed partial record SuperiorBranch(
     [Max(TransactionLimits.Participant)] string Participant, [Max(TransactionLimits.Branch)] string Branch);
 
 /// <summary>
-/// A program on any node brings the decision of a superior coordinator about a prepared transaction (paper 4.3.6). The
+/// A client on any node brings the decision of a superior coordinator about a prepared transaction (paper 4.3.6). The
 /// outcome is <see cref="TransactionOutcome.Mixed"/> if an administrator has decided otherwise before. A transaction
 /// that is not prepared has heard the same decision before, or was rolled back.
 /// </summary>

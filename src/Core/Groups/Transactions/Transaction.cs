@@ -3,11 +3,11 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A transaction of a program on this node, in the two phases of X/Open DTP: all branches are prepared, then it is
+/// A transaction of a client on this node, in the two phases of X/Open DTP: all branches are prepared, then it is
 /// decided, then they are committed. The decision is that of the replicated state, which refuses it once the entry of
 /// the open transaction is gone. So nobody who finds a prepared branch has to wait for this node.
 /// </summary>
-/// <param name="number">Tells it from all others of this life of the node.</param>
+/// <param name="number">Tells it from all others of this incarnation of the node.</param>
 /// <param name="name">What it is called in the state.</param>
 internal sealed class Transaction(ulong number, BeginTransaction begun, string name)
 {
@@ -27,7 +27,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     public bool IsCommitted => _outcome == TransactionOutcome.Committed;
 
-    /// <summary>The program has ended its request, and will hear nothing more.</summary>
+    /// <summary>The client has ended its request, and will hear nothing more.</summary>
     public bool IsLeft { get; private set; }
 
     /// <summary>The state holds the entry: from now on a branch may be prepared.</summary>
@@ -100,7 +100,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         }
     }
 
-    /// <summary>Its program wanted it to be decided by now.</summary>
+    /// <summary>Its client wanted it to be decided by now.</summary>
     public void OnDue(Effects effects)
     {
         Invariant.That(Phase != TransactionPhase.Beginning);
@@ -119,14 +119,14 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         }
     }
 
-    /// <summary>The state has the contradiction that the program reported.</summary>
+    /// <summary>The state has the contradiction that the client reported.</summary>
     public void OnContradictionKept(Effects effects)
     {
         Invariant.That(_outcome == TransactionOutcome.Mixed);
         Send(null, effects);
     }
 
-    /// <summary>A request of the program has ended, and perhaps the program with it.</summary>
+    /// <summary>A request of the client has ended, and perhaps the client with it.</summary>
     public void OnCallEnded(ClientCall call, Effects effects)
     {
         if (call == _asks) _asks = null;
@@ -233,7 +233,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         effects.Raise(TransactionCommands.GiveUp(name));
     }
 
-    /// <summary>The program has carried out what was decided, or knows why it could not.</summary>
+    /// <summary>The client has carried out what was decided, or knows why it could not.</summary>
     private void Finish(IReadOnlyList<BranchReport> branches, Effects effects)
     {
         Invariant.That(Phase == TransactionPhase.Over && _asks is not null);
@@ -245,7 +245,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
         var command = TransactionCommands.Finish(branches, begun.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
-        // A program that was late has yet to hear that all is to be rolled back.
+        // A client that was late has yet to hear that all is to be rolled back.
         var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
             or TransactionOutcome.NoGroupQuorum;
         _branches = [.. branches.Where(each => each.State is BranchState.Worked or BranchState.Prepared)];
@@ -253,8 +253,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     }
 
     /// <summary>
-    /// The program hears of a contradiction only when the state has it, because this node may be lost before. Without
-    /// quorum the program waits no longer than its patience.
+    /// The client hears of a contradiction only when the state has it, because this node may be lost before. Without
+    /// quorum the client waits no longer than its timeout.
     /// </summary>
     private void KeepContradiction(IReadOnlyList<BranchReport> branches, Effects effects)
     {
@@ -265,7 +265,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         effects.After(begun.Patience, new TransactionDue(number));
     }
 
-    /// <param name="action">What the program has to do with each branch; null for nothing.</param>
+    /// <param name="action">What the client has to do with each branch; null for nothing.</param>
     private void Send(BranchAction? action, Effects effects)
     {
         Invariant.That(action != BranchAction.Commit || _superior is null); // The superior decides.

@@ -72,5 +72,5 @@ internal sealed record Decision(ulong Number);
 
 internal sealed record Contradiction(ulong Number);
 
-/// <summary>A program has waited for a decision as long as it wanted to.</summary>
+/// <summary>A client has waited for a decision as long as it wanted to.</summary>
 internal sealed record TransactionDue(ulong Number) : Alarm;

@@ -7,15 +7,15 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The transaction monitor (paper 4.3.6): transactions over any stores that can prepare, with two-phase commit and
-/// presumed abort. It tells programs what to do with the branches, and programs reach the stores.
+/// presumed abort. It tells clients what to do with the branches, and clients reach the stores.
 /// </summary>
 /// <remarks>
 /// What is decided lies in the replicated state, and this node keeps nothing of its own. So it does not matter whether
-/// a program, its node or a store is lost: any program that can reach the store asks its own node for the rest.
+/// a client, its node or a store is lost: any client that can reach the store asks its own node for the rest.
 /// </remarks>
 public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
 {
-    /// <summary>The most transactions of programs on one node. More are refused, and can be begun later.</summary>
+    /// <summary>The most transactions of clients on one node. More are refused, and can be begun later.</summary>
     private const int MaxTransactions = 1000;
 
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
@@ -42,7 +42,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         ],
     };
 
-    /// <summary>How many transactions programs on this node have under way.</summary>
+    /// <summary>How many transactions clients on this node have under way.</summary>
     public int Count => _transactions.Count;
 
     public IEnumerable<StatusValue> Status =>

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A program begins a transaction over several stores (paper 4.3.6), which lasts as long as this request. If the
-/// program dies before the transaction is decided, nothing is committed.
+/// A client begins a transaction over several stores (paper 4.3.6), which lasts as long as this request. If the
+/// client dies before the transaction is decided, nothing is committed.
 /// </summary>
 /// <param name="Patience">The time within which it is decided, at most a day.</param>
 /// <param name="Text">What others can read about it.</param>
@@ -21,7 +21,7 @@ public sealed partial record BeginTransaction(
 }
 
 /// <summary>
-/// A program says how it stands with the branches of its transaction, and is told what to do next. It begins with
+/// A client says how it stands with the branches of its transaction, and is told what to do next. It begins with
 /// branches that have <see cref="BranchState.Worked"/>, to have them committed, and goes on until it gets no orders.
 /// </summary>
 /// <param name="Transaction">The number of the call that began it.</param>
@@ -37,7 +37,7 @@ public sealed partial record ReportBranches(
 }
 
 /// <summary>
-/// A program that can reach a store looks after the branches that others have left there. It names those that are
+/// A client that can reach a store looks after the branches that others have left there. It names those that are
 /// prepared, and is told what to do with them and with those that it could not know of.
 /// </summary>
 /// <param name="Branches">At first those that are prepared; later also those that it had orders for.</param>
@@ -49,12 +49,12 @@ public sealed partial record RecoverBranches(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>How it stands with a transaction, and what its program has to do.</summary>
+/// <summary>How it stands with a transaction, and what its client has to do.</summary>
 /// <param name="Id">
 /// What the names of its branches begin with, before a <see cref="TransactionEntries.Separator"/> and a text by which
-/// the program tells them apart.
+/// the client tells them apart.
 /// </param>
-/// <param name="Orders">A program answers them with the next report.</param>
+/// <param name="Orders">A client answers them with the next report.</param>
 [Wire(14, 19), Since(2)]
 public sealed partial record TransactionTold(
     TransactionOutcome Outcome,
@@ -95,7 +95,7 @@ public enum TransactionOutcome
 }
 
 /// <summary>One branch of a transaction: what it does in one store.</summary>
-/// <param name="Participant">The store, by the name that all programs give it.</param>
+/// <param name="Participant">The store, by the name that all clients give it.</param>
 /// <param name="Branch">The whole name of the branch.</param>
 [Wire]
 public readonly partial record struct BranchReport(
@@ -128,7 +128,7 @@ public enum BranchState
     Unreachable,
 }
 
-/// <summary>What a program has to do with a branch.</summary>
+/// <summary>What a client has to do with a branch.</summary>
 [Wire]
 public readonly partial record struct BranchOrder(
     [Max(TransactionLimits.Participant)] string Participant,

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A store of this node alone that takes part in transactions (paper 4.3.6): texts by key, which programs on the node
+/// A store of this node alone that takes part in transactions (paper 4.3.6): texts by key, which clients on the node
 /// use. It is as durable as the disk of its node, and no other node has a copy.
 /// </summary>
 public sealed class TransactionalStore : IComponent

@@ -6,7 +6,7 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Voting (paper 4.3.4): the programs of a group decide on proposals together. This component checks the requests. The
+/// Voting (paper 4.3.4): the clients of a group decide on proposals together. This component checks the requests. The
 /// replicated state carries them out by the rules of <see cref="VotingProtocol"/>.
 /// </summary>
 public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules of an election with a lease (paper 4.3.4), for one candidate. The nodes know nothing of leases: programs
+/// The rules of an election with a lease (paper 4.3.4), for one candidate. The nodes know nothing of leases: clients
 /// keep these rules with changes of the replicated state, each by its own clock. The leader counts from before it asks
 /// for a renewal, and a candidate from after it has seen that renewal, so the leader's time is over first.
 /// </summary>
@@ -55,5 +55,5 @@ public sealed class LeaseTerms(string election, TimeSpan length)
         new(conditions, [new(LeadKey, null), new(RenewalKey, null)]);
 }
 
-/// <summary>What a program asks for with a <see cref="ChangeState"/>.</summary>
+/// <summary>What a client asks for with a <see cref="ChangeState"/>.</summary>
 public sealed record LeaseChange(StateCondition[] Conditions, StateWrite[] Writes);

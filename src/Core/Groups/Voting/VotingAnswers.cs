@@ -2,8 +2,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The voters of a group. Told when a program joins, and whenever they change.</summary>
-/// <param name="Own">The id of the program that is told.</param>
+/// <summary>The voters of a group. Sent when a client joins, and whenever they change.</summary>
+/// <param name="Own">The id of the client that is told.</param>
 /// <param name="State">The state value that was approved last.</param>
 /// <param name="Last">The number of the proposal that was decided last; zero if the group remembers none.</param>
 [Wire(24, 19), Since(2)]
@@ -24,7 +24,7 @@ public readonly partial record struct Voter(
 /// <param name="Phase">Counts from one.</param>
 /// <param name="Proposal">As the votes have amended it so far.</param>
 /// <param name="Votes">Those of the phase before.</param>
-/// <param name="Applicant">The program that the proposal is to admit, unless that has ended meanwhile.</param>
+/// <param name="Applicant">The client that the proposal is to admit, unless that has ended meanwhile.</param>
 [Wire(24, 20), Since(2)]
 public sealed partial record VoteAsked(
     ulong Number,

@@ -18,7 +18,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     protected override string Value => Head.State;
 
-    /// <summary>Null if the quorum of the cluster is enough. The rule goes with the last program.</summary>
+    /// <summary>Null if the quorum of the cluster is enough. The rule goes with the last client.</summary>
     private VotingQuorum? Quorum => State.Find(_ruleKey)?.Data.Unpack<VotingQuorum>();
 
     private IEnumerable<VoterSession> Admitted => Members.Where(member => !member.Data.IsApplicant);

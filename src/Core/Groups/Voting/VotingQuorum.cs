@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// loss of voters and the result that follows from it are one step.
 /// </summary>
 /// <param name="Votes">
-/// Of each of the voters, as the first program or the last proposal has brought them; none if each has one vote.
+/// Of each of the voters, as the first client or the last proposal has brought them; none if each has one vote.
 /// </param>
 /// <param name="Last">Of dynamic voting: the nodes that had quorum last; none before the first time.</param>
 /// <param name="HasAllNodes">The group names no voters, so they are the members as of the last proposal.</param>
@@ -26,7 +26,7 @@ public sealed partial record VotingQuorum(
         return new VotingQuorum(rules.Quorum, voters, [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
     }
 
-    /// <summary>Whether a program that joins with that rule means this one.</summary>
+    /// <summary>Whether a client that joins with that rule means this one.</summary>
     internal bool IsMeantBy(VotingQuorum named) =>
         named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = named.Votes, Last = default };
 

@@ -2,13 +2,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program is in a voting group for as long as this request lasts.</summary>
-/// <param name="Text">What the others are told about the program.</param>
+/// <summary>A client is in a voting group for as long as this request lasts.</summary>
+/// <param name="Text">What the others are told about the client.</param>
 /// <param name="Weight">
 /// What its vote counts, at most a million. Zero makes it a subscriber: it can propose, and is told only results.
 /// </param>
 /// <param name="Quorum">
-/// Which nodes must have voters for a result, besides the quorum of the cluster. The first program decides. A later one
+/// Which nodes must have voters for a result, besides the quorum of the cluster. The first client decides. A later one
 /// names the same rule, or none.
 /// </param>
 /// <param name="Voters">See <see cref="JoinGroup"/>.</param>
@@ -32,8 +32,8 @@ public sealed partial record JoinVoting(
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>A program asks its group to vote. The answer is the <see cref="VoteDecided"/>.</summary>
-/// <param name="Member">The number of the call by which the program has joined.</param>
+/// <summary>A client asks its group to vote. The answer is the <see cref="VoteDecided"/>.</summary>
+/// <param name="Member">The number of the call by which the client has joined.</param>
 [Wire(24, 17), Since(2)]
 public sealed partial record ProposeVote(ulong Member, Proposal Proposal) : ClientRequest
 {
@@ -65,7 +65,7 @@ public sealed partial record Proposal(
     ulong Admit = 0);
 
 /// <summary>A voter answers a <see cref="VoteAsked"/>.</summary>
-/// <param name="Member">The number of the call by which the program has joined.</param>
+/// <param name="Member">The number of the call by which the client has joined.</param>
 [Wire(24, 18), Since(2)]
 public sealed partial record CastVote(ulong Member, Ballot Ballot) : ClientRequest
 {
@@ -74,7 +74,7 @@ public sealed partial record CastVote(ulong Member, Ballot Ballot) : ClientReque
 
 /// <summary>One vote in one phase.</summary>
 /// <param name="Number">That of the proposal.</param>
-/// <param name="Message">Told to all with the next phase or the result.</param>
+/// <param name="Message">Sent to all with the next phase or the result.</param>
 /// <param name="State">Replaces the proposed state value; absent to keep it. A vote that rejects cannot.</param>
 /// <param name="ApprovesByDefault">Replaces the default vote from this phase on; absent to keep it.</param>
 [Wire]

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The names about which this node decides in place of their masters (paper 4.5), because its programs alone have used
-/// them. They stay here while no program has a lock of them, so the next lock costs no message.
+/// The names about which this node decides in place of their masters (paper 4.5), because its clients alone have used
+/// them. They stay here while no client has a lock of them, so the next lock costs no message.
 /// </summary>
 internal sealed class DelegatedNames
 {

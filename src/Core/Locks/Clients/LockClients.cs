@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Takes the requests of the programs on this node (paper 4.5). Parents, children and orphans are a matter of this node
+/// Takes the requests of the clients on this node (paper 4.5). Parents, children and orphans are a matter of this node
 /// alone: to a master they are locks like all others.
 /// </summary>
 internal sealed class LockClients(
@@ -33,7 +33,7 @@ internal sealed class LockClients(
         else effects.Answer(request.Call, told);
     }
 
-    /// <summary>A program wants no more answers, or has died.</summary>
+    /// <summary>A client wants no more answers, or has died.</summary>
     public void End(CallEnded ended, Effects effects)
     {
         if (locks.Find(ended.Call) is not { } own) return;
@@ -49,7 +49,7 @@ internal sealed class LockClients(
         wishes.Withdraw(own, LockOutcome.Cancelled, effects);
     }
 
-    /// <summary>This node is about to leave: its programs have no locks any more, and will get none.</summary>
+    /// <summary>This node is about to leave: its clients have no locks any more, and will get none.</summary>
     public void Leave(Effects effects)
     {
         IsLeaving = true;

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// What this node tells the new masters of a view, each once it asks: the locks of its programs, and what it knows as
+/// What this node tells the new masters of a view, each once it asks: the locks of its clients, and what it knows as
 /// the former master of a name.
 /// </summary>
 /// <param name="values">What this node knows as a former master.</param>
@@ -20,7 +20,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         .. _luggage.OfType<Luggage>().SelectMany(luggage => luggage.Left),
     ];
 
-    /// <param name="locks">All locks of programs on this node.</param>
+    /// <param name="locks">All locks of clients on this node.</param>
     public LocksBrought Part(NodeId master, int from, OwnLocks locks)
     {
         Invariant.That(view.Contains(master));

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Answers programs that ask which locks there are, on all nodes. Each member is asked for those of its own programs,
+/// Answers clients that ask which locks there are, on all nodes. Each member is asked for those of its own programs,
 /// so the answer needs no master, and comes without quorum too.
 /// </summary>
 internal sealed class LockLists
@@ -87,7 +87,7 @@ internal sealed class LockLists
 
         public bool IsUnderWay => !_missing.IsEmpty;
 
-        /// <summary>Its program waits no more. It keeps its place in the window until the members answer.</summary>
+        /// <summary>Its client waits no more. It keeps its place in the window until the members answer.</summary>
         public bool IsWithdrawn { get; set; }
 
         public void Ask(View view, Effects effects)

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>Has the members release orphans, when a program asks for that (paper 4.5).</summary>
+/// <summary>Has the members release orphans, when a client asks for that (paper 4.5).</summary>
 internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, PendingReleases releases, ComponentContext context)
 {
     private const int MaxOpen = 64;

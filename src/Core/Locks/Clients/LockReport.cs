@@ -10,7 +10,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
 
     private readonly Queue<(LockSeen Seen, Instant At)> _victims = [];
 
-    /// <summary>How many requests were refused in this life to end a deadlock of transactions.</summary>
+    /// <summary>How many requests were refused in this incarnation to end a deadlock of transactions.</summary>
     public long Deadlocks { get; private set; }
 
     public void AddVictim(OwnLock own, string cycle, Instant now)

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>What a program wants of a lock, until it is answered.</summary>
+/// <summary>What a client wants of a lock, until it is answered.</summary>
 /// <param name="Timeout">See <see cref="TakeLock.Patience"/>.</param>
 /// <param name="Value">What it leaves to others; null for nothing new.</param>
 internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant Since)
@@ -14,10 +14,10 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     private Instant? _pausedSince = Since;
     private TimeSpan _paused;
 
-    /// <summary>Counts the wishes of this life of the node.</summary>
+    /// <summary>Counts the wishes of this incarnation of the node.</summary>
     public ulong Turn { get; set; }
 
-    /// <summary>The request that is to be answered; null if its program waits no more.</summary>
+    /// <summary>The request that is to be answered; null if its client waits no more.</summary>
     public required ClientCall? Call { get; set; }
 
     /// <summary>It does not want to wait for others.</summary>
@@ -26,17 +26,17 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     /// <summary>The master of this view knows of it.</summary>
     public bool IsGiven => _pausedSince is null;
 
-    /// <summary>Other programs may have read the value that it leaves, so it cannot be withdrawn.</summary>
+    /// <summary>Other clients may have read the value that it leaves, so it cannot be withdrawn.</summary>
     public bool IsBinding { get; set; }
 
     public bool ChangesValue => Value is not null || Flags.HasAny(LockFlags.InvalidateValue);
 
     public bool WasDemoted { get; set; }
 
-    /// <summary>Why the program does not wait any longer; the master has been told that. Null while it waits.</summary>
+    /// <summary>Why the client does not wait any longer; the master has been told that. Null while it waits.</summary>
     public LockOutcome? Withdrawn { get; set; }
 
-    /// <summary>How long a wish that waits for no other program waits for its master.</summary>
+    /// <summary>How long a wish that waits for no other client waits for its master.</summary>
     public TimeSpan TriesFor { get; set; }
 
     /// <summary>When the wait ends, as things stand; null for never.</summary>

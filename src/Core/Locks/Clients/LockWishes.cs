@@ -4,10 +4,10 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Takes what the programs on this node want to the masters, and their decisions to the programs (paper 4.5). A new
+/// Takes what the clients on this node want to the masters, and their decisions to the clients (paper 4.5). A new
 /// master is asked again for what was not answered.
 /// </summary>
-/// <param name="timeout">How long a program waits for a master if it does not want to wait for others.</param>
+/// <param name="timeout">How long a client waits for a master if it does not want to wait for others.</param>
 internal sealed class LockWishes(
     OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, Tenure tenure, TimeSpan timeout)
 {
@@ -18,7 +18,7 @@ internal sealed class LockWishes(
     private ulong _turn;
     private Instant _quietUntil;
 
-    /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
+    /// <summary>How many times a client on this node got what it asked for, in this incarnation.</summary>
     public long Grants { get; private set; }
 
     public void Take(TimeSpan nextTimeout) => timeout = nextTimeout;
@@ -32,7 +32,7 @@ internal sealed class LockWishes(
         Give(own, wish.Since, effects);
     }
 
-    /// <summary>The program waits no longer. A master that knows of the wish may be granting it just now.</summary>
+    /// <summary>The client waits no longer. A master that knows of the wish may be granting it just now.</summary>
     public void Withdraw(OwnLock own, LockOutcome why, Effects effects)
     {
         if (own.Wish is not { Withdrawn: null, IsBinding: false } wish) return;
@@ -59,7 +59,7 @@ internal sealed class LockWishes(
     }
 
     /// <summary>Gives up a lock and its descendants, whatever they wait for.</summary>
-    /// <param name="isClean">The program wants that, and leaves nothing half changed.</param>
+    /// <param name="isClean">The client wants that, and leaves nothing half changed.</param>
     public void Drop(OwnLock own, bool isClean, Effects effects)
     {
         foreach (var child in own.CopyChildren()) Drop(child, isClean && !child.IsOrphan, effects);
@@ -74,7 +74,7 @@ internal sealed class LockWishes(
         DropIfUnneeded(parent, effects);
     }
 
-    /// <summary>The parent of a persistent lock outlives its program for as long as that lock needs it.</summary>
+    /// <summary>The parent of a persistent lock outlives its client for as long as that lock needs it.</summary>
     public void DropIfUnneeded(OwnLock? parent, Effects effects)
     {
         Invariant.That(parent is null or { Mode: not null });
@@ -102,7 +102,7 @@ internal sealed class LockWishes(
         effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
     }
 
-    /// <summary>The lock, if its program still waits for that wish.</summary>
+    /// <summary>The lock, if its client still waits for that wish.</summary>
     public OwnLock? Waiting(ulong number, ulong turn)
     {
         Invariant.That(turn <= _turn);
@@ -220,7 +220,7 @@ internal sealed class LockWishes(
         }
     }
 
-    /// <summary>Tells the program if its lock keeps another request waiting.</summary>
+    /// <summary>Tells the client if its lock keeps another request waiting.</summary>
     public static void Notify(OwnLock own, Effects effects, ulong signal = 0)
     {
         Invariant.That(own.Mode is not null);
@@ -284,7 +284,7 @@ internal sealed class LockWishes(
         if (own.Master is { } master) post.Add(delegated.Contains(own.Key) ? post.Self : master, order, effects);
     }
 
-    /// <summary>The wish has ended. A program that does not get what it wants keeps what it has.</summary>
+    /// <summary>The wish has ended. A client that does not get what it wants keeps what it has.</summary>
     private void Answer(OwnLock own, LockOutcome outcome, Effects effects)
     {
         var wish = own.Wish;

@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// Which masters of a view grant locks by now. One that nobody asks does nothing, so a new view costs no message where
-/// no program wants a lock.
+/// no client wants a lock.
 /// </summary>
 internal sealed class MasterSearch
 {

@@ -2,8 +2,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>A lock that a program on this node has, wants, or has left as an orphan.</summary>
-/// <param name="number">Tells it from all others of this life of the node.</param>
+/// <summary>A lock that a client on this node has, wants, or has left as an orphan.</summary>
+/// <param name="number">Tells it from all others of this incarnation of the node.</param>
 /// <param name="key">See <see cref="LockKey"/>.</param>
 internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant since)
 {
@@ -16,7 +16,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>When it was first asked for.</summary>
     public Instant Since => since;
 
-    /// <summary>The request that took or adopted it, and that lasts as long as the program has it.</summary>
+    /// <summary>The request that took or adopted it, and that lasts as long as the client has it.</summary>
     public TakeLock Taken { get; set; } = taken;
 
     /// <summary>That request has ended.</summary>
@@ -27,10 +27,10 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant 
     /// <summary>The flags with which it was taken, and that its master must know for as long as it lasts.</summary>
     public LockFlags Lasting => (LockFlags)Taken.Flags & LockFlags.NotifyOfEach;
 
-    /// <summary>It stands for a lockspace that the program has open.</summary>
+    /// <summary>It stands for a lockspace that the client has open.</summary>
     public bool IsSpace => LockKey.IsSpace(key);
 
-    /// <summary>The program may open a restricted lockspace.</summary>
+    /// <summary>The client may open a restricted lockspace.</summary>
     public bool IsPrivileged { get; set; }
 
     /// <summary>The rules of its lockspace.</summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>The locks that programs on this node have or want, by number, by key and by call.</summary>
+/// <summary>The locks that clients on this node have or want, by number, by key and by call.</summary>
 internal sealed class OwnLocks
 {
     private static readonly Comparer<(string? Key, ulong Number)> ByKey = Comparer<(string? Key, ulong Number)>.Create(
@@ -32,7 +32,7 @@ internal sealed class OwnLocks
     /// <summary>The lock that a call has taken, or converts.</summary>
     public OwnLock? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
 
-    /// <summary>The lock that an earlier call of the same program has taken.</summary>
+    /// <summary>The lock that an earlier call of the same client has taken.</summary>
     public OwnLock? TakenBy(ClientRequest asked, ulong call) =>
         Find(asked.Call with { Number = call }) is { } own && own.Taken.Call.Number == call ? own : null;
 
@@ -65,7 +65,7 @@ internal sealed class OwnLocks
         own.Tally = null;
     }
 
-    /// <summary>The lock ends, and its master may not know all that its program has changed.</summary>
+    /// <summary>The lock ends, and its master may not know all that its client has changed.</summary>
     public void Spoil(OwnLock own)
     {
         Invariant.That(own.Mode is not null);

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The coordinator looks for transactions that wait for each other (paper 4.5). It asks all members twice. A circle in
-/// both answers was there at one moment between them, whatever was under way, and a circle does not end by itself.
+/// The coordinator looks for transactions that wait for each other (paper 4.5). It asks all members twice. A cycle in
+/// both answers was there at one moment between them, whatever was under way, and a cycle does not end by itself.
 /// </summary>
 internal sealed class DeadlockSearch(View view, TimeSpan timeout)
 {

@@ -5,7 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The names that a master has left to the nodes whose programs alone use them (paper 4.5). When a program elsewhere
+/// The names that a master has left to the nodes whose clients alone use them (paper 4.5). When a client elsewhere
 /// wants a lock of such a name, the master calls the name back, and decides itself while the name is shared.
 /// </summary>
 internal sealed class Delegations(View view)
@@ -14,7 +14,7 @@ internal sealed class Delegations(View view)
     private readonly SharedNames _shared = new(view.Id);
 
     /// <summary>
-    /// What the next masters should know, if the delegate is lost while others wait: a program there may have written.
+    /// What the next masters should know, if the delegate is lost while others wait: a client there may have written.
     /// </summary>
     public IEnumerable<BroughtValue> Legacy =>
         from each in _names
@@ -31,7 +31,7 @@ internal sealed class Delegations(View view)
         _names.Add(name, new Delegation(@delegate, token));
     }
 
-    /// <summary>Keeps what a program wants of a name that is not here, and calls the name back.</summary>
+    /// <summary>Keeps what a client wants of a name that is not here, and calls the name back.</summary>
     /// <returns>False if the name is here.</returns>
     public bool TryHold(NodeId from, LockOrder order, LockPost post, Effects effects)
     {
@@ -50,7 +50,7 @@ internal sealed class Delegations(View view)
         _names.TryGetValue(returned.Name, out var delegation)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 
-    /// <returns>What programs elsewhere wanted meanwhile, in order.</returns>
+    /// <returns>What clients elsewhere wanted meanwhile, in order.</returns>
     public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name, Effects effects)
     {
         _names.Remove(name, out var delegation);

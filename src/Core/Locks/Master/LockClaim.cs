@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>One lock of one program, as the master of its name sees it.</summary>
+/// <summary>One lock of one client, as the master of its name sees it.</summary>
 internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 {
     // A bit for each mode that its holder was notified of since it was granted, and for the modes within those.

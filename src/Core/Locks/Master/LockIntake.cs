@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// How a new master learns which locks there are (paper 4.5): it asks every member of its view, part by part, once some
-/// program wants a lock of it.
+/// client wants a lock of it.
 /// </summary>
 internal sealed class LockIntake(View view, TimeSpan pause)
 {

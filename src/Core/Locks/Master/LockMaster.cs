@@ -6,7 +6,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// Decides in one view about the names that fall to this node (paper 4.5). It keeps everything in memory: what was
-/// granted is known to the nodes of the programs, and the next master learns it from them.
+/// granted is known to the nodes of the clients, and the next master learns it from them.
 /// </summary>
 /// <param name="delegated">The names that other masters have left to this node.</param>
 internal sealed class LockMaster(View view, LockPost post, DelegatedNames delegated)
@@ -86,7 +86,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         return (own.Count(name => name.Value.IsStale), witnessed);
     }
 
-    /// <summary>A program on that node wants something.</summary>
+    /// <summary>A client on that node wants something.</summary>
     public void OnOrder(NodeId from, LockOrder order, Effects effects)
     {
         Invariant.That(view.Contains(from));
@@ -112,7 +112,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     }
 
     /// <summary>The master of a name leaves it to this node with a grant, since no other node uses it.</summary>
-    /// <param name="own">The lock that was granted; null if its program has released it since.</param>
+    /// <param name="own">The lock that was granted; null if its client has released it since.</param>
     public void Take(LockNews news, OwnLock? own, Effects effects)
     {
         Invariant.That(!_names.ContainsKey(news.Delegated));
@@ -246,7 +246,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         foreach (var (node, order) in held) OnOrder(node, order, effects);
     }
 
-    /// <summary>Whether its node may decide about the name itself, until a program elsewhere wants it.</summary>
+    /// <summary>Whether its node may decide about the name itself, until a client elsewhere wants it.</summary>
     private bool IsForOneNode(MasteredLock name, LockClaim claim) =>
         claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name)
         && LockKey.MastersOf(name.Name).IsEmpty;

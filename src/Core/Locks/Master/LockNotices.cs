@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>What a master tells the nodes of programs: decisions, and that others wait (paper 4.5).</summary>
+/// <summary>What a master tells the nodes of clients: decisions, and that others wait (paper 4.5).</summary>
 internal sealed class LockNotices(LockPost post)
 {
     public void Send(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)

@@ -15,7 +15,7 @@ internal sealed class LockQueue
 
     public bool IsEmpty => _granted.Count + _waiting.Count == 0;
 
-    /// <summary>One program has the lock, and no other wants it.</summary>
+    /// <summary>One client has the lock, and no other wants it.</summary>
     public bool HasOnlyOne => _granted.Count == 1 && _waiting.Count == 0;
 
     public bool HasWaiter => Next is not null;

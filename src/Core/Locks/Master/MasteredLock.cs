@@ -3,13 +3,13 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>One name on its master: the programs that have it or wait for it, and its value (paper 4.5).</summary>
+/// <summary>One name on its master: the clients that have it or wait for it, and its value (paper 4.5).</summary>
 internal sealed class MasteredLock(string name)
 {
     // What the master of an earlier view has said of it.
     private BroughtValue? _former;
 
-    // Programs had it before this view, though they may have released it since.
+    // Clients had it before this view, though they may have released it since.
     private bool _isRestored;
 
     public string Name => name;
@@ -20,7 +20,7 @@ internal sealed class MasteredLock(string name)
 
     public NameRest Rest { get; set; }
 
-    /// <summary>Tells the alarm that <see cref="Witnesses"/> have set for it; zero for none.</summary>
+    /// <summary>Tells the timer that <see cref="Witnesses"/> have set for it; zero for none.</summary>
     public ulong Watch { get; set; }
 
     /// <summary>Orders that wait until all witnesses have resigned; null while none is dismissed.</summary>
@@ -51,7 +51,7 @@ internal sealed class MasteredLock(string name)
     }
 
     /// <summary>
-    /// Takes over a lock that a program has. Two that exclude each other were granted on both sides of a cut, where a
+    /// Takes over a lock that a client has. Two that exclude each other were granted on both sides of a cut, where a
     /// lost node counted as off and was not: the one that was granted last stays.
     /// </summary>
     /// <returns>The locks that are lost.</returns>
@@ -89,7 +89,7 @@ internal sealed class MasteredLock(string name)
     /// seen the last one. That is a holder that allows no writer beside it, a witness, or the former master.
     /// </summary>
     /// <param name="hasEndedWell">Whether a writer that is gone has told its master all that it changed.</param>
-    /// <returns>True if only a witness has kept a value that a program has left.</returns>
+    /// <returns>True if only a witness has kept a value that a client has left.</returns>
     public bool Settle(Func<ProgramCall, bool> hasEndedWell)
     {
         Invariant.That(!Queue.HasWaiter && Watch == 0);
@@ -112,7 +112,7 @@ internal sealed class MasteredLock(string name)
         if (claim.Mode?.IsWriting() == true) Value = Value.After(content, claim.Flags, claim.Token);
     }
 
-    /// <summary>The program of a lock has died, and may have left half a change.</summary>
+    /// <summary>The client of a lock has died, and may have left half a change.</summary>
     public void Abandon(LockClaim claim)
     {
         Invariant.That(Queue.Find(claim.Id) == claim);
@@ -120,7 +120,7 @@ internal sealed class MasteredLock(string name)
         Queue.Release(claim);
     }
 
-    /// <summary>A program opens the lockspace that this name stands for. The first one sets the terms.</summary>
+    /// <summary>A client opens the lockspace that this name stands for. The first one sets the terms.</summary>
     /// <returns>Why it may not; null if it may.</returns>
     public LockOutcome? Admit(LockOrder order, ulong token)
     {

@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// The names that a master has called back and keeps, because several nodes use them (paper 4.5). A name that moved
-/// with each program would cost more than one that stays. A name that is idle, or used by one node, may move again.
+/// with each client would cost more than one that stays. A name that is idle, or used by one node, may move again.
 /// </summary>
 internal sealed class SharedNames(ViewId view)
 {

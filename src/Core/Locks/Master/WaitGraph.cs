@@ -22,12 +22,12 @@ internal sealed class WaitGraph
     }
 
     /// <summary>
-    /// One lock of each circle that has to wait no more, so that the others can go on: of those with the lowest
-    /// priority that of the youngest transaction, which has least to lose. With it comes the whole circle.
+    /// One lock of each cycle that has to wait no more, so that the others can go on: of those with the lowest
+    /// priority that of the youngest transaction, which has least to lose. With it comes the whole cycle.
     /// </summary>
     public IReadOnlyList<WaitCycle> FindCycles()
     {
-        // A victim waits at its master for a moment longer than on its node. Its circle needs no second victim.
+        // A victim waits at its master for a moment longer than on its node. Its cycle needs no second victim.
         foreach (var (id, known) in _locks)
             if (known.Turn == 0)
                 _waits.Remove(id);
@@ -39,7 +39,7 @@ internal sealed class WaitGraph
             var cycle = CycleIn(next);
             var owned = cycle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
                 .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
-            // A circle without transactions is none of ours.
+            // A cycle without transactions is none of ours.
             var broken = owned == default ? cycle[^1] : owned;
             if (owned != default) cycles.Add(new WaitCycle(owned, [.. cycle.Select(id => (id, TurnOf(id)))]));
             var isBroken = next.Remove(broken);
@@ -70,7 +70,7 @@ internal sealed class WaitGraph
         return next;
     }
 
-    /// <summary>Leaves only locks that lead to a circle.</summary>
+    /// <summary>Leaves only locks that lead to a cycle.</summary>
     /// <returns>False if none is left.</returns>
     private static bool TakeEnds(SortedDictionary<ProgramCall, SortedSet<ProgramCall>> next)
     {
@@ -110,7 +110,7 @@ internal sealed class WaitGraph
 
 /// <summary>Locks that wait for each other.</summary>
 /// <param name="Victim">The one that is to wait no more.</param>
-/// <param name="Locks">Each with the number of its wish, in order: the same circle has the same list.</param>
+/// <param name="Locks">Each with the number of its wish, in order: the same cycle has the same list.</param>
 internal sealed record WaitCycle(ProgramCall Victim, IReadOnlyList<(ProgramCall Id, ulong Turn)> Locks)
 {
     public ulong Turn => Locks.First(each => each.Id == Victim).Turn;

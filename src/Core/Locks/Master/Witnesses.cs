@@ -38,7 +38,7 @@ internal sealed class Witnesses(ViewId view, LockNotices notices)
         return true;
     }
 
-    /// <summary>Sets an alarm if the name has lost its last writer, or has locks that could be witnesses.</summary>
+    /// <summary>Sets a timer if the name has lost its last writer, or has locks that could be witnesses.</summary>
     public void Watch(MasteredLock name, Effects effects)
     {
         if (name.Watch != 0 || name.Held is not null || name.Queue.IsEmpty || name.Queue.HasWriter) return;
@@ -75,7 +75,7 @@ internal enum NameRest
     /// <summary>Long ago, or never: a lock becomes a witness with its grant.</summary>
     Calm,
 
-    /// <summary>A writer has asked since the last alarm was set.</summary>
+    /// <summary>A writer has asked since the last timer was set.</summary>
     Stirred,
 
     /// <summary>No writer has asked since then.</summary>

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>Which locks do programs have and want, on all nodes?</summary>
+/// <summary>Which locks do clients have and want, on all nodes?</summary>
 /// <param name="After">Only locks whose key comes after that one: an answer has a bound.</param>
 /// <param name="Filter">Absent for all locks.</param>
 [Wire(13, 19), Since(2)]
@@ -34,7 +34,7 @@ public enum LockSelection
     /// <summary>The last requests on each node that were refused to end a deadlock of transactions.</summary>
     Victims,
 
-    /// <summary>In place of locks, an entry for each program that has a lockspace open.</summary>
+    /// <summary>In place of locks, an entry for each client that has a lockspace open.</summary>
     Spaces,
 }
 
@@ -43,7 +43,7 @@ public enum LockSelection
 /// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
 /// <param name="IsTooEarly">
 /// No lock is granted before all nodes have been members at once, with a release that has locks. The list names only
-/// what the programs on this node want.
+/// what the clients on this node want.
 /// </param>
 [Wire(13, 20), Since(2)]
 public sealed partial record LocksListed(
@@ -55,15 +55,15 @@ public sealed partial record LocksListed(
     public const int MaxLocks = 800;
 }
 
-/// <summary>One lock of one program.</summary>
+/// <summary>One lock of one client.</summary>
 /// <param name="Key">The same for all locks of one name under the same parents in one lockspace.</param>
-/// <param name="Node">The node of the program.</param>
+/// <param name="Node">The node of the client.</param>
 /// <param name="Number">Tells it from all others of that node.</param>
 /// <param name="Mode">The mode that it has; null if it has none yet.</param>
 /// <param name="Wanted">The mode that it waits for; null if it waits for none.</param>
 /// <param name="Waits">For how long. Of a victim: how long ago it was refused.</param>
 /// <param name="Master">The node that decides about it.</param>
-/// <param name="Value">As its program knows it.</param>
+/// <param name="Value">As its client knows it.</param>
 /// <param name="Cycle">Of a victim: the transactions that waited for each other, as many as there is room for.</param>
 [Wire]
 public sealed partial record LockSeen(

@@ -15,7 +15,7 @@ public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Wit
         Announcement.By(node, TopicName, "recovery", $"recovered={View} names={Names} stale={Stale}");
 }
 
-/// <summary>A program on this node has opened a lockspace, or has it no more.</summary>
+/// <summary>A client on this node has opened a lockspace, or has it no more.</summary>
 public sealed record LockspaceUsed(string Name, bool IsOpen) : TopicNews
 {
     internal override string TopicName => Topics.Locks;
@@ -24,7 +24,7 @@ public sealed record LockspaceUsed(string Name, bool IsOpen) : TopicNews
         node, TopicName, "lockspace", $"lockspace={ClusterTopic.Quote(Name)} change={(IsOpen ? "opened" : "closed")}");
 }
 
-/// <summary>A program on this node is refused a lock, because these transactions wait for each other.</summary>
+/// <summary>A client on this node is refused a lock, because these transactions wait for each other.</summary>
 public sealed record DeadlockEnded(string Cycle) : TopicNews
 {
     internal override string TopicName => Topics.Locks;

@@ -11,7 +11,7 @@ public enum LockFlags : uint
 
     /// <summary>
     /// CONVDEADLK: a conversion that would deadlock with another one gives up its mode and waits, instead of being
-    /// refused. The program may rely on no mode while it waits.
+    /// refused. The client may rely on no mode while it waits.
     /// </summary>
     DemoteOnDeadlock = 2,
 
@@ -33,16 +33,16 @@ public enum LockFlags : uint
     /// <summary>ALTCW: if the holders do not allow the mode, <see cref="LockMode.ConcurrentWrite"/> will do.</summary>
     OrConcurrentWrite = 128,
 
-    /// <summary>PERSISTENT: if the program dies, the lock stays on its node as an orphan.</summary>
+    /// <summary>PERSISTENT: if the client dies, the lock stays on its node as an orphan.</summary>
     Persistent = 256,
 
     /// <summary>ORPHAN: takes over an orphan of this node that has the same name, mode and range.</summary>
     Adopt = 512,
 
-    /// <summary>NODLCKWT: the program goes on while the request waits, so the wait is part of no deadlock.</summary>
+    /// <summary>NODLCKWT: the client goes on while the request waits, so the wait is part of no deadlock.</summary>
     NoDeadlockWait = 1024,
 
-    /// <summary>NODLCKBLK: the program gives way when it is notified, so the lock is part of no deadlock.</summary>
+    /// <summary>NODLCKBLK: the client gives way when it is notified, so the lock is part of no deadlock.</summary>
     NoDeadlockBlock = 2048,
 
     /// <summary>IVVALBLK: a writer marks the value as stale instead of leaving a new one.</summary>

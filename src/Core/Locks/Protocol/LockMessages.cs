@@ -21,7 +21,7 @@ public abstract record PostedMessage : LockMessage
     internal override bool IsPlausible => Serial > 0;
 }
 
-/// <summary>A program on the sender wants something of a lock whose master the receiver is in that view.</summary>
+/// <summary>A client on the sender wants something of a lock whose master the receiver is in that view.</summary>
 [Wire(13, 0), Since(2)]
 public sealed partial record MasterWanted(ViewId View) : LockMessage
 {
@@ -32,7 +32,7 @@ public sealed partial record MasterWanted(ViewId View) : LockMessage
 [Wire(13, 1), Since(2)]
 public sealed partial record MasterOpen(ViewId View) : LockMessage;
 
-/// <summary>A new master asks each member which of its locks the programs there have.</summary>
+/// <summary>A new master asks each member which of its locks the clients there have.</summary>
 /// <param name="From">How much of the answer it has already.</param>
 [Wire(13, 2), Since(2)]
 public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int From) : LockMessage
@@ -59,9 +59,9 @@ public sealed partial record LocksBrought(
         && Locks.All(each => each.IsPlausible) && Locks.DistinctBy(each => each.Number).Count() == Locks.Count;
 }
 
-/// <summary>A lock that a program has.</summary>
-/// <param name="Number">Tells it from all others of that life of its node.</param>
-/// <param name="Value">As the program knows it, or has written it last.</param>
+/// <summary>A lock that a client has.</summary>
+/// <param name="Number">Tells it from all others of that incarnation of its node.</param>
+/// <param name="Value">As the client knows it, or has written it last.</param>
 /// <param name="IsWitness">No writer was let in since the lock got that value.</param>
 /// <param name="Flags">Those with which it was taken.</param>
 [Wire]
@@ -85,7 +85,7 @@ public readonly partial record struct BroughtLock(
 public readonly partial record struct BroughtValue(
     [Max(LockLimits.Key)] string Name, LockValue Value, ProgramCall Writer);
 
-/// <summary>A member tells a master what its programs want.</summary>
+/// <summary>A member tells a master what its clients want.</summary>
 /// <param name="Last">
 /// No token that the member has seen is greater. So tokens grow also when a lockspace comes back with other masters.
 /// </param>
@@ -106,7 +106,7 @@ public enum LockOrderKind
 
     Release,
 
-    /// <summary>The program has ended without releasing it.</summary>
+    /// <summary>The client has ended without releasing it.</summary>
     Abandon,
 
     /// <summary>The lock was dismissed, and no longer takes its value for the newest.</summary>
@@ -114,7 +114,7 @@ public enum LockOrderKind
 }
 
 /// <param name="Name">With its lockspace and its parents, as all names between nodes.</param>
-/// <param name="IsTry">It does not wait. Of a lockspace: no program may have it open.</param>
+/// <param name="IsTry">It does not wait. Of a lockspace: no client may have it open.</param>
 /// <param name="Value">What a writer leaves to others, or the rules of a lockspace; null for nothing new.</param>
 /// <param name="Newest">The newest value, if the lock knows it and ends before its master is open.</param>
 [Wire]
@@ -160,13 +160,13 @@ public readonly partial record struct LockNews(
     bool IsWitness = false,
     ulong Signal = 0);
 
-/// <summary>A member wants to know which locks the programs on the others have and want.</summary>
-/// <param name="Number">Counts these questions of one life of a node.</param>
+/// <summary>A member wants to know which locks the clients on the others have and want.</summary>
+/// <param name="Number">Counts these questions of one incarnation of a node.</param>
 [Wire(13, 6), Since(2)]
 public sealed partial record LockListWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string After, LockFilter Filter) : LockMessage;
 
-/// <summary>The locks of the programs on one node, by name.</summary>
+/// <summary>The locks of the clients on one node, by name.</summary>
 [Wire(13, 7), Since(2)]
 public sealed partial record LockListTold(
     ViewId View, ulong Number, [Max(ListLocks.MaxLocks)] IReadOnlyList<LockSeen> Locks) : LockMessage;
@@ -191,6 +191,6 @@ internal sealed record LockPostDue : Alarm
     public static LockPostDue Instance { get; } = new();
 }
 
-/// <summary>A program does not wait any longer.</summary>
+/// <summary>A client does not wait any longer.</summary>
 /// <param name="Turn">Counts what was asked for that lock.</param>
 internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline) : Alarm;

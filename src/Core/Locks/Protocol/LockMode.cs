@@ -28,7 +28,7 @@ public static class LockModes
     /// <summary>By mode: a bit for each mode that others may have beside it.</summary>
     private static readonly byte[] Beside = [0b111111, 0b011111, 0b000111, 0b001011, 0b000011, 0b000001];
 
-    /// <summary>Whether another program may have that mode beside this one.</summary>
+    /// <summary>Whether another client may have that mode beside this one.</summary>
     public static bool Allows(this LockMode held, LockMode other) => (Beside[(int)held] >> (int)other & 1) != 0;
 
     /// <summary>Whether it allows others all that the other mode allows: a conversion to it never waits.</summary>
@@ -38,7 +38,7 @@ public static class LockModes
     internal static bool IsWriting(this LockMode mode) => mode >= LockMode.ProtectedWrite;
 
     /// <summary>
-    /// What a program may rely on while its conversion is under way, whichever of the two modes it has: the greatest
+    /// What a client may rely on while its conversion is under way, whichever of the two modes it has: the greatest
     /// mode within both.
     /// </summary>
     internal static LockMode Common(LockMode left, LockMode right)

@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// What this node has to say about locks to each member of a view. What comes together in one moment travels in one
-/// message. Only so many messages are under way, so that a program that dies with all its locks does not overflow the
+/// message. Only so many messages are under way, so that a client that dies with all its locks does not overflow the
 /// link to a master. What the node has to say to itself is done before anything else happens.
 /// </summary>
 internal sealed class LockPost(NodeId self)
@@ -33,7 +33,7 @@ internal sealed class LockPost(NodeId self)
     /// <summary>For the master of a name.</summary>
     public void Add(NodeId master, LockOrder order, Effects effects) => SendSoon(master, effects).Orders.Add(order);
 
-    /// <summary>For the node of a program.</summary>
+    /// <summary>For the node of a client.</summary>
     public void Add(NodeId node, LockNews news, Effects effects) => SendSoon(node, effects).News.Add(news);
 
     /// <summary>About whole names. It arrives after the news and before the orders of the same moment.</summary>
@@ -46,7 +46,7 @@ internal sealed class LockPost(NodeId self)
     /// <summary>The master of a name has left it to this node, which sees itself to what was not yet said.</summary>
     public void Forget(NodeId master, string name) => BoxOf(master).Orders.RemoveAll(order => order.Name == name);
 
-    /// <summary>What the master here has to hear from the programs here, and they from it.</summary>
+    /// <summary>What the master here has to hear from the clients here, and they from it.</summary>
     /// <returns>False if there is nothing.</returns>
     public bool TryTakeOwn(out LockOrder[] orders, out LockNews[] news)
     {

@@ -55,7 +55,7 @@ public static class LockLimits
     /// <summary>The most masters that a lockspace names.</summary>
     public const int Masters = 16;
 
-    /// <summary>The most locks that the programs on one node have or want.</summary>
+    /// <summary>The most locks that the clients on one node have or want.</summary>
     public const int OnNode = 250_000;
 
     /// <summary>The same for one name. A master goes through all locks of a name for each request.</summary>
@@ -64,7 +64,7 @@ public static class LockLimits
     /// <summary>All <see cref="LockFlags"/> together.</summary>
     public const uint Flags = 2 * (uint)LockFlags.NotifyOfEach - 1;
 
-    /// <summary>What a program says about itself.</summary>
+    /// <summary>What a client says about itself.</summary>
     public const int Text = 64;
 
     /// <summary>The most parts of one message.</summary>

@@ -3,16 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// A program opens a lockspace (paper 4.5) for as long as this request lasts. The answers are those to
+/// A client opens a lockspace (paper 4.5) for as long as this request lasts. The answers are those to
 /// <see cref="TakeLock"/>, and locks in the lockspace name this call as their parent. A lockspace exists while a
-/// program on any node has it open, or has left an orphan in it.
+/// client on any node has it open, or has left an orphan in it.
 /// </summary>
 /// <param name="Rules">
 /// The lockspace is created with these rules, or must have them. Absent: it must exist, and may have any rules.
 /// </param>
 /// <param name="IsNew">It must not exist yet.</param>
-/// <param name="IsAdministrator">The user of the program may administer, and so open a restricted lockspace.</param>
-/// <param name="Text">What others can read about the program.</param>
+/// <param name="IsAdministrator">The user of the client may administer, and so open a restricted lockspace.</param>
+/// <param name="Text">What others can read about the client.</param>
 [Wire(13, 24), Since(2)]
 public sealed partial record OpenLockspace(
     [Max(LockLimits.Space)] string Name,

@@ -4,13 +4,13 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// A program releases orphans on the members (paper 4.5), with their children. The value of a lock that could write is
-/// stale then. Locks of living programs stay.
+/// A client releases orphans on the members (paper 4.5), with their children. The value of a lock that could write is
+/// stale then. Locks of living clients stay.
 /// </summary>
 /// <param name="Parent">The call that opened their lockspace, or took a lock above them; zero for none.</param>
 /// <param name="Name">If not empty, only the locks of that name and below it.</param>
 /// <param name="Node">If not empty, only those on that node.</param>
-/// <param name="Text">If not empty, only those of the program that said this about itself.</param>
+/// <param name="Text">If not empty, only those of the client that said this about itself.</param>
 [Wire(13, 25), Since(2)]
 public sealed partial record PurgeLocks(
     ulong Parent,
@@ -29,7 +29,7 @@ public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : Client
 }
 
 /// <summary>A member asks another one to release its orphans that have a key, or are below that key.</summary>
-/// <param name="Number">Counts these requests of one life of a node.</param>
+/// <param name="Number">Counts these requests of one incarnation of a node.</param>
 [Wire(13, 27), Since(2)]
 public sealed partial record PurgeWanted(
     ViewId View, ulong Number, [Max(LockLimits.Key)] string Key, bool IsOnlyBelow, [Max(LockLimits.Text)] string Text)

@@ -4,20 +4,20 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>A transaction has waited for long. The coordinator looks whether some wait in a circle.</summary>
+/// <summary>A transaction has waited for long. The coordinator checks whether some wait in a cycle.</summary>
 [Wire(13, 8), Since(2)]
 public sealed partial record DeadlockSuspected(ViewId View) : LockMessage
 {
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>The coordinator asks which program waits for which.</summary>
+/// <summary>The coordinator asks which client waits for which.</summary>
 /// <param name="Round">Counts these questions in one view.</param>
 [Wire(13, 9), Since(2)]
 public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage;
 
 /// <summary>What a member knows of it. What exceeds the bounds is told once others have been granted.</summary>
-/// <param name="Locks">Of programs on the member: those that wait, and those of transactions.</param>
+/// <param name="Locks">Of clients on the member: those that wait, and those of transactions.</param>
 /// <param name="Waits">Of the names that it is the master of.</param>
 [Wire(13, 10), Since(2)]
 public sealed partial record WaitsTold(
@@ -31,7 +31,7 @@ public sealed partial record WaitsTold(
     internal override bool IsPlausible => Waits.All(wait => wait.Waiting != wait.For);
 }
 
-/// <param name="Turn">Changes with everything that its program asks for it. Zero while it does not wait.</param>
+/// <param name="Turn">Changes with everything that its client asks for it. Zero while it does not wait.</param>
 /// <param name="Owner">The transaction that it belongs to, or empty.</param>
 /// <param name="Age">How long ago it was first asked for.</param>
 [Wire]

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Node communication (paper 4.2.2): exactly once and in order between two lives, over a network that loses, doubles
-/// and reorders. A stream ends when either node starts again or contact is lost; the layers above begin anew with the
-/// view that follows.
+/// Node communication (paper 4.2.2): exactly once and in order between two incarnations, over a network that loses,
+/// doubles and reorders. A stream ends when either node starts again or contact is lost; the layers above begin anew
+/// with the view that follows.
 /// </summary>
 /// <remarks>
 /// The next stream can begin before that view. A component that must not act across the gap numbers its messages.
@@ -55,7 +55,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 OnContactsChanged(changed);
                 break;
             case Reconfigured changed:
-                // The streams of a removed node are kept, because it may be added again in the same life.
+                // The streams of a removed node are kept, because it may be added again in the same incarnation.
                 (timing, members) = (changed.Next.Timing, members | changed.Next.AllNodes);
                 (_out, _in) = (Filled(_out, members), Filled(_in, members));
                 break;
@@ -106,7 +106,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
     private void OnData(NodeId from, Data data, Effects effects)
     {
-        if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier life of this node.
+        if (data.To != _incarnation || !members.Contains(from)) return; // For an earlier incarnation of this node.
         var box = _in[from.Index];
         if (data.From < box.Peer || (data.From == box.Peer && data.Stream < box.Stream)) return;
         if (data.From > box.Peer || data.Stream > box.Stream) box.Begin(data.From, data.Stream);
@@ -143,7 +143,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     {
         Invariant.That(due.Peer != self);
         var box = _out[due.Peer.Index];
-        Invariant.That(due.Stream <= box.Stream); // Else the alarm of a stream that is over would count again.
+        Invariant.That(due.Stream <= box.Stream); // Else the timer of a stream that is over would count again.
         if (due.Stream != box.Stream) return;
         box.IsArmed = box.Waiting.Count > 0;
         if (!box.IsArmed) return;

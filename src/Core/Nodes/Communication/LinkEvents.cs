@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// One message of an ordered stream. <paramref name="To"/> is the life of the receiver that it is meant for: what was
-/// said to a node before it crashed must not reach the one that booted after.
+/// One message of an ordered stream. <paramref name="To"/> is the incarnation of the receiver that it is meant for:
+/// what was sent to a node before it crashed must not reach the one that booted after.
 /// </summary>
 /// <param name="Stream">Grows whenever the sender gave the receiver up, so that an old stream cannot go on.</param>
 [Wire(2, 0)]
@@ -28,8 +28,8 @@ public sealed record DeliveryStalled(NodeSet Peers) : Event;
 public sealed record PeerStuck(NodeId Node) : Event;
 
 /// <summary>
-/// Told by the layer that watches the peers: which of them this node is in contact with, in both directions, and which
-/// life of each.
+/// Sent by the layer that watches the peers: which of them this node is in contact with, in both directions, and which
+/// incarnation of each.
 /// </summary>
 public abstract record ContactsChanged : Event
 {

@@ -22,7 +22,7 @@ public sealed partial record SettingsTold(
 }
 
 /// <summary>
-/// Another node runs another configuration, or a release of the program that does not fit this one. Told when that is
+/// Another node runs another configuration, or a release of the program that does not fit this one. Sent when that is
 /// noticed, and again when the difference is known.
 /// </summary>
 /// <param name="IsKeptOut">It differs in what all nodes must agree on, so the two do not work together.</param>
@@ -43,5 +43,5 @@ public sealed record ConfigurationDiffers(NodeId Node, bool IsKeptOut, string Di
 /// <summary>This node has learnt of a committed revision, and has yet to apply it.</summary>
 public sealed record ConfigurationAgreed(ulong Number, string Text) : Event;
 
-/// <summary>All nodes start again in a token, for a change that they cannot take up within their lives.</summary>
+/// <summary>All nodes start again in a token, for a change that they cannot apply within their incarnations.</summary>
 public sealed record RestartAnnounced : Event;

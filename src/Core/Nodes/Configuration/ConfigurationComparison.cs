@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Finds out where another node's configuration differs (paper 4.7), so that the administrator can mend it: a hash says
+/// Finds out where another node's configuration differs (paper 4.7), so that the administrator can fix it: a hash says
 /// only that it does. The nodes need no contact for it, because those that differ in vital settings keep out each
 /// other.
 /// </summary>
@@ -132,7 +132,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         return $"{path}: {valueHere} here, {valueThere} at {name}";
     }
 
-    /// <summary>A later life may have another configuration; if that differs too, its heartbeat says so.</summary>
+    /// <summary>A later incarnation may have another configuration; if it differs too, its heartbeat says so.</summary>
     private void OnContactsChanged(ContactsChanged changed)
     {
         Invariant.That(changed.Reachable.IndexLimit <= _comparisons.Length);

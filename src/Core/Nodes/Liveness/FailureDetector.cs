@@ -19,7 +19,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>The peers that were silent and are heard again, but not yet for long enough to count.</summary>
     public NodeSet Returning { get; set; }
 
-    /// <summary>The peers that are heard, and were late at the last look.</summary>
+    /// <summary>The peers that are heard, and were late at the last check.</summary>
     public NodeSet Suspects { get; private set; }
 
     /// <summary>The peers of which many heartbeats are lost or late.</summary>
@@ -49,7 +49,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
-    /// <summary>The last life of a removed peer is kept, so that no earlier life is heard under its number.</summary>
+    /// <summary>The last incarnation of a removed peer is kept, so that no earlier one is accepted.</summary>
     public void Take(NodeSet next)
     {
         others = next;
@@ -68,7 +68,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
         var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
-        Invariant.That(wasHeard || peer.Detector is null); // Each life of a peer is learnt anew.
+        Invariant.That(wasHeard || peer.Detector is null); // Each incarnation of a peer is learnt anew.
         if (!peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
         if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);

@@ -5,9 +5,9 @@ namespace Ocf.Nodes;
 
 /// <summary>Whether a node with that configuration and release can be a member beside this one.</summary>
 /// <remarks>
-/// Nodes take up a change at different moments, and stay in contact meanwhile. A life that was fit once still has the
-/// same components and numbers of nodes, because these cannot change within a life. No safety rests on how long other
-/// differences are borne: a view needs equal members and votes, and a plan needs equal resources.
+/// Nodes apply a change at different moments, and stay in contact meanwhile. An incarnation that was fit once still has
+/// the same components and numbers of nodes, because these cannot change within an incarnation. No safety rests on how
+/// long other differences are borne: a view needs equal members and votes, and a plan needs equal resources.
 /// </remarks>
 /// <param name="configuration">The hash of the <see cref="SettingList"/> of this node.</param>
 internal sealed class Fitness(ulong configuration, TimingOptions timing)
@@ -21,7 +21,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     /// <summary>The hash of the <see cref="SettingList"/> of this node.</summary>
     public ulong Configuration => configuration;
 
-    /// <returns>By when the other nodes must have taken it up too.</returns>
+    /// <returns>By when the other nodes must have applied it too.</returns>
     public Instant Take(Instant now, ClusterConfiguration next)
     {
         BearDifferences(now);

@@ -79,7 +79,7 @@ public sealed class HeartbeatLiveness(
                 if (input.Event is not Message || _others.Contains(input.From)) _probes.Step(input, effects);
                 break;
             case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
-                // A node whose own alarm is late judges with its next heartbeat, when it has read what waits for it.
+                // A node whose own timer is late judges with its next heartbeat, when it has read what waits for it.
                 NoteSilence(input.Now, effects);
                 break;
             case PortClosed closed when _farewell.HasBegun:
@@ -190,7 +190,7 @@ public sealed class HeartbeatLiveness(
         _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (!isKin || !_incarnations.Admits(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
-        // Lives begin with one. And only a peer with another configuration can hear nodes that this one lacks.
+        // Incarnations begin with one. And only a peer with another configuration can hear nodes that this one lacks.
         var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
         if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
         heartbeat = heartbeat.Among(nodes);

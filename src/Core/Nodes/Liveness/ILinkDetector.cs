@@ -8,6 +8,6 @@ public interface ILinkDetector
 {
     TimeSpan Limit { get; }
 
-    /// <summary>A heartbeat has come so long after the one before it, in the same life of the peer.</summary>
+    /// <summary>A heartbeat has come so long after the one before it, in the same incarnation of the peer.</summary>
     void Hear(TimeSpan gap);
 }

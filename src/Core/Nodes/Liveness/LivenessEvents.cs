@@ -4,18 +4,19 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// "I live": which life, which nodes I hear, and what the layer above wants all to know (<see cref="BeaconSet"/>).
-/// A node is in contact with another only when both hear each other, so a one-way link ends the same way on both sides.
+/// "I live": which incarnation, which nodes I hear, and what the layer above wants all to know
+/// (<see cref="BeaconSet"/>). A node is in contact with another only when both hear each other, so a one-way link ends
+/// the same way on both sides.
 /// </summary>
 /// <param name="Oldest">The oldest protocol level that the sender speaks.</param>
 /// <param name="Newest">The newest one.</param>
 /// <param name="Level">The one that is in force at the sender.</param>
-/// <param name="Round">Grows with every fifth heartbeat of a life, so that late and lost ones are noticed.</param>
+/// <param name="Round">Grows with every fifth heartbeat of an incarnation, so late and lost ones are noticed.</param>
 /// <param name="Doubts">
 /// The nodes of which the sender misses many heartbeats, and the sender itself if its disk is slow.
 /// </param>
 /// <param name="Refuses">The nodes with which the sender does not want to be in a view.</param>
-/// <param name="HasSlowProcessor">Many alarms of the sender are late.</param>
+/// <param name="HasSlowProcessor">Many timers of the sender are late.</param>
 /// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
 /// <param name="Narrow">Those of the doubted nodes of which the sender has long got no large packets.</param>
 /// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
@@ -97,7 +98,7 @@ public sealed record DiskAnswered : Event
 }
 
 /// <summary>
-/// The machine of a peer answered that no program listens there. Told by the network, and not authenticated.
+/// The machine of a peer answered that no program listens there. Sent by the network, and not authenticated.
 /// </summary>
 public sealed record PortClosed(NodeId Node) : Event;
 
@@ -113,7 +114,7 @@ public sealed record SilenceDue(Instant At) : Alarm;
 /// <param name="IsMajority">Most nodes are in the view of this one.</param>
 public sealed record BeaconSet(ulong Value, int Level, NodeSet Refuses, bool IsMajority) : Event;
 
-/// <summary>Told by a layer above: this node is about to leave, and starts nothing any more.</summary>
+/// <summary>Sent by a layer above: this node is about to leave, and starts nothing any more.</summary>
 public abstract record LeaveBegun : Event;
 
 /// <summary>Asked by a layer above: this node leaves, and beats no more.</summary>
@@ -141,7 +142,7 @@ public abstract record Departing : Event
 /// <summary>These peers are fenced but may run, and would take a goodbye for the right to go on alone.</summary>
 internal sealed record PeersFenced(NodeSet Nodes) : Event;
 
-/// <summary>Every peer knows that this node has left, or had the time to hear it: its life may end.</summary>
+/// <summary>Every peer knows that this node has left, or had the time to hear it: its incarnation may end.</summary>
 public sealed record GoodbyeSaid : Event;
 
 /// <summary>Which nodes hear which has changed, or a peer has started again, or its beacon has changed.</summary>
@@ -160,7 +161,7 @@ public sealed record ConnectivityChanged(Connectivity Connectivity) : ContactsCh
 /// <param name="Release">Why its release does not fit, in a clause; empty where it is the configuration.</param>
 public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut, string Release = "") : Event
 {
-    /// <summary>One of the two nodes has just taken up a change, and the other one is about to.</summary>
+    /// <summary>One of the two nodes has just applied a change, and the other one is about to.</summary>
     public bool IsPassing { get; init; }
 
     /// <summary>The protocol level in force at a peer that speaks a newer one too; else zero.</summary>
@@ -182,8 +183,8 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     internal bool IsPremature { get; init; }
 }
 
-/// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>
+/// <summary>A peer has applied another configuration, so what was known of its differences is outdated.</summary>
 public sealed record PeerReconfigured(NodeId Node) : Event;
 
-/// <summary>A node has left in good order: that life of it runs nothing any more.</summary>
+/// <summary>A node has left in good order: that incarnation of it runs nothing any more.</summary>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;

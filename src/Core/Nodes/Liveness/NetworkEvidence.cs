@@ -44,7 +44,7 @@ public sealed partial record NetworkEvidence(
 /// travels on all of them.
 /// </summary>
 /// <param name="Network">The place of the network in the configuration.</param>
-/// <param name="Number">Grows with each heartbeat of a life, and is the same on all networks.</param>
+/// <param name="Number">Grows with each heartbeat of an incarnation, and is the same on all networks.</param>
 /// <param name="Impaired">By network: the peers for which the sender finds it lossy or down.</param>
 [Wire(1, 4), Since(2)]
 public sealed partial record NetworkBeat(

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// How often this node beats, and how long its peers may be silent. While the nodes take up another token, each beats
+/// How often this node beats, and how long its peers may be silent. While the nodes apply another token, each beats
 /// by the shorter one and judges by the longer one (a-new-token-makes-no-node-suspect-another).
 /// </summary>
 internal sealed class Pace(TimingOptions timing)
@@ -20,12 +20,12 @@ internal sealed class Pace(TimingOptions timing)
     /// <summary>The peers may beat at another rate than this node, so a count of their beats shows no loss.</summary>
     public bool IsUneven { get; private set; }
 
-    /// <param name="allHaveIt">By when the other nodes have taken it up.</param>
+    /// <param name="allHaveIt">By when the other nodes have applied it.</param>
     public void Take(Instant now, TimingOptions next, Instant allHaveIt)
     {
         Invariant.That(allHaveIt > now);
         if (next.Token == _next.Token) return;
-        // The last node takes it up, and switches, that much later than the first one.
+        // The last node applies it, and switches, that much later than the first one.
         (_next, _switchAt, _evenAt, IsUneven) = (next, allHaveIt, allHaveIt + (allHaveIt - now), true);
         if (next.Token > Token) Token = next.Token;
         if (next.Heartbeat < Heartbeat) Heartbeat = next.Heartbeat;

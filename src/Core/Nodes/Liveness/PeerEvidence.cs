@@ -33,7 +33,7 @@ public enum PeerCondition
 /// <param name="IsLossyThere">The peer counts the link from this node as bad.</param>
 /// <param name="IsOneWay">The peer is heard, and says that it does not hear this node.</param>
 /// <param name="HasSlowDisk">The peer says that its own disk is slow.</param>
-/// <param name="HasSlowProcessor">The peer says that many of its own alarms are late.</param>
+/// <param name="HasSlowProcessor">The peer says that many of its own timers are late.</param>
 /// <param name="RoundTrip">The last time to the peer and back, if the peer is heard and has answered.</param>
 /// <param name="LacksCarrier">The peer is not heard, and the interface of this node has no carrier.</param>
 /// <param name="Networks">Each of several networks by itself, while the peer is heard; else none.</param>

@@ -28,7 +28,7 @@ internal sealed class PeerNetworks(NodeId self, int count)
     public bool Receive(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
         var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
-        // Lives begin with one. And the peer may have taken up a further network before this node.
+        // Incarnations begin with one. And the peer may have applied a further network before this node.
         if (order < 0 || beat.Incarnation == 0 || beat.Network >= count) return false;
         var hasChanged = order > 0 && BeginBeat(now, beat, heartbeat);
         Invariant.That(_newestAt <= now);

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tells administrators and programs how this node judges its peers, and why (paper 4.2.1). No decision of the cluster
+/// Tells administrators and clients how this node judges its peers, and why (paper 4.2.1). No decision of the cluster
 /// depends on these reports.
 /// </summary>
 /// <param name="heard">By node index: the last heartbeat of each peer.</param>

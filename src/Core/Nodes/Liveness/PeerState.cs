@@ -2,11 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>What a node has heard of one life of a peer, and how good the link from it is.</summary>
+/// <summary>What a node has heard of one incarnation of a peer, and how good the link from it is.</summary>
 internal struct PeerState
 {
     // A link that keeps coming and going must hold ever longer before it counts again, up to 2^3 tokens, so that it
-    // cannot take the cluster through a view change with every swing. Any longer, and a node that has long been well
+    // cannot take the cluster through a view change with every swing. Any longer, and a node that has long been healthy
     // would be fenced before it may join.
     private const int MaxFlaps = 4;
     private const int CalmTokens = 60;
@@ -54,8 +54,8 @@ internal struct PeerState
     public readonly int Missed => IsHeard ? Math.Max(0, _beats.Missed) : 0;
 
     /// <summary>
-    /// The next life of the peer. A reboot mends no cable: a link that was bad, or came and went, has to show that it
-    /// is good.
+    /// The next incarnation of the peer. A reboot fixes no cable: a link that was bad, or came and went, has to show
+    /// that it is good.
     /// </summary>
     public readonly PeerState Next(ulong incarnation, bool wasBad)
     {

@@ -56,7 +56,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
         _questions[from.Index] = ((int)(round % KeptRounds), now);
         _asking += from;
         if (echo.Node != self || _askedAt[echo.Round] is not { } askedAt) return;
-        // Below zero if the answer is for an earlier round with the same number, or for an earlier life.
+        // Below zero if the answer is for an earlier round with the same number, or for an earlier incarnation.
         var trip = now - askedAt - TimeSpan.FromMicroseconds(echo.HeldMicroseconds);
         if (trip >= TimeSpan.Zero) _last[from.Index] = trip;
     }

@@ -98,7 +98,9 @@ internal sealed class SizeProbes(NodeId self)
         effects.Send(routine, RoutineSmall);
     }
 
-    /// <summary>A life on a new disk answers no probe before it has joined. Any other must pass a test.</summary>
+    /// <summary>
+    /// An incarnation on a new disk answers no probe before it has joined. Any other must pass a test.
+    /// </summary>
     public void Forget(NodeId peer)
     {
         Invariant.That(!_losing.Contains(peer) || peer.Index < _missed.Length);

@@ -4,7 +4,7 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// How the members of a proposal agree on it (paper 4.2.3): propose, promise and accept, install. A handler answers
-/// whether the node is to look again at what it wants.
+/// whether the node is to check again at what it wants.
 /// </summary>
 internal sealed class Agreement(MembershipState state, Promise promise)
 {
@@ -120,7 +120,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (state.IsListeningOrDeparted) return;
         if (!propose.Members.Contains(state.Self) || !propose.Members.Contains(from)) return;
         if (!state.Configured.Contains(propose.Members) || !state.Speaks.Contains(propose.Level)) return;
-        // One of the two is about to take up a change; the proposer asks again soon.
+        // One of the two is about to apply a change; the proposer asks again soon.
         if (!state.Votes.Knows(propose) || !state.Admitted.Contains(propose.Named())) return;
         Invariant.That(from != state.Self, from, state.Self);
         promise.Note(propose.Epoch);
@@ -180,7 +180,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return true;
         }
 
-        // Said to an earlier life of this node, which proposed in the same epoch on another disk.
+        // Said to an earlier incarnation of this node, which proposed in the same epoch on another disk.
         if (accept.Level < proposal.Propose.Level) return false;
         if (accept.Level > proposal.Propose.Level)
         {

@@ -41,7 +41,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majoritie
         Invariant.That(view.Contains(picture.Self), view, picture.Self);
         var members = view.Nodes;
         if (Ends.IsEmpty || !votes.WinsOutright(members)) return NodeSet.Empty;
-        // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
+        // A new incarnation has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
         var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
         foreach (var node in picture.Reachable | members)
             if (IsBad(node, members, staying))

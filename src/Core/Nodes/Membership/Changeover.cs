@@ -15,7 +15,7 @@ internal sealed class Changeover
     public void OnAnnounced(Instant now, TimingOptions timing, Effects effects) =>
         Begin(now, timing.Token + timing.Patience, effects);
 
-    /// <summary>A life that has begun for a change may be the first with it.</summary>
+    /// <summary>An incarnation that has begun for a change may be the first with it.</summary>
     public void OnStarted(Instant now, ClusterConfiguration configuration, Effects effects)
     {
         Invariant.That(_end == default, _end);

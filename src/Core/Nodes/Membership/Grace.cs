@@ -15,7 +15,7 @@ internal sealed class Grace(MembershipState state)
     /// <summary>Others want this node in their view. If their proposal fails, they get time for another.</summary>
     public void OnPromised() => _wasLeftOver = false;
 
-    /// <summary>A view of the group is due. Until its time has come, an alarm is set for it.</summary>
+    /// <summary>A view of the group is due. Until its time has come, a timer is set for it.</summary>
     public bool IsOver(Instant now, NodeSet group, bool isLeftOver, Effects effects)
     {
         Invariant.That(group.Contains(state.Self), group, state.Self);
@@ -48,7 +48,7 @@ internal sealed class Grace(MembershipState state)
             && state.Contacts.WithOpenBreaks.Contains(coordinator)) return grace + timing.Join;
         if (group == state.View?.Nodes || state.Contacts.HasLostMember) return grace;
         if (group == state.Contacts.Nodes) return grace + timing.Join;
-        // A majority fences a node that has not joined within the patience, so the agreement must begin before that.
+        // A majority fences a node that has not joined within the timeout, so the agreement must begin before that.
         var mayFence = state.View is { } view && state.Contacts.WinsOutright(view.Nodes);
         return grace + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }

@@ -8,7 +8,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class LossyNodes(BrokenLinks broken)
 {
-    // A longer memory would blame a node that is well again (losses-that-are-over-decide-no-cut).
+    // A longer memory would blame a node that is healthy again (losses-that-are-over-decide-no-cut).
     private const int TokensToClear = 12;
 
     // They have had several bad links at once.

@@ -108,7 +108,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             state.Add($"last life of {state.NameOf(node)}", _promise.LastSeen[node.Index]);
     }
 
-    /// <summary>True if the node is to look again at what it wants.</summary>
+    /// <summary>True if the node is to check again at what it wants.</summary>
     private bool StepEvent(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -153,7 +153,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRepeatDue(input.Now, due, effects);
-                return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
+                return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its timer was set.
             case MemoryDue:
                 _promise.Write(effects);
                 return false;
@@ -292,7 +292,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _state.Report(_promise.Level, effects);
         if (_agreement.Proposal is { } proposal)
         {
-            // A node less, or another life of one: it will never be completed. A node more joins the next.
+            // A node less, or another incarnation of one: it will never be completed. A node more joins the next.
             var canComplete = group.Contains(proposal.Propose.Members) && _state.AreCurrent(proposal.Propose);
             if (canComplete && _state.Contacts.Leader(group) == _state.Self) return;
             _agreement.GiveUp(effects);
@@ -365,7 +365,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         }
         else if (now - awaited.Since >= awaited.Deadline)
         {
-            // The deadline has grown since its alarm was set.
+            // The deadline has grown since its timer was set.
             _awaited = awaited with { Deadline = deadline };
             effects.After(awaited.Since + deadline - now, LookDue.Instance);
         }

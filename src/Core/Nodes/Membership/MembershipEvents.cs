@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>"Let us be the members of the next view." Sent by the lowest node of the partition that it sees.</summary>
-/// <param name="Lives">By node index: the life of each member and remote node that is meant, else zero.</param>
+/// <param name="Lives">By node index: the incarnation of each member and remote node that is meant, else zero.</param>
 /// <param name="Level">The protocol level that is to be in force.</param>
 /// <param name="Votes">A hash of the configured members and their votes, by which all count quorum.</param>
 [Wire(3, 0)]
@@ -16,10 +16,10 @@ public sealed partial record Propose(
     [Max(int.MaxValue)] int Level = 1,
     [Since(FeatureLevel.VoteChanges)] ulong Votes = 0) : Message
 {
-    /// <summary>Since that protocol level votes can change within the life of a node.</summary>
+    /// <summary>Since that protocol level votes can change within the incarnation of a node.</summary>
     public const int VotesLevel = FeatureLevel.VoteChanges;
 
-    /// <summary>The life of that member which is meant, or zero.</summary>
+    /// <summary>The incarnation of that member which is meant, or zero.</summary>
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
 
     /// <summary>The members and the remote nodes that it names.</summary>
@@ -37,8 +37,8 @@ public sealed partial record Propose(
 }
 
 /// <summary>
-/// "I will join that view and no older one": said only after the promise is on disk. Carries what the proposer needs
-/// to order the members by age, and the newest life of each node with which this one agreed to be in a view.
+/// "I will join that view and no older one": sent only after the promise is on disk. Carries what the proposer needs
+/// to order the members by age, and the newest incarnation of each node with which this one agreed to be in a view.
 /// </summary>
 /// <param name="IsNew">The node may have forgotten what it promised before.</param>
 /// <param name="Level">The protocol level that it has promised: the proposed one, or a newer.</param>
@@ -99,7 +99,7 @@ public sealed partial record Install(View View) : Message
 }
 
 /// <summary>
-/// What a node may not forget: the newest epoch that it promised, whose, and for each node the newest life with
+/// What a node may not forget: the newest epoch that it promised, whose, and for each node the newest incarnation with
 /// which it agreed to be in a view.
 /// </summary>
 /// <param name="IsNew">It may have forgotten older promises still.</param>
@@ -126,21 +126,19 @@ public sealed record ViewInstalled(View View) : Event;
 /// <summary>The view that is installed in this instant is judged by the members and votes of that file.</summary>
 public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
-/// <summary>
-/// Told by quorum: that view has quorum, so its members together know what earlier views agreed on.
-/// </summary>
+/// <summary>Sent by quorum: that view has quorum, so its members together know what earlier views agreed on.</summary>
 public sealed record PastIsKnown(ViewId View) : Event;
 
-/// <summary>Told by the layer above: the remote nodes that this node is to name when it proposes a view.</summary>
+/// <summary>Sent by the layer above: the remote nodes that this node is to name when it proposes a view.</summary>
 /// <param name="Outdated">A view that names other ones, or has lost messages to one; else none.</param>
 /// <param name="Yielding">The members that are not to coordinate the next view, for lack of a remote node.</param>
 public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated, NodeSet Yielding = default) : Event;
 
-/// <summary>Told by fencing: a device may cut these nodes off at any moment, so no view is to take them in.</summary>
+/// <summary>Sent by fencing: a device may fence these nodes at any moment, so no view is to take them in.</summary>
 public sealed record NodesBarred(NodeSet Nodes) : Event;
 
 /// <summary>
-/// Told by the world before it writes a configuration without these nodes: no view is to take them in any more. The
+/// Sent by the world before it writes a configuration without these nodes: no view is to take them in any more. The
 /// set takes the place of the last one.
 /// </summary>
 public sealed record NodesDismissed(NodeSet Nodes) : Event;
@@ -166,7 +164,7 @@ public sealed record LookDue : Alarm
 /// <summary>Time to say again what was said about that epoch, and may have been lost.</summary>
 public sealed record RepeatDue(ulong Epoch) : Alarm;
 
-/// <summary>Lives (incarnations) by node index, as they stand in messages and records.</summary>
+/// <summary>Incarnations by node index, as they stand in messages and records.</summary>
 internal static class IncarnationList
 {
     /// <summary>Takes the newer of both for each node.</summary>

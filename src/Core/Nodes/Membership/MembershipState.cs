@@ -30,7 +30,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     private ClusterConfiguration Latest => _next ?? configuration;
 
-    /// <summary>All members have taken up other votes than those of the view.</summary>
+    /// <summary>All members have applied other votes than those of the view.</summary>
     private bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
 
     /// <summary>The nodes with which this one may agree on a view.</summary>
@@ -51,7 +51,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public MembershipPhase Phase { get; set; }
 
-    /// <summary>The installed view; null until the first of this life.</summary>
+    /// <summary>The installed view; null until the first of this incarnation.</summary>
     public View? View { get; private set; }
 
     public Connectivity? Connectivity { get; private set; }
@@ -76,7 +76,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public Complaints Complaints => field ??= new(this);
 
-    /// <summary>The nodes that a fence device is cutting off.</summary>
+    /// <summary>The nodes that a fence device is fencing.</summary>
     public NodeSet Barred { get; set; }
 
     /// <summary>
@@ -174,7 +174,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         IsSpent |= wanted.Outdated == View?.Id;
     }
 
-    /// <summary>By node index: the lives of these members, and of the remote nodes that could work for them.</summary>
+    /// <summary>
+    /// By node index: the incarnations of these members, and of the remote nodes that could work for them.
+    /// </summary>
     public ulong[] IncarnationsWith(NodeSet members)
     {
         var incarnations = new ulong[AllNodes.IndexLimit];
@@ -236,7 +238,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         return group;
     }
 
-    /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
+    /// <summary>The incarnation of a node that is heard now; zero if none was ever heard.</summary>
     public ulong IncarnationOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
     /// <summary>
@@ -254,7 +256,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         return RemotesFor(propose.Members).Contains(propose.Named() - propose.Members);
     }
 
-    /// <summary>Whether these are the nodes of the view, in their present lives.</summary>
+    /// <summary>Whether these are the nodes of the view, in their present incarnations.</summary>
     public bool IsView(NodeSet group)
     {
         Invariant.That(group.Contains(self), group, self);

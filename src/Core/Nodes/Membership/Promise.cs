@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The acceptor's memory: the newest epoch in which this node promised to take part, and of each node the newest life
-/// with which it agreed to be in a view. Both are written before they are said, and never sink, whatever crashes.
+/// The acceptor's memory: the newest epoch in which this node promised to take part, and of each node the newest
+/// incarnation with which it agreed to be in a view. Both are written before they are said, and never sink, whatever
+/// crashes.
 /// </summary>
 internal sealed class Promise(NodeSet configured)
 {
@@ -40,10 +41,12 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>The last view that this node promised to another founder than the present one.</summary>
     public ViewId Before { get; private set; }
 
-    /// <summary>The life in which it proposed. On an empty disk a node may propose in the same epoch again.</summary>
+    /// <summary>
+    /// The incarnation in which it proposed. On an empty disk a node may propose in the same epoch again.
+    /// </summary>
     public ulong FounderIncarnation { get; private set; }
 
-    /// <summary>A copy, which messages and records share until a life changes.</summary>
+    /// <summary>A copy, which messages and records share until an incarnation changes.</summary>
     public IReadOnlyList<ulong> LastSeen => _told.AsSpan().SequenceEqual(_lastSeen) ? _told : _told = [.. _lastSeen];
 
     /// <summary>The newest protocol level that this node promised to speak.</summary>
@@ -78,7 +81,7 @@ internal sealed class Promise(NodeSet configured)
         IsNew &= started.Recovering() is null;
     }
 
-    /// <summary>The last life of a removed node is kept, because it may be added again.</summary>
+    /// <summary>The last incarnation of a removed node is kept, because it may be added again.</summary>
     public void MakeRoomFor(NodeSet nodes)
     {
         configured |= nodes;

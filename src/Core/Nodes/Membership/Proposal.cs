@@ -42,7 +42,7 @@ internal sealed class Proposal(Propose propose)
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
         var (isNext, required, wentBack) = (true, NodeSet.Empty, FindWentBack());
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
-        // A view that lacks the last life of a node would let an old confirmation that it is off count again.
+        // A view that lacks the last incarnation of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
         var ordered = new List<Member>(propose.Members.Count);
         foreach (var node in propose.Members)
@@ -109,7 +109,7 @@ internal sealed class Proposal(Propose propose)
             : null;
     }
 
-    /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>
+    /// <summary>A remote node may work only in the proposed incarnation, which every member has written down.</summary>
     private NodeSet RemotesIn(ulong[] lastSeen)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);

@@ -38,7 +38,9 @@ public readonly record struct ViewId(ulong Epoch, NodeId Founder) : IComparable<
     public override string ToString() => $"{Epoch}.{Founder.Index}";
 }
 
-/// <summary>One life of a node as a member: which node, which start of it, and the epoch in which it joined.</summary>
+/// <summary>
+/// One incarnation of a node as a member: which node, which start of it, and the epoch in which it joined.
+/// </summary>
 /// <param name="IsNew">
 /// Its store was empty or has gone back, and it has yet to catch up with the others: it has no vote.
 /// </param>
@@ -50,8 +52,8 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// member coordinates, so a node that comes back does not take over at once.
 /// </summary>
 /// <param name="LastSeen">
-/// By node index: the newest life of each node with which any member ever agreed to be in a view. What was learnt about
-/// an older life of a node (that it is off, say) is out of date.
+/// By node index: the newest incarnation of each node with which any member ever agreed to be in a view. What was
+/// learnt about an older incarnation of a node (that it is off, say) is out of date.
 /// </param>
 /// <param name="Level">
 /// The protocol level in force. It rises once every node that was ever part of the cluster is there and speaks a newer
@@ -62,8 +64,8 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// with quorum can then have come between the two. Else zero.
 /// </param>
 /// <param name="Remotes">
-/// The remote nodes that are to run resources in this view, each in its life in <paramref name="LastSeen"/>. They are
-/// no members.
+/// The remote nodes that are to run resources in this view, each in its incarnation in <paramref name="LastSeen"/>.
+/// They are no members.
 /// </param>
 /// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
 /// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
@@ -118,7 +120,7 @@ public sealed partial record View(
         return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required, Electorates, WentBack, OnlyJoins);
     }
 
-    /// <summary>The life of that node which is a member, or zero.</summary>
+    /// <summary>The incarnation of that node which is a member, or zero.</summary>
     public ulong IncarnationOf(NodeId node)
     {
         foreach (var member in _members)
@@ -147,7 +149,7 @@ public sealed partial record View(
         return place;
     }
 
-    /// <summary>The newest life of a node with which any member ever agreed to be in a view, or zero.</summary>
+    /// <summary>The newest incarnation of a node with which any member ever agreed to be in a view, or zero.</summary>
     public ulong LastLifeOf(NodeId node) => node.Index < LastSeen.Count ? LastSeen[node.Index] : 0;
 
     /// <summary>The epoch in which that member joined, or zero.</summary>

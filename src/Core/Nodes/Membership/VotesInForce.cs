@@ -5,7 +5,7 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// By which votes a view is judged (paper 4.2.4). All its members count alike, so the proposal says which votes are
-/// meant. A node that has taken up other votes still agrees to the old ones until a view has the new ones. Else a slow
+/// meant. A node that has applied other votes still agrees to the old ones until a view has the new ones. Else a slow
 /// node would hold up the view after a crash (a-crash-while-votes-change-costs-no-quorum).
 /// </summary>
 /// <remarks>
@@ -40,7 +40,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         if (_next is null) _inForce = new Choice(next, hash);
     }
 
-    /// <summary>Whether the node has other votes than its view, and all these peers have taken them up too.</summary>
+    /// <summary>Whether the node has other votes than its view, and all these peers have applied them too.</summary>
     public bool AreDue(NodeSet peers, Connectivity? picture)
     {
         if (_next is not { } next) return false;

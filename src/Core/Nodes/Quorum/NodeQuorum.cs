@@ -128,7 +128,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
             case ViewInstalled installed:
                 Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
                 View = installed.View;
-                // The new view may know a later life of a node that was off: fencing says anew which nodes are.
+                // The new view may know a later incarnation of a node that was off: fencing says anew which nodes are.
                 _knownOff = NodeSet.Empty;
                 Judge(View);
                 Decide(effects);

@@ -21,13 +21,13 @@ public sealed record QuorumDecided(View View, bool Quorate) : Event
 }
 
 /// <summary>
-/// Told by fencing for every view: these nodes are confirmed off (or left cleanly) and were not seen since. "If one
+/// Sent by fencing for every view: these nodes are confirmed off (or left cleanly) and were not seen since. "If one
 /// side fully fenced the other, it can be sure that only itself has quorum" (paper 4.4.3).
 /// </summary>
 /// <param name="Fenced">Those that did not leave by themselves.</param>
 public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event;
 
-/// <summary>Said to a view by a member that need not wait: it has seen every node.</summary>
+/// <summary>Sent to a view by a member that need not wait: it has seen every node.</summary>
 [Wire(4, 0)]
 public sealed partial record AllSeen(ViewId View) : Message
 {

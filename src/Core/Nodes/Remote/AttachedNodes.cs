@@ -9,8 +9,8 @@ namespace Ocf.Nodes;
 /// and its coordinator attaches them. When one comes, goes or loses messages, the coordinator asks for another view.
 /// </summary>
 /// <remarks>
-/// A view costs the members an agreement. In return each of them has the life of a remote node on disk before that life
-/// runs anything, so "known to be off" means for a remote node what it means for a member.
+/// A view costs the members an agreement. In return each of them has the incarnation of a remote node on disk before
+/// that incarnation runs anything, so "known to be off" means for a remote node what it means for a member.
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {

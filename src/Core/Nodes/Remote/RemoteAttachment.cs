@@ -6,8 +6,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// What a remote node has in the place of membership and quorum (paper 4.2.3): it takes the newest view with quorum
-/// that names its present life, and obeys the coordinator of that view. The node promises nothing, and no member waits
-/// for its vote. <see cref="AttachedNodes"/> is the side of the members.
+/// that names its present incarnation, and obeys the coordinator of that view. The node promises nothing, and no member
+/// waits for its vote. <see cref="AttachedNodes"/> is the side of the members.
 /// </summary>
 /// <remarks>
 /// No safety rests on the time after which a node without a coordinator stops its resources: the members fence it.
@@ -98,7 +98,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     public void Describe(StateText state) => state.Add("attached to", View?.ToString() ?? "none");
 
-    /// <summary>The node begins without quorum, so that what an earlier life has left running is stopped.</summary>
+    /// <summary>The node begins without quorum, so that what an earlier incarnation left running is stopped.</summary>
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);

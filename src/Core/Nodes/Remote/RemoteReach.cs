@@ -5,14 +5,14 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Whether another member would be a better coordinator for the remote nodes (paper 4.2.3). A remote node that is in
-/// contact with most members is well, and must not be fenced for a bad link of the coordinator
+/// contact with most members is healthy, and must not be fenced for a bad link of the coordinator
 /// (a-coordinator-that-loses-a-remote-node-hands-over).
 /// </summary>
 internal sealed class RemoteReach(ClusterConfiguration configuration)
 {
     /// <summary>
     /// A node yields once in so many tokens. It cannot know what a remote node hears that it does not hear itself, so
-    /// members could yield to each other in a circle (hand-overs-for-deaf-remote-nodes-come-to-an-end).
+    /// members could yield to each other in a cycle (hand-overs-for-deaf-remote-nodes-come-to-an-end).
     /// </summary>
     private const int TokensBetween = 60;
 
@@ -40,7 +40,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         return headed.Nodes - better;
     }
 
-    /// <summary>The members in contact with all remote nodes that are well; none if this node is one.</summary>
+    /// <summary>The members in contact with all remote nodes that are healthy; none if this node is one.</summary>
     private NodeSet FindBetter(Connectivity picture, View headed)
     {
         var members = headed.Nodes & picture.Reachable;

@@ -12,7 +12,7 @@ public sealed partial record WatchRouters : ClientRequest;
 public sealed partial record RoutersTold([Max(ClusterProperties.MaxRouters)] IReadOnlyList<PeerEvidence> Routers)
     : ClientAnswer;
 
-/// <summary>The condition of a router has changed. Told to the log.</summary>
+/// <summary>The condition of a router has changed. Sent to the log.</summary>
 public sealed record RouterJudged(PeerEvidence Evidence) : Event;
 
 /// <summary>Raised with each round of pings, once all routers are judged.</summary>

@@ -5,12 +5,12 @@ using Watcher = (Ocf.Kernel.NodeId Node, Ocf.Kernel.ClientCall Call);
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Asks programs before this node carries out an order to leave (paper 4.2.3): first whether it may, and then to
-/// finish their work. A program that dies or does not reply in time agrees. Without programs nothing waits. The
-/// programs of another member count as one watcher (<see cref="PeerLeaves"/>).
+/// Asks clients before this node carries out a command to leave (paper 4.2.3): first whether it may, and then to
+/// finish their work. A client that dies or does not reply in time agrees. Without clients nothing waits. The
+/// clients of another member count as one watcher (<see cref="PeerLeaves"/>).
 /// </summary>
 /// <remarks>
-/// The times are shares of the order's own time: a tenth for the question and a half for the work. So a program that
+/// The times are shares of the command's own time: a tenth for the question and a half for the work. So a client that
 /// hangs leaves half of the time for the resources to move, before a stop is given up and the node is fenced.
 /// </remarks>
 public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IReported
@@ -31,7 +31,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         Commands = [typeof(CallEnded)],
     };
 
-    // The names of the programs.
+    // The names of the clients.
     private readonly SortedDictionary<Watcher, string> _watchers = [];
     private readonly SortedSet<Watcher> _awaited = [];
 
@@ -41,11 +41,11 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private View? _view;
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
-    // The shortest of the open orders; null while no order waits for programs.
+    // The shortest of the open orders; null while no command waits for clients.
     private TimeSpan? _timeout;
     private bool _lacksQuorum;
 
-    /// <summary>How many programs watch.</summary>
+    /// <summary>How many clients watch.</summary>
     public int Watchers => _watchers.Count;
 
     public IEnumerable<string> Warnings =>
@@ -236,7 +236,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private string NameOf(Watcher watcher) => $"the client '{_watchers[watcher]}'"
         + (watcher.Node == node.Self ? "" : $" on {node.Configuration.NameOf(watcher.Node)}");
 
-    /// <summary>What a program says is shown in the terminal of an administrator.</summary>
+    /// <summary>What a client says is shown in the terminal of an administrator.</summary>
     private static string OneLine(string text) =>
         string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));
 }

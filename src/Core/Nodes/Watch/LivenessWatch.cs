@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tells programs on this node each change in the judgement of a peer (paper 4.2.1), and shows troubled peers in the
-/// status. Liveness does not keep the programs itself: it hears late, so their ends would pile up behind a slow disk.
+/// Tells clients on this node each change in the judgement of a peer (paper 4.2.1), and shows troubled peers in the
+/// status. Liveness does not keep the clients itself: it hears late, so their ends would pile up behind a slow disk.
 /// </summary>
 public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {

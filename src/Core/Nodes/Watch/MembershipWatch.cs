@@ -5,11 +5,11 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tells programs on this node which nodes are members, and whether they may act for the cluster (paper 4.2.3 and
+/// Tells clients on this node which nodes are members, and whether they may act for the cluster (paper 4.2.3 and
 /// 4.8.3): at once, and again with every change.
 /// </summary>
 /// <remarks>
-/// Clients are told of quorum only with the <see cref="Mandate"/>, or both halves of a split pair would act.
+/// Clients are notified of quorum only with the <see cref="Mandate"/>, or both halves of a split pair would act.
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
 {
@@ -27,7 +27,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     private QuorumDecided? _decided;
     private bool _hasLeft;
 
-    /// <summary>How many programs watch.</summary>
+    /// <summary>How many clients watch.</summary>
     public int Watchers => _watchers.Count;
 
     public Standing Standing => new(_current.View, _current.IsQuorate);
@@ -57,7 +57,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 Report(effects);
                 break;
             case Departing:
-                // A program must not act for a cluster that its node has left.
+                // A client must not act for a cluster that its node has left.
                 _hasLeft = true;
                 _decided = null;
                 Report(effects);

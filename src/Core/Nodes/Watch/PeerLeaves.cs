@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tells programs on this node the steps in which other members leave, and replies for all of these programs (paper
+/// Tells clients on this node the steps in which other members leave, and replies for all of these clients (paper
 /// 4.2.3). Both ends say their whole state again in each view, so a message that a change of the view loses does not
 /// matter.
 /// </summary>
@@ -12,7 +12,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
 {
     private const int ReportedReplies = 10;
 
-    // The names of the programs.
+    // The names of the clients.
     private readonly SortedDictionary<ClientCall, string> _clients = [];
     private readonly SortedDictionary<NodeId, OpenStep> _open = [];
     private ulong _lastNumber;
@@ -76,7 +76,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         Report(NodeSet.Of(from), effects);
     }
 
-    /// <param name="gone">The members of the last view whose lives are not in the next.</param>
+    /// <param name="gone">The members of the last view whose incarnations are not in the next.</param>
     public void OnView(View next, NodeSet gone, Effects effects)
     {
         view = next;
@@ -87,7 +87,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         Report(Peers, effects);
     }
 
-    /// <summary>Only the last few replies are reported, because many programs would fill the link.</summary>
+    /// <summary>Only the last few replies are reported, because many clients would fill the link.</summary>
     private void Finish(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
     {
         Invariant.That(_clients.Count > 0);

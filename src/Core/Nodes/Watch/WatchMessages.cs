@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>Which nodes are members? Answered at once, and again with every change until the program ends it.</summary>
+/// <summary>Which nodes are members? Answered at once, and again with every change until the client ends it.</summary>
 [Wire(9, 0), Since(2)]
 public sealed partial record WatchMembership : ClientRequest;
 
@@ -20,7 +20,7 @@ public sealed partial record MembershipTold(
     bool IsQuorate,
     [Max(NodeSet.Capacity)] IReadOnlyList<MemberTold> Members) : ClientAnswer;
 
-/// <summary>One life of a node as a member.</summary>
+/// <summary>One incarnation of a node as a member.</summary>
 /// <param name="Incarnation">Grows with every start of the node.</param>
 /// <param name="Born">The epoch in which it joined.</param>
 [Wire]

@@ -10,12 +10,12 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public NodeId Target { get; } = target;
 
     /// <summary>
-    /// The newest life of the target that was known when the order was given. A node that boots again before the answer
-    /// comes has a newer one, of which the answer says nothing.
+    /// The newest incarnation of the target that was known when the order was given. A node that boots again before the
+    /// answer comes has a newer one, of which the answer says nothing.
     /// </summary>
     public ulong Incarnation { get; set; }
 
-    /// <summary>Names the present try, so that answers to and alarms of an earlier one are recognised.</summary>
+    /// <summary>Names the present try, so that answers to and timers of an earlier one are recognised.</summary>
     public ulong Id { get; set; } = id;
 
     public int Number { get; set; }
@@ -30,9 +30,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public bool IsExecuting { get; set; }
 
     /// <summary>
-    /// The present try ends whichever life of the target it finds. A watchdog spares a member, and kdump only listens
-    /// (a-restarted-node-joins-while-kdump-waits-for-it). A life that only loses its storage must be a member for the
-    /// confirmation to cover it, or each next life is cut off again
+    /// The present try ends whichever incarnation of the target it finds. A watchdog spares a member, and kdump only
+    /// listens (a-restarted-node-joins-while-kdump-waits-for-it). An incarnation that only loses its storage must be a
+    /// member for the confirmation to cover it, or each next incarnation is fenced again
     /// (a-node-that-cannot-stop-a-resource-keeps-no-storage).
     /// </summary>
     public bool CutsPower { get; set; }

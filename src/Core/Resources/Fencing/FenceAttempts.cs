@@ -43,7 +43,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     public void Begin(ulong incarnation)
     {
         Invariant.That(incarnation > 0 && _incarnation == 0);
-        Invariant.That(incarnation <= ulong.MaxValue >> IdBits); // Else two lives would use the same ids.
+        Invariant.That(incarnation <= ulong.MaxValue >> IdBits); // Else two incarnations would use the same ids.
         _incarnation = incarnation;
     }
 
@@ -219,7 +219,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             return;
         }
 
-        // Each try is an order of its own, against the lives that are known when it is given.
+        // Each try is an order of its own, against the incarnations that are known when it is given.
         attempt.Incarnation = view.LastLifeOf(attempt.Target);
         attempt.Since = now;
         attempt.Reason = ReasonFor(attempt.Target);
@@ -284,7 +284,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private FenceAttempt? Current(NodeId target, ulong id) =>
         _attempts[target.Index] is { } attempt && attempt.Id == id ? attempt : null;
 
-    // Unique over all lives of this node, so that a late answer never meets another question.
+    // Unique over all incarnations of this node, so that a late answer never meets another question.
     private ulong NextId()
     {
         Invariant.That(_incarnation > 0 && _nextId < MaxIds);

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// What operators ask of fencing on this node (paper 4.4.3): to cut a node off, or to take their word that it is off.
+/// What operators ask of fencing on this node (paper 4.4.3): to fence a node, or to take their word that it is off.
 /// An agent may ask for the end of this node itself.
 /// </summary>
 internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration configuration)
@@ -140,7 +140,7 @@ internal sealed class FenceCommands(OffKnowledge off, ClusterConfiguration confi
         return _waiting.Count == MaxWaiting ? $"{MaxWaiting} commands wait on this node already" : null;
     }
 
-    /// <summary>An order acts on the life that it names, and only until that life is off.</summary>
+    /// <summary>A command acts on the incarnation that it names, and only until that incarnation is off.</summary>
     private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
     {
         if (request.Life is not { } incarnation)

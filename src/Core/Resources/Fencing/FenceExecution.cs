@@ -53,7 +53,7 @@ internal sealed class FenceExecution(
     }
 
     /// <summary>The result, once there is one.</summary>
-    /// <param name="off">What this node knows now of its quorum, and of the target's lives.</param>
+    /// <param name="off">What this node knows now of its quorum, and of the target's incarnations.</param>
     public FenceResult? OnReply(Instant now, PowerReply reply, OffKnowledge off, Effects effects)
     {
         if (!_calls.Remove(reply.Id, out var call)) return null;
@@ -159,8 +159,9 @@ internal sealed class FenceExecution(
             return running.End(now, FenceOutcome.Confirmed, "off");
         }
 
-        // A switch may be so slow that the node has had another life meanwhile. If it is off when it is asked for its
-        // state, every life that was known before the first question is over. That needs an answer from each device.
+        // A switch may be so slow that the node has had another incarnation meanwhile. If it is off when it is asked
+        // for its state, every incarnation that was known before the first question is over. That needs an answer from
+        // each device.
         var order = running.Order;
         if (running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Switches.Count)
             running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
@@ -170,7 +171,7 @@ internal sealed class FenceExecution(
 
     /// <summary>
     /// The agent's own <c>reboot</c> would leave no moment in which the node can be seen off. No answer is awaited,
-    /// because the old life is over whether the machine comes back or not.
+    /// because the old incarnation is over whether the machine comes back or not.
     /// </summary>
     private void Reboot(Running running, Effects effects)
     {
@@ -224,7 +225,7 @@ internal sealed class FenceExecution(
         running.Action = action;
         var devices = running.Guards.Count > 0 ? running.Guards : running.ToAsk;
         running.Open = devices.Count;
-        // A late question for the state does no harm; a late cut may hit a node that is back and well.
+        // A late question for the state does no harm; a late cut may hit a node that is back and healthy.
         var staleAfter = action == PowerAction.Off ? configuration.Timing.Heartbeat : TimeSpan.Zero;
         var isPrecheck = running is { Guards.Count: 0, Resumes: true };
         foreach (var device in devices)

@@ -4,9 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Which lives of which nodes are over. A node counts as off while no member has agreed to a view with a newer life.
-/// Membership remembers the newest through crashes, and each quorate view passes it on to the next, so a node that was
-/// powered on again and did work can never be taken for off, even when every node has crashed in between.
+/// Which incarnations of which nodes are over. A node counts as off while no member has agreed to a view with a newer
+/// incarnation. Membership remembers the newest through crashes, and each quorate view passes it on to the next, so a
+/// node that was powered on again and did work can never be taken for off, even when every node has crashed in between.
 /// </summary>
 public sealed class FenceLedger(NodeSet configured)
 {
@@ -18,7 +18,7 @@ public sealed class FenceLedger(NodeSet configured)
     {
         get
         {
-            // Told to every view, and hardly ever changed.
+            // Sent to every view, and hardly ever changed.
             return _known ??= [.. _facts.OfType<OffFact>()];
         }
     }
@@ -51,11 +51,12 @@ public sealed class FenceLedger(NodeSet configured)
     /// <summary>The nodes outside the view that are off for certain.</summary>
     public NodeSet KnownOff(View view) => Off(view, static _ => true);
 
-    /// <summary>Those of them that a device has cut off.</summary>
+    /// <summary>Those of them that a device has fenced.</summary>
     public NodeSet Fenced(View view) => Off(view, static reason => reason == OffReason.Fenced);
 
     /// <summary>
-    /// Whether every life that the view knows of is over: also that of a member, whose silence has yet to be noticed.
+    /// Whether every incarnation that the view knows of is over: also that of a member, whose silence has yet to be
+    /// noticed.
     /// </summary>
     public bool IsOver(NodeId node, View view) =>
         _facts[node.Index] is { } known && known.Life >= view.LastLifeOf(node);

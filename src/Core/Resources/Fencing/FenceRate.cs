@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// How many lives of each node the others had to end of late. One that comes back and fails again would interrupt its
-/// resources each time (a fence loop, paper 4.4.3), so they prefer other nodes for a while.
+/// How many incarnations of each node the others had to end of late. One that comes back and fails again would
+/// interrupt its resources each time (a fence loop, paper 4.4.3), so they prefer other nodes for a while.
 /// </summary>
 internal sealed class FenceRate(int nodes)
 {
@@ -12,7 +12,7 @@ internal sealed class FenceRate(int nodes)
 
     public static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
-    // Null for a node of which no life has been ended.
+    // Null for a node of which no incarnation has been ended.
     private Queue<Instant>?[] _times = new Queue<Instant>?[nodes];
     private ulong[] _incarnations = new ulong[nodes];
 
@@ -42,14 +42,14 @@ internal sealed class FenceRate(int nodes)
         return Unsteady.Contains(node);
     }
 
-    /// <summary>It has left in good order, perhaps to be repaired, or has not been cut off for long.</summary>
+    /// <summary>It has left in good order, perhaps to be repaired, or has not been fenced for long.</summary>
     public void Forgive(NodeId node)
     {
         _times[node.Index] = null;
         Unsteady -= node;
     }
 
-    /// <summary>False if it has been cut off since.</summary>
+    /// <summary>False if it has been fenced since.</summary>
     public bool HasPassed(Instant now, NodeId node) =>
         _times[node.Index] is { } times && now - times.Last() >= Window;
 }

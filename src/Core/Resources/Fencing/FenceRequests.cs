@@ -3,13 +3,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>An administrator wants a node cut off, or says that it is off.</summary>
+/// <summary>An administrator wants a node fenced, or says that it is off.</summary>
 /// <param name="Operator">Who says so, for the history.</param>
 /// <param name="IsOff">The operator has made sure that the node is off, and no device is asked.</param>
 /// <param name="Patience">The time within which it is answered.</param>
 /// <param name="Life">
-/// The life of the node that is meant, so that a repetition spares a later life. Absent: nothing is done, and the
-/// answer names the newest life.
+/// The incarnation of the node that is meant, so that a repetition spares a later incarnation. Absent: nothing is done,
+/// and the answer names the newest incarnation.
 /// </param>
 [Wire(5, 16), Since(2)]
 public sealed partial record FenceNode(
@@ -28,7 +28,7 @@ public sealed partial record FenceNode(
 
 /// <summary>What became of a <see cref="FenceNode"/>.</summary>
 /// <param name="Outcome">Failed: nothing was done, and nothing will be.</param>
-/// <param name="Life">Only for an order without a life: the newest life of the node, zero if none was a member.</param>
+/// <param name="Life">Only for a command without an incarnation: the node's newest, zero if none was a member.</param>
 [Wire(5, 17), Since(2)]
 public sealed partial record NodeFenced(
     FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer
@@ -50,8 +50,8 @@ internal sealed partial record TerminateNode([Max(255)] string By, ulong? Life =
     internal override string? Audited => Life is null ? null : "fence this node";
 }
 
-/// <summary>An operator on another node wants a node cut off, told to the coordinator until it is.</summary>
-/// <param name="Life">The newest life of the target that was known when the operator said so.</param>
+/// <summary>An operator on another node wants a node fenced, sent to the coordinator until it is.</summary>
+/// <param name="Life">The newest incarnation of the target that was known when the operator said so.</param>
 [Wire(5, 4), Since(2)]
 public sealed partial record FenceOrdered(ViewId View, NodeId Target, ulong Life, [Max(255)] string Operator) : Message
 {

@@ -7,7 +7,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Told by the resource manager of the coordinator: which nodes must be fenced, the whole set each time. A node that is
+/// Sent by the resource manager of the coordinator: which nodes must be fenced, the whole set each time. A node that is
 /// no longer in the set is left alone, unless its power switch is already at work.
 /// </summary>
 public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
@@ -17,7 +17,7 @@ public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
 }
 
 /// <summary>
-/// Told by the resource manager of the coordinator: this member has stopped all that it ran, and leaves. From the next
+/// Sent by the resource manager of the coordinator: this member has stopped all that it ran, and leaves. From the next
 /// view without it the node counts as off.
 /// </summary>
 public sealed record NodeDeparted(NodeId Node) : Event;
@@ -33,7 +33,7 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>So many fencings within an hour make a node <see cref="Unsteady"/>.</summary>
     public const int UnsteadyAfter = FenceRate.Most;
 
-    /// <summary>Nodes that were cut off so often of late that resources prefer others.</summary>
+    /// <summary>Nodes that were fenced so often of late that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
     /// <summary>Those of <see cref="KnownOff"/> that did not leave cleanly, if there are shutdown locks.</summary>
@@ -65,8 +65,8 @@ public enum OffReason
 }
 
 /// <summary>
-/// That life of the node, and every earlier one, is over, and nothing that it ran runs any more. It says nothing of
-/// later lives: once any member has agreed to a view with one of them, the fact is out of date.
+/// That incarnation of the node, and every earlier one, is over, and nothing that it ran runs any more. It says nothing
+/// of later incarnations: once any member has agreed to a view with one of them, the fact is out of date.
 /// </summary>
 /// <param name="Life">Zero if the node was never seen.</param>
 [Wire]
@@ -105,7 +105,7 @@ public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, i
 /// <summary>Raised on the node that enters the attempt into the history; at level 1 on every member.</summary>
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
-/// <summary>Told by the watch over the fence devices: the members whose last check of that device failed.</summary>
+/// <summary>Sent by the watch over the fence devices: the members whose last check of that device failed.</summary>
 /// <param name="Checker">The member whose check has changed that.</param>
 public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : TopicNews
 {

@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>The coordinator of that view asks a member to cut a node's power.</summary>
-/// <param name="Life">The newest life of the target that was known when the order was given.</param>
+/// <param name="Life">The newest incarnation of the target that was known when the order was given.</param>
 /// <param name="Device">The id of the level whose devices are to be used.</param>
 /// <param name="Why">For the history: the coordinator may be the target.</param>
 [Wire(5, 0)]
@@ -21,7 +21,7 @@ public sealed partial record FenceExecute(
 }
 
 /// <summary>How that request ended.</summary>
-/// <param name="Life">Where it is confirmed: the newest life of the target that is certainly over.</param>
+/// <param name="Life">Where it is confirmed: the newest incarnation of the target that is certainly over.</param>
 /// <param name="At">See <see cref="FenceEntry"/>.</param>
 [Wire(5, 1)]
 public sealed partial record FenceExecuted(
@@ -30,7 +30,7 @@ public sealed partial record FenceExecuted(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>What a node knows of nodes that are off, told to all members of a new view and after each change.</summary>
+/// <summary>What a node knows of nodes that are off, sent to all members of a new view and after each change.</summary>
 [Wire(5, 2), ReleasedAt(2)]
 public sealed partial record OffNotice(
     ViewId View,
@@ -50,7 +50,7 @@ public sealed partial record FenceReport(FenceEntry Entry) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>A life of a node is known to be over; one record for each node.</summary>
+/// <summary>An incarnation of a node is known to be over; one record for each node.</summary>
 [Wire(5, 32)]
 public sealed partial record OffRecord(OffFact Fact) : Record
 {

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// What this node knows of lives that are over (paper 4.4.3), how it becomes durable, and how the members of a view
-/// tell each other.
+/// What this node knows of incarnations that are over (paper 4.4.3), how it becomes durable, and how the members of a
+/// view tell each other.
 /// </summary>
 internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configuration)
 {
@@ -24,13 +24,13 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     public ArmedWatchdogs Watchdogs => field ??= new ArmedWatchdogs(this);
 
-    /// <summary>Null until the first view of this life.</summary>
+    /// <summary>Null until the first view of this incarnation.</summary>
     public View? View { get; private set; }
 
     public bool IsQuorate { get; private set; }
 
     /// <summary>
-    /// This node is to leave; what it learns from now on is for this life only where there are two nodes.
+    /// This node is to leave; what it learns from now on is for this incarnation only where there are two nodes.
     /// </summary>
     public bool IsLeaving { get; set; }
 
@@ -107,7 +107,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
 
     /// <summary>
-    /// Tells a new view what this node knows, and takes what was told of that view before it was here.
+    /// Tells a new view what this node knows, and takes what was notified of that view before it was here.
     /// </summary>
     public void Take(QuorumDecided decided, Effects effects)
     {
@@ -129,7 +129,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     /// <summary>
     /// A notice may overtake the Install of the view that it is about, and waits for that view then: the view that is
-    /// still here does not know the newer life of a node whose older one is told to be over, and would take it for off.
+    /// still here does not know the newer incarnation of a node whose older one is told to be over, and would take it
+    /// for off.
     /// </summary>
     /// <returns>True if it was taken.</returns>
     public bool OnOffNotice(NodeId from, OffNotice notice, Effects effects)
@@ -153,7 +154,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         return true;
     }
 
-    /// <summary>True if the alarm is of this view.</summary>
+    /// <summary>True if the timer is of this view.</summary>
     public bool OnNoticesDue(NoticesDue due)
     {
         if (due.View != View?.Id) return false;
@@ -204,12 +205,12 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// <summary>
     /// Of two nodes that each know the other to be gone, each would go on alone when they come back. One that leaves
     /// may be known to have left while a switch still cuts the other for it, or while the other leaves too: what it
-    /// learns from then on is for this life only. Where more nodes have to agree, any two views that may act share a
-    /// member that knows better.
+    /// learns from then on is for this incarnation only. Where more nodes have to agree, any two views that may act
+    /// share a member that knows better.
     /// </summary>
     /// <remarks>
-    /// What one of two nodes knows of a remote node is for this life too. The other member may attach a later life
-    /// alone, and lose its disk (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
+    /// What one of two nodes knows of a remote node is for this incarnation too. The other member may attach a later
+    /// incarnation alone, and lose its disk (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
     /// </remarks>
     private bool MayStoreAbout(NodeId node) =>
         !configuration.Quorum.TwoNode || !(IsLeaving || configuration.RemoteNodes.Contains(node));

@@ -260,7 +260,8 @@ internal sealed class AgentCalls(LocalResources resources)
         var ban = AgentVerdict.BanForProbe(reply);
         if (reply.Outcome == AgentOutcome.CouldNotRun)
         {
-            // It may run from an earlier life of this process: no node may start it before the agent has said that not.
+            // It may run from an earlier incarnation of this process: no node may start it before the agent has said
+            // that not.
             resource.Blame(AgentAction.Monitor, reply, ResourceBan.Here);
             resources.Report(resource, effects);
             effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));

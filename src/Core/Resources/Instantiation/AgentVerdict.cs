@@ -25,7 +25,7 @@ public static class AgentVerdict
     public static bool Exited(AgentReply reply, int code) =>
         reply.Outcome == AgentOutcome.Exited && reply.ExitCode == code;
 
-    /// <summary>A monitor that found the resource active and well, or at least not failed.</summary>
+    /// <summary>A monitor that found the resource active and healthy, or at least not failed.</summary>
     public static bool IsRunning(AgentReply reply) =>
         reply is { Outcome: AgentOutcome.Exited, ExitCode: Success or RunningPromoted or Degraded or DegradedPromoted };
 

@@ -38,8 +38,9 @@ public sealed partial record ExpectedRecord(
 }
 
 /// <summary>
-/// Told by the resource manager of this node: the node is to leave. From now on nothing is started here in this life.
-/// With <paramref name="StopNow"/> the executor also stops all resources, as no coordinator can move them away.
+/// Sent by the resource manager of this node: the node is to leave. From now on nothing is started here in this
+/// incarnation. With <paramref name="StopNow"/> the executor also stops all resources, as no coordinator can move them
+/// away.
 /// </summary>
 public sealed record NodeLeaving(bool StopNow) : LeaveBegun
 {
@@ -47,12 +48,12 @@ public sealed record NodeLeaving(bool StopNow) : LeaveBegun
     internal bool ProbesFirst { get; init; }
 }
 
-/// <summary>Told by the resource manager of this node: what operators want to be left alone here.</summary>
+/// <summary>Sent by the resource manager of this node: what operators want to be left alone here.</summary>
 /// <param name="IsManaged">By group: whether this node may stop it on its own authority.</param>
 /// <param name="IsUnderMaintenance">Nothing is even watched.</param>
 public sealed record CareChanged(IReadOnlyList<bool> IsManaged, bool IsUnderMaintenance) : Event;
 
-/// <summary>Told by the executor: what counts against a resource on this node, and what that asks for until a cleanup.
+/// <summary>Sent by the executor: what counts against a resource on this node, and what that asks for until a cleanup.
 /// </summary>
 public sealed record FailuresChanged(
     string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event
@@ -61,7 +62,7 @@ public sealed record FailuresChanged(
     internal long At { get; init; }
 }
 
-/// <summary>Told to the executor: the same, as an earlier life of this node's process has left it.</summary>
+/// <summary>Sent to the executor: the same, as an earlier incarnation of this node's process has left it.</summary>
 public sealed record FailuresRecalled(
     string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event
 {
@@ -69,7 +70,7 @@ public sealed record FailuresRecalled(
     internal long At { get; init; }
 }
 
-/// <summary>Told by the executor after <see cref="NodeLeaving"/>: nothing runs here any more.</summary>
+/// <summary>Sent by the executor after <see cref="NodeLeaving"/>: nothing runs here any more.</summary>
 public sealed record EverythingStopped : Event;
 
 /// <summary>
@@ -83,7 +84,7 @@ public sealed record LeaseChanged(bool IsHeld) : TopicNews
         Announcement.OfPart(node, "lease", "", IsHeld ? "held" : "none");
 }
 
-/// <summary>Told by the executor after <see cref="NodeNewsWanted"/>: a resource here has another state.</summary>
+/// <summary>Sent by the executor after <see cref="NodeNewsWanted"/>: a resource here has another state.</summary>
 public sealed record StateEntered(string Resource, ResourceState State) : TopicNews
 {
     internal override string TopicName => Topics.Nodes;

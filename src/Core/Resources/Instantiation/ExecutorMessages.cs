@@ -46,7 +46,7 @@ internal sealed partial record ActionsRevoked(ViewId View, long UpTo) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>What has become of one resource on the sender, told to the coordinator of its view.</summary>
+/// <summary>What has become of one resource on the sender, sent to the coordinator of its view.</summary>
 /// <param name="Refused">The action of that id was not carried out: the node may not or cannot do it now.</param>
 /// <param name="Heard">The node has taken the orders to restart, reload or forget up to this number.</param>
 [Wire(7, 6)]
@@ -60,13 +60,13 @@ public sealed partial record ResourceReport(
 }
 
 /// <summary>
-/// All resources on the sender, told to the coordinator of a new view and to a member that asks: in parts that fit a
+/// All resources on the sender, sent to the coordinator of a new view and to a member that asks: in parts that fit a
 /// datagram, in order. An action that an earlier coordinator began shows as Starting or Stopping, so it is not ordered
 /// twice.
 /// </summary>
 /// <param name="Settings">
 /// The hash of the configuration of the sender. A report counts only where the vital settings are the same, because
-/// nodes take up a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
+/// nodes apply a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
 /// </param>
 /// <param name="Orphans">How many orphans the sender has reported just before.</param>
 [Wire(7, 7), ReleasedAt(2)]
@@ -117,7 +117,7 @@ public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] str
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The parameters of a resource have changed, and its agent can take them up while it runs.</summary>
+/// <summary>The parameters of a resource have changed, and its agent can apply them while it runs.</summary>
 [Wire(6, 4), Since(2)]
 public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
     : Message, IResourceWish
@@ -125,7 +125,7 @@ public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] stri
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>An operator's cleanup: forget the failures of a resource, and look again how it is.</summary>
+/// <summary>An operator's cleanup: forget the failures of a resource, and check again how it is.</summary>
 /// <param name="LooksAlways">Also where it runs well.</param>
 [Wire(6, 2)]
 public sealed partial record ForgetFailures(

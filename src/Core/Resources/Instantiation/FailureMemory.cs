@@ -7,7 +7,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Keeps in the replicated state what has failed on this node (paper 4.4.2), for its next life: a restart of the
+/// Keeps in the replicated state what has failed on this node (paper 4.4.2), for its next incarnation: a restart of the
 /// process makes no broken node fit. A boot of the machine may, so what failed is forgotten then, as is every attribute
 /// of that kind. Failures count only for the definition that has failed.
 /// </summary>

@@ -305,7 +305,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         _lastAction = (order.View, order.ActionId);
     }
 
-    /// <summary>Keeps what the agent will be told of the order; null if the node acts by itself.</summary>
+    /// <summary>Keeps what the agent will be notified of the order; null if the node acts by itself.</summary>
     public void Obey(RunAction? order)
     {
         (NewsOfChange, Peer) = (order?.News, order?.Peer);

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The state of every resource on this node, and how the coordinator of the view is told of it (paper 4.4.1). A change
-/// is reported in the step in which it happens.
+/// The state of every resource on this node, and how the coordinator of the view is notified of it (paper 4.4.1). A
+/// change is reported in the step in which it happens.
 /// </summary>
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
     : KnownResources(configuration, self)
@@ -24,7 +24,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     // The members that got a full report since the last change. One that was ahead waits for another.
     private NodeSet _reportedTo;
 
-    /// <summary>Null until the first view of this life.</summary>
+    /// <summary>Null until the first view of this incarnation.</summary>
     public View? View { get; private set; }
 
     public bool IsQuorate =>
@@ -41,7 +41,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public LocalTickets Tickets => field ??= new LocalTickets(this);
 
-    /// <summary>The node is to leave: nothing is started here any more in this life.</summary>
+    /// <summary>The node is to leave: nothing is started here any more in this incarnation.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>The node leaves as soon as its clients let it, so a promotion here would be undone at once.</summary>
@@ -207,8 +207,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (state == ResourceState.Stopping) Stopping++;
         var (wasExpected, isSuspicion) = (resource.State == ResourceState.Expected, resource.MayBeForgotten);
         resource.Become(state, effects);
-        // Without a record the next life suspects everything again. A record would turn the remaining suspicions into
-        // migrations, which keep a node fenced (a-suspected-migration-keeps-no-node-from-unfencing).
+        // Without a record the next incarnation suspects everything again. A record would turn the remaining suspicions
+        // into migrations, which keep a node fenced (a-suspected-migration-keeps-no-node-from-unfencing).
         var isNews = isSuspicion
             ? wasExpected && !All.Any(each => each.MayBeForgotten)
             : wasExpected || state == ResourceState.Expected;

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// What follows from the health check of a running resource (paper 4.4.2): it is well, degraded, or has failed.
+/// What follows from the health check of a running resource (paper 4.4.2): it is healthy, degraded, or has failed.
 /// </summary>
 internal static class MonitorResults
 {
@@ -27,7 +27,7 @@ internal static class MonitorResults
         var isBad = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
         var isTooOften = health.NoteResult(resource.Monitors.Current, isBad, concern);
         var ban = AgentVerdict.BanFor(reply);
-        // To ask again does not cure these.
+        // To ask again does not fix these.
         var isCertain = ban != ResourceBan.None
             || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
         if (concern is not null && (isTooOften || isCertain))

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, StandAlone alone)
 {
-    /// <summary>No life of a node hears reports about more instances.</summary>
+    /// <summary>No incarnation of a node hears reports about more instances.</summary>
     private const int InstanceBits = 24;
 
     private ResourceTraces? _traces;

@@ -5,7 +5,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>Whether this life of the node may use the storage that fence devices can take from it.</summary>
+/// <summary>Whether this incarnation of the node may use the storage that fence devices can take from it.</summary>
 public enum StorageAccess
 {
     /// <summary>It may, or there is no such device.</summary>
@@ -21,8 +21,8 @@ public enum StorageAccess
     Cut,
 }
 
-/// <summary>Told to the component that runs resources here.</summary>
-/// <param name="CutBy">The devices that say that they have cut this node off.</param>
+/// <summary>Sent to the component that runs resources here.</summary>
+/// <param name="CutBy">The devices that say that they have fenced this node.</param>
 public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingDevice> CutBy) : TopicNews
 {
     internal override string TopicName => Topics.Nodes;

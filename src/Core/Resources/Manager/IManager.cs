@@ -65,12 +65,12 @@ public interface IManager : IComponent
     IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject);
 
     /// <summary>
-    /// The same for a ticket that gets another state: the members that are cut off for it, and what follows.
+    /// The same for a ticket that gets another state: the members that are fenced for it, and what follows.
     /// </summary>
     /// <param name="state">Null if the ticket is revoked.</param>
     (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, TicketState? state);
 
-    /// <summary>The same for another node that is cut off, if the rest keeps its quorum.</summary>
+    /// <summary>The same for another node that is fenced, if the rest keeps its quorum.</summary>
     IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node);
 
     /// <summary>The same for another configuration.</summary>

@@ -4,12 +4,12 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The orders to leave that this node is given. Its programs are asked first (<see cref="LeaveWatch"/>), and the
-/// senders repeat their orders meanwhile.
+/// The commands to leave that this node is given. Its clients are asked first (<see cref="LeaveWatch"/>), and the
+/// senders repeat their commands meanwhile.
 /// </summary>
 internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
 {
-    // The newest order of each sender. A repetition may cross its veto, and must not have the programs asked again:
+    // The newest order of each sender. A repetition may cross its veto, and must not have the clients asked again:
     // the operator was told that nothing will be done.
     private readonly List<Order> _orders = [];
     private bool _asksClients;
@@ -69,7 +69,7 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
     {
         coordinator.Departure.Restarts = false;
         if (coordinator.Departure.IsLeaving) return;
-        Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
+        Invariant.That(!coordinator.Departure.HasLeft); // No client could be told a further step.
         _asksClients = true;
         effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualTimeout));
     }

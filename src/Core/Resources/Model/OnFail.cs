@@ -24,6 +24,6 @@ public enum OnFail
     /// <summary>Everything leaves the node, until an operator cleans the resource up.</summary>
     Standby,
 
-    /// <summary>The node is cut off.</summary>
+    /// <summary>The node is fenced.</summary>
     Fence,
 }

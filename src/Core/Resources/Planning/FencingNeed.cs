@@ -122,8 +122,8 @@ public static class FencingNeed
     }
 
     /// <summary>
-    /// Members whose failures only their power-off mends, if the others are quorate without them. A fault that more
-    /// members share, as a broken agent, is not mended by fencing: no quorum would be left to recover with.
+    /// Members whose failures only their power-off fixes, if the others are quorate without them. A fault that more
+    /// members share, as a broken agent, is not fixed by fencing: no quorum would be left to recover with.
     /// </summary>
     private static NodeSet Unstoppable(in Situation situation)
     {

@@ -36,7 +36,7 @@ public sealed class Plan(int groups)
     /// <summary>Only a plan with a schedule has actions, or an obstacle that is a matter of placement.</summary>
     internal Explanations Why => Scheduled?.Why ?? throw new InvariantViolation("nothing is scheduled");
 
-    /// <summary>Begins anew: a coordinator has one plan for its life.</summary>
+    /// <summary>Begins anew: a coordinator has one plan for its incarnation.</summary>
     public void Clear()
     {
         Scheduled = null;

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>How a program judges its own resource, and which recovery it recommends.</summary>
+/// <summary>How a client judges its own resource, and which recovery it recommends.</summary>
 public enum ResourceHealth
 {
     Ok,
@@ -33,7 +33,7 @@ public enum HealthOutcome
     NotAllowed,
 }
 
-/// <summary>A program tells its node how a resource is (paper 4.4.2). Each report is a heartbeat too.</summary>
+/// <summary>A client tells its node how a resource is (paper 4.4.2). Each report is a heartbeat too.</summary>
 /// <param name="Token">The <c>OCF_TOKEN</c> of the instance that is meant; zero for the instance that runs.</param>
 /// <param name="Reason">One line for the status.</param>
 /// <param name="Evidence">Of a failure: what helps to find its cause.</param>

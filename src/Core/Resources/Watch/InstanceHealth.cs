@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// What speaks against one running instance of a resource, short of a failure (paper 4.4.2): bad results of monitors,
 /// reports of its program, and its silence. The next instance begins without any of that.
 /// </summary>
-/// <param name="number">Names the resource in alarms.</param>
+/// <param name="number">Names the resource in timers.</param>
 internal sealed class InstanceHealth(Resource resource, int number)
 {
     private const int ChecksInLimit = 4;
@@ -25,7 +25,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
     /// <summary>A failure that waits for the end of the agent's call.</summary>
     public FailureNoticed? Failure { get; set; }
 
-    /// <summary>Why the instance is degraded; null if it is well.</summary>
+    /// <summary>Why the instance is degraded; null if it is healthy.</summary>
     public string? Concern => IsSilentFor(resource.Watch.HeartbeatWarning)
         ? "its heartbeat is late"
         : _reported ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
@@ -85,7 +85,7 @@ internal sealed class InstanceHealth(Resource resource, int number)
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
-    // The first look may have come right after a heartbeat.
+    // The first check may have come right after a heartbeat.
     private bool IsSilentFor(TimeSpan span) =>
         span > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= span.Ticks;
 }

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// never overlaps itself. Monitors that come due while the agent is busy wait, and take turns.
 /// </summary>
 /// <param name="self">Makes the jitter of the nodes differ.</param>
-/// <param name="number">Names the resource in alarms.</param>
+/// <param name="number">Names the resource in timers.</param>
 internal sealed class MonitorSchedule(Resource resource, NodeId self, int number)
 {
     /// <summary>Its multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The evidence of failures on this node (paper 4.4.2), and the programs that follow a resource. The first failure
+/// The evidence of failures on this node (paper 4.4.2), and the clients that follow a resource. The first failure
 /// stays until a cleanup, because the later ones are often only its consequences.
 /// </summary>
 /// <remarks>Resources are named by their numbers, which a change of the configuration leaves as they are.</remarks>
@@ -38,7 +38,7 @@ internal sealed class ResourceTraces
 
     public void Forget(int resource) => _failures.Remove(resource);
 
-    /// <summary>The programs that follow a deleted resource are told that there is no such resource.</summary>
+    /// <summary>The clients that follow a deleted resource are told that there is no such resource.</summary>
     public void Forget(Predicate<int> isDeleted, Effects effects)
     {
         foreach (var resource in _failures.Keys.ToArray())

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>What has gone wrong with a resource on this node? The output of agents may contain secrets.</summary>
-/// <param name="Follows">Every later action and failure is told too, until the program ends the call.</param>
+/// <param name="Follows">Every later action and failure is told too, until the client ends the call.</param>
 [Wire(6, 18), Since(2)]
 public sealed partial record TraceResource([Max(WireBounds.Id)] string Resource, bool Follows) : ClientRequest
 {
@@ -23,7 +23,7 @@ public sealed partial record ResourceTraced(
 /// <summary>One action of an agent, or one failure that was noticed in another way.</summary>
 /// <param name="At">Milliseconds since 1970, by the clock that the machine had when its node started.</param>
 /// <param name="Text">What happened, in one line.</param>
-/// <param name="Evidence">The end of what the agent printed, or what a program reported.</param>
+/// <param name="Evidence">The end of what the agent printed, or what a client reported.</param>
 [Wire]
 public readonly partial record struct TraceEntry(
     long At, bool IsFailure, [Max(TraceEntry.MaxBytes)] string Text, [Max(TraceEntry.MaxBytes)] string Evidence)

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Resources that wait for each other in a circle never start.</summary>
+/// <summary>Resources that wait for each other in a cycle never start.</summary>
 internal static class OrderCycle
 {
     public static Check Check { get; } = new("order-circle", Find);

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S11: a generation ends in the same way for all its parties, and no party passes before all have entered. The
-/// programs never enter twice with the same text, so a text stands for one arrival.
+/// clients never enter twice with the same text, so a text stands for one arrival.
 /// </summary>
 internal sealed class BarrierAgreement(IProgramTruth truth) : ClientChecker<BarrierAgreement.Party>(truth)
 {

@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Where programs wait for each other.</summary>
+/// <summary>Where clients wait for each other.</summary>
 public static class BarriersTestbed
 {
     public static WorkloadKind Parties { get; } = new("barrier-parties");

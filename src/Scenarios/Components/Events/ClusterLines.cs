@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S9 for the topics of the cluster: all readers are told the same event under a number, each line has its schema, and
-/// each view comes once and in order. No set of lives follows itself, and the last set is that of a present view.
+/// each view comes once and in order. No set of incarnations follows itself, and the last set is that of a present
+/// view.
 /// </summary>
 internal sealed class ClusterLines(ITruth truth)
 {

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S9: each event has one number and each number one event, a reader skips nothing without being told, and a cursor
-/// never goes back. The events of all topics come in the order of their ids. The programs give each event a text of its
+/// never goes back. The events of all topics come in the order of their ids. The clients give each event a text of its
 /// own, and ask one thing at a time.
 /// </summary>
 internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder.User>(truth)

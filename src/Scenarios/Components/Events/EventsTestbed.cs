@@ -2,7 +2,7 @@ using Ocf.Events;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What programs publish to topics and read there.</summary>
+/// <summary>What clients publish to topics and read there.</summary>
 public static class EventsTestbed
 {
     public static WorkloadKind Users { get; } = new("events");

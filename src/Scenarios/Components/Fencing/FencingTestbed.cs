@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Which nodes were cut off, and whether that was needed.</summary>
+/// <summary>Which nodes were fenced, and whether that was needed.</summary>
 public static class FencingTestbed
 {
     public static Promise FenceFirst { get; } = new(

@@ -5,12 +5,12 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// L2: no node is fenced without need. Needless is to ask for a node to be cut off that has long been well, had nothing
-/// failed, and has links to a majority at least as good as theirs; to go on asking after hearing that it is off, though
-/// it was not on since; and two nodes that cut each other off. One repetition, until it is answered, is no offence: the
-/// proof may have become worthless when the asker heard that another member agreed with a later life of the node. Each
-/// further one needs a view that knows of a still later life.
-/// <see cref="NeedlessStops"/> is the rest of the promise.
+/// L2: no node is fenced without need. Needless is to ask for a node to be fenced that has long been healthy, had
+/// nothing failed, and has links to a majority at least as good as theirs; to go on asking after hearing that it is
+/// off, though it was not on since; and two nodes that fence each other. One repetition, until it is answered, is no
+/// offence: the proof may have become worthless when the asker heard that another member agreed with a later
+/// incarnation of the node. Each further one needs a view that knows of a still later incarnation.
+/// <see cref="NeedlessStops"/> is the rest of the invariant.
 /// </summary>
 internal sealed class Thrifty(IExactTruth truth) : IChecker
 {
@@ -21,7 +21,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private readonly int[] _cutIncarnations = new int[truth.Cluster.Nodes.Count];
     private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
 
-    // By asker and target: the last life of the target in the view of the asker, when it asked last.
+    // By asker and target: the last incarnation of the target in the view of the asker, when it asked last.
     private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
     private readonly StopCauses _causes = new(truth);
     private long _seen;
@@ -106,8 +106,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private string? OnCut(FencingEntry entry)
     {
         var (by, target) = (entry.By.Index, entry.Target.Index);
-        // One that was cut off in an earlier life and has no power now has lost it by something else, and what an
-        // earlier life asked for, which a late device carries out now, is no answer to this cut.
+        // One that was fenced in an earlier incarnation and has no power now has lost it by something else, and what an
+        // earlier incarnation asked for, which a late device carries out now, is no answer to this cut.
         var incarnation = truth.LifeOf(entry.By);
         var isStillCut = _cutIncarnations[by] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
         var mutual = isStillCut && _cutBy[by] == entry.Target;
@@ -142,7 +142,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         return null;
     }
 
-    // What an earlier life was told is forgotten with it.
+    // What an earlier incarnation was told is forgotten with it.
     private void Refresh(NodeId by)
     {
         if (_incarnations[by.Index] == truth.LifeOf(by)) return;

@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// S7: no two programs have locks that exclude each other, and no value is stale without a word. An exclusive entry of
-/// the replicated state is a lock too. A program has a lock from the moment in which it is told so until it gives the
+/// S7: no two clients have locks that exclude each other, and no value is stale without a word. An exclusive entry of
+/// the replicated state is a lock too. A client has a lock from the moment in which it is told so until it gives the
 /// lock back, is told that it has lost it, or cannot run any more.
 /// </summary>
 internal sealed class LockExclusion(IProgramTruth truth) : IChecker

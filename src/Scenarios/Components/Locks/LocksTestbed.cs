@@ -3,7 +3,7 @@ using Ocf.Locks;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The locks of programs on the nodes.</summary>
+/// <summary>The locks of clients on the nodes.</summary>
 public static class LocksTestbed
 {
     public static Promise Exclusion { get; } = new(

@@ -6,9 +6,9 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// S4: nodes that install view v install the same members in the same order; a view contains its owner; the ids that a
 /// node installs only grow, through crashes too. On an empty disk a node begins to count anew, so its views are told
-/// apart from earlier ones by the disk on which their founder lived. A view holds its members in lives that they have
-/// agreed on, so that what was learnt about an earlier life is void. The protocol level of a node's views never sinks,
-/// and every configured node that has shared quorum with its members speaks it.
+/// apart from earlier ones by the disk on which their founder lived. A view holds its members in incarnations that they
+/// have agreed on, so that what was learnt about an earlier incarnation is void. The protocol level of a node's views
+/// never sinks, and every configured node that has shared quorum with its members speaks it.
 /// </summary>
 internal sealed class ViewAgreement(ITruth truth) : IChecker
 {

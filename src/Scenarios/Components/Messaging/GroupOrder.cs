@@ -13,7 +13,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     private readonly GroupJudge _judge = new();
     private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
 
-    // By the lives of a hearer and of a sender: the number of the last message.
+    // By the incarnations of a hearer and of a sender: the number of the last message.
     private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _heard = [];
 
     // The last items that were put into words, each in the place that its sender and number give it. Most runs

@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What programs say to each other in groups.</summary>
+/// <summary>What clients say to each other in groups.</summary>
 public static class MessagingTestbed
 {
     public static Promise GroupOrder { get; } = new(

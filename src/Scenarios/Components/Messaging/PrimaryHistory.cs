@@ -9,7 +9,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private readonly Dictionary<string, List<GroupPrimary>> _tried = [];
     private readonly Dictionary<string, GroupPrimary> _last = [];
 
-    // The last primary that a node has seen formed, and in which life and on which disk.
+    // The last primary that a node has seen formed, and in which incarnation and on which disk.
     private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Incarnation, int Disk)> _seen = [];
 
     // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// L3: every command of an operator is answered, once, within its time, and is carried out once, however often it is
 /// given with its key. No resource starts against an order that is done.
-/// Programs on the nodes are told the membership as it is, and every change of the replicated state, or that they have
+/// Clients on the nodes are told the membership as it is, and every change of the replicated state, or that they have
 /// missed some. What ends the daemon that was given a command ends the connection, which the client notices; a daemon
 /// that does not work has as long as that lasts.
 /// </summary>

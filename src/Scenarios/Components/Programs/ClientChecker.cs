@@ -3,8 +3,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Judges what programs of one kind ask and are told. It sees nothing of the nodes' insides.</summary>
-/// <typeparam name="T">What it remembers of a program.</typeparam>
+/// <summary>Judges what clients of one kind ask and are told. It sees nothing of the nodes' insides.</summary>
+/// <typeparam name="T">What it remembers of a client.</typeparam>
 internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     where T : class
 {
@@ -51,12 +51,12 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     protected static bool Agrees<TKey, TValue>(Dictionary<TKey, TValue> seen, TKey key, TValue value)
         where TKey : notnull => seen.TryAdd(key, value) || Equals(seen[key], value);
 
-    /// <summary>Null if a program that says this first is of another kind.</summary>
+    /// <summary>Null if a client that says this first is of another kind.</summary>
     protected abstract T? Begin(Message first);
 
-    /// <returns>What is wrong, as a sentence whose subject is the program, without that subject; or null.</returns>
+    /// <returns>What is wrong, as a sentence whose subject is the client, without that subject; or null.</returns>
     protected abstract string? Judge(T client, Message what);
 
-    /// <summary>What the program must be told sooner or later; null for nothing.</summary>
+    /// <summary>What the client must be told sooner or later; null for nothing.</summary>
     protected abstract string? Awaited(T client);
 }

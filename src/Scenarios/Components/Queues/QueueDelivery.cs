@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S12: each attempt at a message goes to one worker, only the last attempt can finish the message, and no worker
-/// waits while a message does. The programs give each message a text of its own, and ask one thing at a time.
+/// waits while a message does. The clients give each message a text of its own, and ask one thing at a time.
 /// </summary>
 internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDelivery.User>(truth)
 {

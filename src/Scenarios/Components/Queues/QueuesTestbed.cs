@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What programs put into queues, and what their workers get.</summary>
+/// <summary>What clients put into queues, and what their workers get.</summary>
 public static class QueuesTestbed
 {
     public static WorkloadKind Users { get; } = new("queues");

@@ -12,10 +12,11 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class OnePrimary(IExactTruth truth) : IChecker
 {
-    // The life in which each node, or a member of its view, saw all others; 0 for none.
+    // The incarnation in which each node, or a member of its view, saw all others; 0 for none.
     private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
 
-    // The last life in which each node had seen all others, and since which view: it may have told that, and crashed.
+    // The last incarnation in which each node had seen all others, and since which view: it may have told that, and
+    // crashed.
     private readonly (ulong Incarnation, ViewId Since)[] _sawAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
 
     // Cut off, or left, and without quorum since.
@@ -25,7 +26,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     // unfencing, until it restarts.
     private readonly int[] _fencedIncarnation = new int[truth.Cluster.Nodes.Count];
 
-    // When each node last had quorum, in any life; null for never.
+    // When each node last had quorum, in any incarnation; null for never.
     private readonly long?[] _quorateAt = new long?[truth.Cluster.Nodes.Count];
     private NodeSet _quorate;
 

@@ -92,7 +92,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     }
 
     /// <summary>
-    /// A plan may be stuck, or go round in a circle, while everything runs: a move that was ordered never happens then
+    /// A plan may be stuck, or go round in a cycle, while everything runs: a move that was ordered never happens then
     /// (two-rivals-that-migrate-swap-their-nodes).
     /// </summary>
     private string? FindChanging(ResourceGroup group, NodeSet members, RecoveryDoubts doubts)

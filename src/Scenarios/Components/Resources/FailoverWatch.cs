@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 /// </remarks>
 public sealed class FailoverWatch(int nodes, int resources)
 {
-    // By node: the nodes of its quorate views in this life that were not confirmed off since.
+    // By node: the nodes of its quorate views in this incarnation that were not confirmed off since.
     private readonly NodeSet[] _met = new NodeSet[nodes];
     private readonly Loss?[] _losses = new Loss?[nodes];
     private readonly Loss?[] _recoveries = new Loss?[nodes];

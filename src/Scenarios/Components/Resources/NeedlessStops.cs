@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The part of L2 about resources: a resource that is well is not stopped or migrated without a recent cause:
+/// The part of L2 about resources: a resource that is healthy is not stopped or migrated without a recent cause:
 /// of its node, of its own (<see cref="StopCauses"/>), or of a resource that has a say in its placement.
 /// </summary>
 /// <param name="hasLasted">Whether a time is so long ago that no decision from before it can be under way.</param>
@@ -14,13 +14,13 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
 {
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
 
-    // By node: the last of its lives in which it had quorum; zero if there is none.
+    // By node: the last of its incarnations in which it had quorum; zero if there is none.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
     // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
 
-    // By node: when it was last seen at one end of a broken link, whose other end was not well.
+    // By node: when it was last seen at one end of a broken link, whose other end was not healthy.
     private readonly long?[] _cutAt = new long?[truth.Cluster.Nodes.Count];
 
     // By node: the exemption under which it lost its quorum. It is counted once that causes a stop.

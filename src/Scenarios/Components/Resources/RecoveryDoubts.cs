@@ -132,7 +132,7 @@ internal sealed class RecoveryDoubts(
     /// its rivals from a node on which it does not run, and draws its followers there
     /// (a-resource-that-waits-for-an-order-keeps-its-node).
     /// </summary>
-    /// <param name="followers">The groups on the way here, because colocations may form a circle.</param>
+    /// <param name="followers">The groups on the way here, because colocations may form a cycle.</param>
     private bool MayWaitInPlace(ResourceGroup group, params int[] followers) =>
         !followers.Contains(group.Index) && truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
         && (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)

@@ -2,7 +2,7 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The resources, constraints and policies of the one swarm, beyond those of its drawn cluster.</summary>
+/// <summary>The resources, constraints and policies of the one swarm, beyond those of its generated cluster.</summary>
 internal static class ResourceFeatures
 {
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";

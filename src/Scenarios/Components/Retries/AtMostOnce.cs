@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A change whose client has stopped retrying. It is the program of the read that follows.</summary>
+/// <summary>A change whose client has stopped retrying. It is the client of the read that follows.</summary>
 /// <param name="Key">Of an entry that only this change writes, and that counts how often it took effect.</param>
 /// <param name="Outcome">What the client has concluded.</param>
 internal sealed record ConcludedChange(string Key, StateOutcome Outcome);

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// No two programs hold an exclusive entry at once. A program holds it from the moment in which it is told so until
+/// No two clients hold an exclusive entry at once. A client holds it from the moment in which it is told so until
 /// it gives the entry back, is told that it has lost it, or cannot run any more.
 /// <see cref="HolderExemptions"/> has the cases in which only their tokens tell two holders apart.
 /// </summary>

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// S6: whichever node applies the log up to a position, and in whichever life, finds the same entry there and comes to
-/// the same state. A command that was lost, or took another place, leaves two different entries at one position.
+/// S6: whichever node applies the log up to a position, and in whichever incarnation, finds the same entry there and
+/// comes to the same state. A command that was lost, or took another place, leaves two different entries at one
+/// position.
 /// </summary>
 internal sealed class StateAgreement(IExactTruth truth) : IChecker
 {

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the members keep in common, and what programs hold in it.</summary>
+/// <summary>What the members keep in common, and what clients hold in it.</summary>
 public static class StateTestbed
 {
     public static Promise StateAgreement { get; } = new(

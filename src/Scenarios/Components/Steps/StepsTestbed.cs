@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>How far the scenario itself has come.</summary>
 public static class StepsTestbed
 {
-    /// <summary>Not a standing promise: it is judged only where a step of the scenario waits for something.</summary>
+    /// <summary>Not a standing invariant: it is judged only where a step of the scenario waits for something.</summary>
     public static Promise Wait { get; } = new(
         "wait",
         "",

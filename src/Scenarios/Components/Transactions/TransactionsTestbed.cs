@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Transactions of programs on the nodes, over stores that all programs can reach.</summary>
+/// <summary>Transactions of clients on the nodes, over stores that all clients can reach.</summary>
 public static class TransactionsTestbed
 {
     /// <summary>The same as <see cref="WorkloadKind.Transactions"/>, and each names a group of voters.</summary>

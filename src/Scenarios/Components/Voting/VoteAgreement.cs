@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// S10: all programs of a group are told the same results in the same order, without a gap, and each result follows
+/// S10: all clients of a group are told the same results in the same order, without a gap, and each result follows
 /// from the votes that were cast. A group with the rule of the majority approves nothing without it. In a group with
-/// admission a program becomes a voter only by a vote, or where it is the only one.
+/// admission a client becomes a voter only by a vote, or where it is the only one.
 /// </summary>
 internal sealed class VoteAgreement(IProgramTruth truth) : ClientChecker<VoteAgreement.Member>(truth)
 {

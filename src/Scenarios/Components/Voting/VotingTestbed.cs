@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the programs of a group decide together.</summary>
+/// <summary>What the clients of a group decide together.</summary>
 public static class VotingTestbed
 {
     public static WorkloadKind Voters { get; } = new("voters");

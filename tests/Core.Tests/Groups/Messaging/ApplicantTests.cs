@@ -5,8 +5,8 @@ using static Ocf.Tests.Groups.GroupSteps;
 namespace Ocf.Tests.Groups;
 
 /// <summary>
-/// A program waits to be let in while partitions meet that have made its group with different rules. The
-/// program is on n1, the member that it has asked on n0, and the member whose rules win on n2.
+/// A client waits to be let in while partitions meet that have made its group with different rules. The
+/// client is on n1, the member that it has asked on n0, and the member whose rules win on n2.
 /// </summary>
 public sealed class ApplicantTests
 {
@@ -37,7 +37,7 @@ public sealed class ApplicantTests
         Assert.Equal(["+member", "+applicant"], Heard(node, applicant));
     }
 
-    /// <summary>Without partitions: the only member that was asked lets another program in, and leaves.</summary>
+    /// <summary>Without partitions: the only member that was asked lets another client in, and leaves.</summary>
     [Fact]
     public void A_client_asks_again_when_all_members_that_it_has_asked_are_gone()
     {
@@ -79,7 +79,7 @@ public sealed class ApplicantTests
 
     /// <summary>
     /// The losing member says yes at each moment around the meeting. An early yes makes a member that is put out. After
-    /// a late one the program still waits, and the winning member can let it in.
+    /// a late one the client still waits, and the winning member can let it in.
     /// </summary>
     [Fact]
     public void The_yes_of_a_member_that_is_put_out_lets_no_client_in()
@@ -117,7 +117,7 @@ public sealed class ApplicantTests
         private readonly ClientCall[] _calls = new ClientCall[3];
 
         /// <param name="winning">The rules on n2.</param>
-        /// <param name="named">The rules that the waiting program names.</param>
+        /// <param name="named">The rules that the waiting client names.</param>
         public Apart(GroupRules winning, GroupRules named = default)
         {
             Cluster.Isolate(2);

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>How many groups and members there can be, and what no program can do to the others.</summary>
+/// <summary>How many groups and members there can be, and what no client can do to the others.</summary>
 public sealed class GroupLimitTests
 {
     private readonly MiniCluster _cluster = TestClient.Formed(3);

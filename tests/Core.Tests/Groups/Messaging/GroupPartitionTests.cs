@@ -232,7 +232,7 @@ public sealed class GroupPartitionTests
         Assert.Single(cluster.Nodes[0].Told<ClientAnswer>(a).OfType<GroupViewEnds>());
     }
 
-    /// <summary>A program would join the beginning and the end to a message that was never sent.</summary>
+    /// <summary>A client would join the beginning and the end to a message that was never sent.</summary>
     [Fact]
     public void The_end_of_a_long_message_is_not_told_where_its_middle_is_missing()
     {

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>What programs on the nodes of a <see cref="MiniCluster"/> do in the group "g", and hear there.</summary>
+/// <summary>What clients on the nodes of a <see cref="MiniCluster"/> do in the group "g", and hear there.</summary>
 internal static class GroupSteps
 {
     public static GroupStateStep[] Steps(MiniNode node, ClientCall call) =>

@@ -4,7 +4,7 @@ using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>What programs are told when a view ends and the next one begins.</summary>
+/// <summary>What clients are told when a view ends and the next one begins.</summary>
 public sealed class GroupViewTests
 {
     private readonly MiniCluster _cluster = Formed(3);
@@ -59,7 +59,7 @@ public sealed class GroupViewTests
             member.Told.Skip(1).Cast<GroupViewBegins>().Select(view => $"{view.View}: {string.Join(' ', view.Nodes)}"));
     }
 
-    /// <summary>The order of a view begins only when a program needs it.</summary>
+    /// <summary>The order of a view begins only when a client needs it.</summary>
     [Fact]
     public void The_first_listener_is_told_the_present_view()
     {

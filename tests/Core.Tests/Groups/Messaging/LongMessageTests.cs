@@ -20,7 +20,7 @@ public sealed class LongMessageTests
 
     private MiniNode Node => _cluster.Nodes[1];
 
-    /// <summary>A program would join the beginning and the end to a message that was never sent.</summary>
+    /// <summary>A client would join the beginning and the end to a message that was never sent.</summary>
     [Fact]
     public void Its_end_is_not_told_if_a_change_of_the_view_has_dropped_its_middle()
     {
@@ -116,7 +116,7 @@ public sealed class LongMessageTests
         Assert.Equal([GroupStateStep.Coming, GroupStateStep.Lost], Steps(Node, joiner));
     }
 
-    /// <summary>A program may use the number of a call again once that call has had its last answer.</summary>
+    /// <summary>A client may use the number of a call again once that call has had its last answer.</summary>
     [Fact]
     public void The_timer_of_an_expelled_member_does_not_count_for_its_next_join()
     {

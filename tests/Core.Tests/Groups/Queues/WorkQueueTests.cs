@@ -2,7 +2,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>Durable queues that give each message to one of several programs.</summary>
+/// <summary>Durable queues that give each message to one of several clients.</summary>
 public sealed class WorkQueueTests
 {
     private MiniCluster _cluster = TestClient.Formed(3);

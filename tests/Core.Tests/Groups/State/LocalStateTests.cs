@@ -19,7 +19,7 @@ public sealed class LocalStateTests
         _cluster.Nodes[1].Crash();
         _cluster.RunSeconds(5);
         var (watch, call) = (Node.Watch("local/"), Node.Set("local/a", "1"));
-        Assert.Null(Node.OutcomeOf(call)); // It is not durable yet, and so no program hears of it.
+        Assert.Null(Node.OutcomeOf(call)); // It is not durable yet, and so no client hears of it.
         Assert.Single(Node.Told<StateTold>(watch));
         _cluster.RunSeconds(1);
         Assert.Equal("1", Node.Told<StateTold>(watch).Last().Entries.Single().Value);

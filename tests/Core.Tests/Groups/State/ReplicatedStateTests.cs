@@ -48,7 +48,7 @@ public sealed class ReplicatedStateTests
         Assert.All(cluster.Nodes, node => Assert.Equal("", node.Read()));
     }
 
-    /// <summary>Programs that may not administer the cluster neither see nor change them.</summary>
+    /// <summary>Clients that may not administer the cluster neither see nor change them.</summary>
     [Fact]
     public void The_entries_of_the_cluster_itself_are_for_administrators()
     {
@@ -78,7 +78,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("a=1", node.Read());
     }
 
-    /// <summary>A program that does not know what became of its command may repeat it.</summary>
+    /// <summary>A client that does not know what became of its command may repeat it.</summary>
     [Fact]
     public void A_repeated_command_is_done_once()
     {
@@ -259,7 +259,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal((true, "1000"), (told.IsWhole, told.Entries.Single().Value));
     }
 
-    /// <summary>The node has applied nothing since its start, and the program has missed nothing.</summary>
+    /// <summary>The node has applied nothing since its start, and the client has missed nothing.</summary>
     [Fact]
     public void A_watch_from_the_present_revision_has_no_gap_after_a_restart()
     {

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>Programs on the nodes of a <see cref="MiniCluster"/> that use the replicated state.</summary>
+/// <summary>Clients on the nodes of a <see cref="MiniCluster"/> that use the replicated state.</summary>
 internal static class StateClients
 {
     private static ulong _lastSession;

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
 
-/// <summary>A program on a node of a <see cref="MiniCluster"/>. The cluster runs a moment after each request.</summary>
+/// <summary>A client on a node of a <see cref="MiniCluster"/>. The cluster runs a moment after each request.</summary>
 internal sealed class TestClient(MiniCluster cluster, int node)
 {
     private readonly ClientCall _first = StateClients.NextCall();

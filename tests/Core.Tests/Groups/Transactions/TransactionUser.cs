@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests.Groups;
 
 /// <summary>
-/// A program on a node of a <see cref="MiniCluster"/> that runs a transaction, or looks after a store.
+/// A client on a node of a <see cref="MiniCluster"/> that runs a transaction, or looks after a store.
 /// </summary>
 internal sealed class TransactionUser(MiniCluster cluster, int node, params TestStore[] stores)
 {

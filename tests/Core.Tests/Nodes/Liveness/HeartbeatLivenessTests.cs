@@ -53,7 +53,7 @@ public sealed class HeartbeatLivenessTests
     public void A_node_that_was_stalled_does_not_suspect_its_peers()
     {
         Beat(0);
-        Step(5000, Ocf.Nodes.BeatDue.Instance, Self); // The alarm came 4.8 s late: so will the packets.
+        Step(5000, Ocf.Nodes.BeatDue.Instance, Self); // The timer came 4.8 s late: so will the packets.
         Assert.True(_liveness.Hears.Contains(Peer));
     }
 
@@ -162,7 +162,7 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal(NodeSet.Empty, Returning());
     }
 
-    /// <summary>A new life refutes what was held against the old one.</summary>
+    /// <summary>A new incarnation refutes what was held against the old one.</summary>
     [Fact]
     public void A_restarted_peer_need_not_wait_for_the_flaps_of_its_earlier_incarnation()
     {
@@ -269,7 +269,7 @@ public sealed class HeartbeatLivenessTests
         BeatDue(number * 200);
     }
 
-    /// <summary>All alarms up to that time come when they should.</summary>
+    /// <summary>All timers up to that time come when they should.</summary>
     private void BeatDue(int milliseconds)
     {
         for (; _beatAt <= milliseconds; _beatAt += 200) Step(_beatAt, Ocf.Nodes.BeatDue.Instance, Self);

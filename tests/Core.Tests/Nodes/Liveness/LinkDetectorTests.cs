@@ -47,7 +47,7 @@ public sealed class LinkDetectorTests
         }
     }
 
-    /// <summary>What the peer said may wait unread behind the late alarm.</summary>
+    /// <summary>What the peer said may wait unread behind the late timer.</summary>
     [Theory]
     [InlineData(0, false)]
     [InlineData(100, true)]

@@ -74,8 +74,8 @@ public sealed class ContactsTests
     }
 
     /// <summary>
-    /// 0 and 6 have lost contact, and others lose many heartbeats of 0. If the older one stayed, a well node would be
-    /// fenced: seed 5078958 of drawn clusters. The broken link counts as one of the bad links.
+    /// 0 and 6 have lost contact, and others lose many heartbeats of 0. If the older one stayed, a healthy node would
+    /// be fenced: seed 5078958 of generated clusters. The broken link counts as one of the bad links.
     /// </summary>
     [Theory]
     [InlineData("0", "0", "123456")]

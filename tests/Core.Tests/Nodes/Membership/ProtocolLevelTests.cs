@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Whole nodes of which some run a program of an older protocol level.</summary>
+/// <summary>Whole nodes of which some run a client of an older protocol level.</summary>
 public sealed class ProtocolLevelTests
 {
     private const int Newest = ProtocolLevel.Newest;

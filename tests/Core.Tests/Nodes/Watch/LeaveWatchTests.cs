@@ -6,7 +6,7 @@ using static Ocf.Nodes.LeaveStep;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Two programs on n2 are asked before that node leaves.</summary>
+/// <summary>Two clients on n2 are asked before that node leaves.</summary>
 public sealed class LeaveWatchTests
 {
     private const string Objection = "the client 'backup' objects: it runs";

@@ -5,7 +5,7 @@ using static Ocf.Nodes.PeerCondition;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Paper 4.2.1: what programs and administrators on n0 are told of n2.</summary>
+/// <summary>Paper 4.2.1: what clients and administrators on n0 are told of n2.</summary>
 public sealed class LivenessWatchTests
 {
     private static readonly ClientCall Watch = new(7, 3);

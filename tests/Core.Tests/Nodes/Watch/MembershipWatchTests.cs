@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Paper 4.2.3: what programs on a node are told of the membership.</summary>
+/// <summary>Paper 4.2.3: what clients on a node are told of the membership.</summary>
 public sealed class MembershipWatchTests
 {
     private static readonly ClientCall Call = new(7, 3);
@@ -47,7 +47,7 @@ public sealed class MembershipWatchTests
         Assert.Single(cluster.Nodes[0].Answers);
     }
 
-    /// <summary>Each half of two nodes has quorum. A program may act only where the other node is off.</summary>
+    /// <summary>Each half of two nodes has quorum. A client may act only where the other node is off.</summary>
     [Fact]
     public void Of_two_nodes_cut_from_each_other_only_the_survivor_may_act()
     {
@@ -62,7 +62,7 @@ public sealed class MembershipWatchTests
         Assert.Equal(["n0, no quorum", "n0, quorum"], Told(cluster.Nodes[0])[^2..]);
     }
 
-    /// <summary>The last word to a program, as EVICTED.</summary>
+    /// <summary>The last word to a client, as EVICTED.</summary>
     [Fact]
     public void A_node_that_has_left_names_no_members()
     {

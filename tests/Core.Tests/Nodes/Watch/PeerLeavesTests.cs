@@ -6,7 +6,7 @@ using static Ocf.Nodes.LeaveStep;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>A program on n1 is asked before n2 leaves.</summary>
+/// <summary>A client on n1 is asked before n2 leaves.</summary>
 public sealed class PeerLeavesTests
 {
     private readonly MiniCluster _cluster = TestClient.Formed(5);

@@ -29,7 +29,7 @@ public sealed class SelfFencingTests
     }
 
     /// <summary>
-    /// What an earlier process began may still run. A machine that has booted since then has carried the sentence out.
+    /// What an earlier process began may still run. A machine that has booted since then has obeyed the poison pill.
     /// </summary>
     [Theory]
     [InlineData("the same boot", PowerAction.Off)]

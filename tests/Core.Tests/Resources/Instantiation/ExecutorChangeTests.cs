@@ -8,7 +8,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>The executor takes up another configuration while its agents are at work.</summary>
+/// <summary>The executor applies another configuration while its agents are at work.</summary>
 public sealed class ExecutorChangeTests
 {
     private static readonly ClusterConfiguration Two = TestResources.Cluster(3, 1, 1);

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>Paper 4.4.2: what has failed on a node counts in the next life of its process.</summary>
+/// <summary>Paper 4.4.2: what has failed on a node counts in the next incarnation of its process.</summary>
 public sealed class FailureMemoryTests
 {
     private static readonly ClusterConfiguration Usual = TestResources.Cluster(3, 1, 1);

@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>An operator's command that a program gives is answered to that program, once.</summary>
+/// <summary>An operator's command that a client gives is answered to that client, once.</summary>
 public sealed class ClientCommandTests
 {
     private static readonly ClientCall Call = new(2, 9);

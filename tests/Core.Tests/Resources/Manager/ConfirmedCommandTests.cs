@@ -26,7 +26,7 @@ public sealed class ConfirmedCommandTests
         cluster.World.Lose = (_, _, _) => false;
         cluster.Run(5).AssertAllRun();
         Assert.NotEqual(isLost, isConfirmed);
-        // A node with a waiting client repeats the order to the next coordinator, unless it has died itself.
+        // A node with a waiting client repeats the command to the next coordinator, unless it has died itself.
         var isKnown = isConfirmed || listener != 0;
         Assert.Equal(isKnown ? Set(2) : NodeSet.Empty, cluster.Coordinator().Standby);
     }

@@ -70,7 +70,7 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
         Bench.Deliver(new ConnectivityChanged(TestPictures.Of(Self, Set(1, 2), Set(0), Set(0, 1))));
         Assert.Equal(Set(), Assert.Single(Bench.Take<FenceWanted>()).Targets);
 
-        // An alarm that was set before it was heard does not end its time.
+        // A timer that was set before it was heard does not end its time.
         Bench.Deliver(new ViewLasted(two.Id, true));
         Assert.Empty(Bench.Take<FenceWanted>());
         Bench.Now += TimingOptions.Default.Patience;

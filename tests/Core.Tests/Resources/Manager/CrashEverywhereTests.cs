@@ -10,7 +10,7 @@ namespace Ocf.Tests.Resources;
 /// Between any two effects of a node its process dies, its power fails or its cable is pulled, while the
 /// cluster comes up, loses a node and obeys an operator. Whatever the moment, nothing may ever be active on two nodes,
 /// and afterwards everything must run again. Each build strikes after every write, agent call and message, but only
-/// after a sample of the alarms and heartbeats (<see cref="Sweep"/>).
+/// after a sample of the timers and heartbeats (<see cref="Sweep"/>).
 /// </summary>
 [Slow]
 public sealed class CrashEverywhereTests

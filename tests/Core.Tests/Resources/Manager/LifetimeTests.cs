@@ -45,7 +45,7 @@ public sealed class LifetimeTests
         Assert.Equal(Set(0), _cluster.Run(5).Agents.ActiveOn(0));
     }
 
-    /// <summary>Every member would keep such a date, and fail at it in each of its lives.</summary>
+    /// <summary>Every member would keep such a date, and fail at it in each of its incarnations.</summary>
     [Theory]
     [InlineData(long.MinValue, false)]
     [InlineData(long.MaxValue, false)]

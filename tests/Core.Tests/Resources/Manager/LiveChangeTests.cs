@@ -7,7 +7,7 @@ using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>Whole nodes take up another configuration within their lives, one after the other.</summary>
+/// <summary>Whole nodes apply another configuration within their incarnations, one after the other.</summary>
 public sealed class LiveChangeTests
 {
     private static readonly ClusterConfiguration Both = TestResources.Cluster(3, 1, 1);

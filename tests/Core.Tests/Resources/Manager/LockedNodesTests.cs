@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>The vote of a member that only waits for its programs does not count for a lock.</summary>
+/// <summary>The vote of a member that only waits for its clients does not count for a lock.</summary>
 public sealed class LockedNodesTests
 {
     [Fact]

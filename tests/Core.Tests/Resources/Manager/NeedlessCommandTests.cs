@@ -5,7 +5,7 @@ using static Ocf.Resources.OperatorAction;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>An order that finds nothing to change is done, and its answer says that it was so.</summary>
+/// <summary>A command that finds nothing to change is done, and its answer says that it was so.</summary>
 public sealed class NeedlessCommandTests
 {
     private readonly ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, 1));

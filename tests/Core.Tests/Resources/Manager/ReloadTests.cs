@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>An agent takes up changed parameters while its resource runs, or the resource starts anew.</summary>
+/// <summary>An agent applies changed parameters while its resource runs, or the resource starts anew.</summary>
 public sealed class ReloadTests
 {
     private readonly ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, 2));

@@ -5,7 +5,7 @@ using Ocf.Resources;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// The place of a resource, group or device in a cluster file means nothing to other nodes, nor to a later life.
+/// The place of a resource, group or device in a cluster file means nothing to other nodes, nor to a later incarnation.
 /// </summary>
 public sealed class ReorderedConfigurationTests
 {

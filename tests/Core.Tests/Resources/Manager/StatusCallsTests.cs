@@ -6,7 +6,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>A program learns where resources run, on any member.</summary>
+/// <summary>A client learns where resources run, on any member.</summary>
 public sealed class StatusCallsTests
 {
     private static readonly TimeSpan RoundTrips = TimeSpan.FromMilliseconds(50);

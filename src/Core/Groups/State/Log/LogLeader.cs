@@ -118,7 +118,7 @@ internal sealed class LogLeader
     }
 
     /// <summary>
-    /// A program wants the newest state. A leader may have been replaced without knowing it, so most members have to
+    /// A client wants the newest state. A leader may have been replaced without knowing it, so most members have to
     /// confirm first that they still follow.
     /// </summary>
     public void OnNewestWanted(NodeId from, ulong number, Effects effects)
@@ -233,7 +233,7 @@ internal sealed class LogLeader
         }
 
         Invariant.That(follower.Next <= _log.Last.Position + 1, follower.Next, _log.Last.Position);
-        // A member that only lags gets the entries: after a snapshot its programs would not know what they have missed.
+        // A member that only lags gets the entries: after a snapshot its clients would not know what they have missed.
         var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.Kept > 0;
         if (follower.Next <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
         {
@@ -309,6 +309,6 @@ internal sealed class LogLeader
         }
     }
 
-    /// <summary>A program on a node waits for the newest state.</summary>
+    /// <summary>A client on a node waits for the newest state.</summary>
     private readonly record struct Question(NodeId From, ulong Number, ulong Round);
 }

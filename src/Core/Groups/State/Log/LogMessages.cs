@@ -99,7 +99,7 @@ public sealed partial record PieceGiven(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>A command of a program on its way to the leader.</summary>
+/// <summary>A command of a client on its way to the leader.</summary>
 /// <param name="Number">See <see cref="ProgramCall"/>.</param>
 /// <param name="Previous">That of the command before it, without which it is not taken; zero for the first.</param>
 [Wire(10, 7), Since(2)]
@@ -110,7 +110,7 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
     internal override bool IsPlausible => Previous < Number;
 }
 
-/// <summary>A program wants to read the newest state: the leader is asked how far that is.</summary>
+/// <summary>A client wants to read the newest state: the leader is asked how far that is.</summary>
 [Wire(10, 8), Since(2)]
 public sealed partial record NewestWanted(ViewId View, ulong Number) : Message
 {
@@ -129,7 +129,7 @@ public sealed partial record NewestIs(ViewId View, ulong Number, ulong Position)
 /// <summary>Time to say again how far this log goes, if no leader has answered yet.</summary>
 internal sealed record ReportDue(ViewId View, int Attempt) : Alarm;
 
-/// <summary>A program has waited as long as it wants to.</summary>
+/// <summary>A client has waited as long as it wants to.</summary>
 internal sealed record PatienceOver(ulong Number) : Alarm;
 
 /// <summary>More watches are to be told a state that has been replaced.</summary>

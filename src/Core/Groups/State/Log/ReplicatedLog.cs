@@ -43,7 +43,7 @@ internal sealed class ReplicatedLog
         }
     }
 
-    /// <summary>Reads the log of the last life back.</summary>
+    /// <summary>Reads the log of the last incarnation back.</summary>
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {
         Invariant.That(_entries.Count == 0, _entries.Count);

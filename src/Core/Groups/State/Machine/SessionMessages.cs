@@ -2,12 +2,12 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program opens a session with a procedure, or asks for something in its session.</summary>
+/// <summary>A client opens a session with a procedure, or asks for something in its session.</summary>
 /// <param name="Key">Of a new session: the barrier or group. Otherwise what that key must begin with.</param>
-/// <param name="Session">The number of the call by which the program has opened its session; null to open one.</param>
+/// <param name="Session">The number of the call by which the client has opened its session; null to open one.</param>
 public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event;
 
-/// <summary>A program takes back a request of its session, and still waits for its last answer.</summary>
+/// <summary>A client takes back a request of its session, and still waits for its last answer.</summary>
 /// <param name="Key">What the key of the session must begin with.</param>
 public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 
@@ -23,7 +23,7 @@ public enum SessionStep
     Open,
     Act,
 
-    /// <summary>The program waits no longer for the answer to a request.</summary>
+    /// <summary>The client waits no longer for the answer to a request.</summary>
     Cancel,
 
     Leave,
@@ -67,20 +67,20 @@ public enum RefusalReason
     /// <summary>The party has entered already, or the group votes on another proposal.</summary>
     Busy,
 
-    /// <summary>The vote is late, is a second one, or comes from a program that was not asked.</summary>
+    /// <summary>The vote is late, is a second one, or comes from a client that was not asked.</summary>
     NotAsked,
 
     /// <summary>The voters have less weight than the proposal needs, or lack the quorum of their group.</summary>
     TooFewVoters,
 
-    /// <summary>The group has voted to expel the program.</summary>
+    /// <summary>The group has voted to expel the client.</summary>
     Expelled,
 
-    /// <summary>The group has voted not to admit the program.</summary>
+    /// <summary>The group has voted not to admit the client.</summary>
     NotAdmitted,
 }
 
-/// <summary>What a procedure wants from the node of a program.</summary>
+/// <summary>What a procedure wants from the node of a client.</summary>
 internal abstract record SessionNotice(ProgramCall To);
 
 internal sealed record SessionAnswer(ProgramCall To, ClientAnswer Answer, bool IsLast) : SessionNotice(To);

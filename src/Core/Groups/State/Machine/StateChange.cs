@@ -8,13 +8,13 @@ public enum StateChangeReason
     Set,
     Removed,
 
-    /// <summary>Its program has ended the request, or has ended itself.</summary>
+    /// <summary>Its client has ended the request, or has ended itself.</summary>
     Released,
 
-    /// <summary>The node of its program has left the view.</summary>
+    /// <summary>The node of its client has left the view.</summary>
     NodeLeft,
 
-    /// <summary>The node of its program is off, or has started anew.</summary>
+    /// <summary>The node of its client is off, or has started anew.</summary>
     NodeOver,
 }
 
@@ -22,8 +22,8 @@ public enum StateChangeReason
 internal readonly record struct StateChange(
     string Key, StateEntry? Before, StateEntry? After, StateChangeReason Reason);
 
-/// <summary>A node whose programs hold something or wait for it.</summary>
-/// <param name="Oldest">The oldest of its lives that do.</param>
+/// <summary>A node whose clients hold something or wait for it.</summary>
+/// <param name="Oldest">The oldest of its incarnations that do.</param>
 /// <param name="Newest">The newest of them.</param>
 /// <param name="IsOnlyExclusive">They hold nothing that goes when the node leaves the view.</param>
 internal readonly record struct StateHolder(NodeId Node, ulong Oldest, ulong Newest, bool IsOnlyExclusive);

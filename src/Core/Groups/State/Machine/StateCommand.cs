@@ -7,11 +7,11 @@ namespace Ocf.Groups;
 /// <summary>One change of the replicated state: all of it is done, or nothing.</summary>
 /// <param name="Conditions">What must be so, or nothing is changed.</param>
 /// <param name="Once">
-/// Chosen by the program: a second command with the same text changes nothing and gets the result of the first. Empty
+/// Chosen by the client: a second command with the same text changes nothing and gets the result of the first. Empty
 /// if the command is no repetition and will not be repeated. Texts that begin with <c>cluster/</c> are for components.
 /// A text that the state has forgotten counts as new, so only a <see cref="SessionSequence"/> makes every retry safe.
 /// </param>
-/// <param name="Author">For the audit trail; absent if no program has written the command itself.</param>
+/// <param name="Author">For the audit trail; absent if no client has written the command itself.</param>
 /// <param name="QuorumOf">The key of a group that must have quorum at this place of the log; empty for none.</param>
 /// <param name="MaxSessions">
 /// With a session: <c>client-sessions</c> at the node of the client. Members apply a new configuration at different
@@ -48,7 +48,7 @@ public sealed partial record StateCommand(
     }
 }
 
-/// <summary>The program that has asked for a change, as its node knows it.</summary>
+/// <summary>The client that has asked for a change, as its node knows it.</summary>
 /// <param name="User">Its user and process, as the kernel names them.</param>
 /// <param name="At">When, in seconds since 1970 by the clock of the node.</param>
 [Wire]
@@ -74,10 +74,10 @@ public enum StateActionKind
     /// <summary>A request holds, or waits for, the entry no more.</summary>
     Release,
 
-    /// <summary>A node has left the view: what its programs hold goes, but for what is exclusive.</summary>
+    /// <summary>A node has left the view: what its clients hold goes, but for what is exclusive.</summary>
     NodeLeft,
 
-    /// <summary>That life of a node is over for certain: whatever its programs hold goes.</summary>
+    /// <summary>That incarnation of a node is over for certain: whatever its clients hold goes.</summary>
     NodeOver,
 
     /// <summary>A <see cref="Call"/> that adds a text to the topic or queue which is the key.</summary>
@@ -99,7 +99,7 @@ public enum StateActionKind
 /// <summary>One action of a command.</summary>
 /// <param name="Number">Of a release: the request that ends. It is one of the caller's own.</param>
 /// <param name="Node">Of a node that left, or is over.</param>
-/// <param name="Life">The last life of that node that it is true of.</param>
+/// <param name="Life">The last incarnation of that node that it is true of.</param>
 /// <param name="Data">Of a call: its arguments.</param>
 [Wire]
 public readonly partial record struct StateAction(
@@ -131,7 +131,7 @@ public enum StateOutcome
     /// <summary>A condition was not met.</summary>
     Conflict,
 
-    /// <summary>A program holds the entry.</summary>
+    /// <summary>A client holds the entry.</summary>
     Held,
 
     /// <summary>It would exceed what the state can hold.</summary>

@@ -21,7 +21,7 @@ internal static class StateData
     {
         var reader = new WireReader(data.Bytes.Span);
         var part = T.Decode(ref reader);
-        Invariant.That(reader.IsComplete); // No program can write these bytes.
+        Invariant.That(reader.IsComplete); // No client can write these bytes.
         return part;
     }
 

@@ -18,7 +18,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>What the command has changed so far, in order.</summary>
     public IReadOnlyList<StateChange> Changes => machine.Changes;
 
-    /// <summary>What the command means for programs. Each node passes on what is for its own.</summary>
+    /// <summary>What the command means for clients. Each node passes on what is for its own.</summary>
     public List<SessionNotice> Notices { get; } = [];
 
     /// <summary>For <see cref="StateData.Pack"/>.</summary>
@@ -66,7 +66,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
         foreach (var procedure in procedures) procedure.OnChanged(this, entry.Command.Author);
     }
 
-    /// <summary>The leader has taken back what the programs of lost nodes held.</summary>
+    /// <summary>The leader has taken back what the clients of lost nodes held.</summary>
     public void EndLostSessions()
     {
         Caller = default;

@@ -90,7 +90,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The last request of a node that the state knows, or the default.</summary>
     public ProgramCall LastOf(NodeId node) => node.Index < _callers.Length ? _callers[node.Index] : default;
 
-    /// <summary>The nodes whose programs hold something or wait for it, by their numbers.</summary>
+    /// <summary>The nodes whose clients hold something or wait for it, by their numbers.</summary>
     public IEnumerable<StateHolder> Holders()
     {
         if (_held == 0) return [];

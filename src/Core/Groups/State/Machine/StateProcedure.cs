@@ -16,7 +16,7 @@ public abstract class StateProcedure
     /// </summary>
     internal virtual bool IsMirrored => false;
 
-    /// <summary>Whether the entry is one of this procedure. Programs can only read such entries.</summary>
+    /// <summary>Whether the entry is one of this procedure. Clients can only read such entries.</summary>
     internal abstract bool Owns(string key);
 
     internal abstract StateResult Call(StateEditor state, StateAction call);
@@ -38,7 +38,7 @@ public abstract class StateProcedure
     {
     }
 
-    /// <summary>Entries that programs held have gone with their node.</summary>
+    /// <summary>Entries that clients held have gone with their node.</summary>
     internal virtual void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
     }

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program writes to the replicated state, or to the keys under <c>local/</c> of this node.</summary>
+/// <summary>A client writes to the replicated state, or to the keys under <c>local/</c> of this node.</summary>
 /// <param name="Conditions">What must be so, or nothing is written.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
@@ -16,7 +16,7 @@ public sealed partial record ChangeState(
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
-    /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
+    /// <summary>It does not travel, so no client can choose it: the local socket fills it in.</summary>
     public StateAuthor? Author { get; init; }
 
     public override ClientAccess Needs =>
@@ -49,7 +49,7 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
     internal override string Audited => Worded(Result.Outcome);
 }
 
-/// <summary>A program reads the replicated state.</summary>
+/// <summary>A client reads the replicated state.</summary>
 /// <param name="IsPrefix">
 /// All entries whose keys begin with the key, and not that of the key alone. The entries of the cluster itself are
 /// among them only if the key names their prefix.
@@ -58,9 +58,9 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 /// Everything that was written before the request is in the answer. Otherwise the answer is what this node knows, which
 /// may be old, and comes without quorum too.
 /// </param>
-/// <param name="IsWatch">The program is told of each change from then on.</param>
+/// <param name="IsWatch">The client is notified of each change from then on.</param>
 /// <param name="After">
-/// Of a watch: the revision that the program knows. It is told what came later. If this node does not have those
+/// Of a watch: the revision that the client knows. It is told what came later. If this node does not have those
 /// changes any more, it tells everything, and <see cref="StateTold.IsWhole"/> marks the gap.
 /// </param>
 [Wire(10, 18), Since(2)]
@@ -72,7 +72,7 @@ public sealed partial record ReadState(
 
 /// <summary>What the state holds, or what has changed in it.</summary>
 /// <param name="Revision">Of the whole state. It grows with each change of any entry.</param>
-/// <param name="IsWhole">What the program knew before is void.</param>
+/// <param name="IsWhole">What the client knew before is void.</param>
 /// <param name="IsMore">More of the same revision follows.</param>
 [Wire(10, 19), Since(2)]
 public sealed partial record StateTold(
@@ -82,11 +82,11 @@ public sealed partial record StateTold(
     [Max(StatePiece.MaxParts)] IReadOnlyList<EntryTold> Entries,
     [Max(StatePiece.MaxParts)] IReadOnlyList<EntryGone> Gone) : ClientAnswer;
 
-/// <summary>One entry as programs see it.</summary>
+/// <summary>One entry as clients see it.</summary>
 /// <param name="Value">A text, or the digits of an integer; empty for bytes.</param>
-/// <param name="Created">The revision that made it: the fencing token of the program that holds it.</param>
+/// <param name="Created">The revision that made it: the fencing token of the client that holds it.</param>
 /// <param name="Changed">The revision that changed it last, for the condition of a later change.</param>
-/// <param name="Node">The node whose program holds it; empty if none does.</param>
+/// <param name="Node">The node whose client holds it; empty if none does.</param>
 [Wire]
 public readonly partial record struct EntryTold(
     [Max(StateLimits.Key)] string Key,
@@ -103,11 +103,11 @@ public readonly partial record struct EntryTold(
 public readonly partial record struct EntryGone([Max(StateLimits.Key)] string Key, StateChangeReason Reason);
 
 /// <summary>
-/// A program holds an entry for as long as this request lasts. It ends with the program, with its node, or when the
-/// program wants no more answers.
+/// A client holds an entry for as long as this request lasts. It ends with the client, with its node, or when the
+/// client wants no more answers.
 /// </summary>
 /// <param name="IsExclusive">
-/// One program at a time holds the entry, and the others wait. If its node is lost, the next one gets it only when that
+/// One client at a time holds the entry, and the others wait. If its node is lost, the next one gets it only when that
 /// node is known to be off. Otherwise nobody waits, and the entry goes as soon as its node has left the view.
 /// </param>
 [Wire(10, 20), Since(2)]

@@ -36,7 +36,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// <summary>What a snapshot is.</summary>
 /// <param name="Digest">See <see cref="StateMachine.Digest"/>.</param>
 /// <param name="Bytes">About how many bytes its pieces take.</param>
-/// <param name="Callers">By node: the last request of its newest life that the state knows.</param>
+/// <param name="Callers">By node: the last request of its newest incarnation that the state knows.</param>
 [Wire, ReleasedAt(3)]
 public sealed partial record SnapshotHead(
     LogPoint At,
@@ -62,6 +62,6 @@ public sealed partial record StatePiece(
     public const int MaxParts = 1024;
 }
 
-/// <summary>The result of a command that its program may repeat.</summary>
+/// <summary>The result of a command that its client may repeat.</summary>
 [Wire]
 public readonly partial record struct KeptResult([Max(StateCommand.MaxOnce)] string Once, StateResult Result);

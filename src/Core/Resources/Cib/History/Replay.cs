@@ -78,7 +78,7 @@ internal sealed class Replay
         return code != operation.Expected && !(isProbe && code is 0 or 7 or 8 or 2 or 5);
     }
 
-    /// <summary>A monitor or probe that failed and has succeeded since is well again.</summary>
+    /// <summary>A monitor or probe that failed and has succeeded since is healthy again.</summary>
     private static bool IsSuperseded(OperationRecord failure, IReadOnlyList<OperationRecord> all) =>
         Failed(failure) && all.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
             && later.Call >= failure.Call && later.ChangedAt > failure.ChangedAt && !Failed(later));

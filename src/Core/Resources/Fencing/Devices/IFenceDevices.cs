@@ -12,6 +12,8 @@ public interface IFenceDevices : IComponent
 }
 
 /// <summary>How it stands with a fence device.</summary>
-/// <param name="AnsweredAt">When it last answered a member as it should; null if it has not in this life.</param>
+/// <param name="AnsweredAt">
+/// When it last answered a member as it should; null if it has not in this incarnation.
+/// </param>
 /// <param name="Problem">Which members cannot rely on it, and why; empty if there are none.</param>
 public sealed record DeviceHealth(FencingDevice Device, Instant? AnsweredAt, string Problem);

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The peers that have announced a new life because of their storage (paper 4.4.3). If that short absence had a node
-/// fenced, each unfencing would cause the next fencing (a-node-is-not-fenced-for-the-restart-that-unfencing-needs).
+/// The peers that have announced a new incarnation because of their storage (paper 4.4.3). If that short absence had a
+/// node fenced, each unfencing would cause the next fencing
+/// (a-node-is-not-fenced-for-the-restart-that-unfencing-needs).
 /// </summary>
 internal sealed class AwaitedRestarts
 {
@@ -13,7 +14,7 @@ internal sealed class AwaitedRestarts
 
     private NodeSet _nodes;
 
-    // By node index: the last life that has announced its end.
+    // By node index: the last incarnation that has announced its end.
     private ulong[] _incarnations = [];
 
     public void OnAnnounced(NodeId node, ulong incarnation, View view, Effects effects)

@@ -6,14 +6,14 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Gives this node back the storage from which it was cut off (paper 4.4.3). By then other nodes may run all that used
+/// Gives this node back the storage from which it was fenced (paper 4.4.3). By then other nodes may run all that used
 /// it here. So nothing of that may be left when the storage is there again, or what it had yet to write would follow.
 /// </summary>
 /// <remarks>
-/// The others count a life as over when they have cut it off, so a life that has lost the storage never uses it again.
-/// Each device: Asked -> Open; or Asked -> Cut -> nothing is left here -> quorum -> turned on -> next life. The node
-/// asks again in each view, because it may have been cut off while it was away, and now and then, because a device may
-/// be late. A network, or the path of a single resource, is given back in the same way.
+/// The others count an incarnation as over when they have fenced it, so an incarnation that has lost the storage never
+/// uses it again. Each device: Asked -> Open; or Asked -> Cut -> nothing is left here -> quorum -> turned on -> next
+/// incarnation. The node asks again in each view, because it may have been fenced while it was away, and now and then,
+/// because a device may be late. A network, or the path of a single resource, is given back in the same way.
 /// </remarks>
 public sealed class Unfencing : IComponent, IDescribed, IReported
 {
@@ -203,7 +203,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     private void OnReply(Gate gate, PowerReply reply, Effects effects)
     {
-        // What runs here and uses the storage does so by right, or is of a life that has lost it.
+        // What runs here and uses the storage does so by right, or is of an incarnation that has lost it.
         Invariant.That(gate.Action == PowerAction.Check || gate.Access == StorageAccess.Cut);
         gate.Problem = reply.Reason;
         var before = gate.Access;

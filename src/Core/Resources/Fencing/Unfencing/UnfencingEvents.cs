@@ -3,11 +3,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>This life has lost its storage, or has got back what only the next one may use.</summary>
+/// <summary>This incarnation has lost its storage, or has got back what only the next one may use.</summary>
 public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 
-/// <summary>The sender is about to begin a new life, because it has lost its storage or got it back.</summary>
-/// <param name="Life">The life that ends.</param>
+/// <summary>The sender is about to begin a new incarnation, because it has lost its storage or got it back.</summary>
+/// <param name="Life">The incarnation that ends.</param>
 [Wire(18, 0), Since(3)]
 public sealed partial record StorageRestart(ulong Life) : Message
 {
@@ -29,16 +29,18 @@ internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The next life must take the devices of this agent for ones that cut storage, as a peer does.</summary>
+/// <summary>
+/// The next incarnation must take the devices of this agent for ones that cut storage, as a peer does.
+/// </summary>
 internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a peer that {Agent} asks for unfencing");
 
-/// <summary>These nodes are on their way to a new life, so their absence is no reason to fence them yet.</summary>
+/// <summary>These nodes are starting a new incarnation, so their absence is no reason to fence them yet.</summary>
 public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 
 /// <summary>The members have had the time to hear of the restart of this node.</summary>
 public sealed record RestartDue : Alarm;
 
-/// <summary>The node has had the time to join with the life after this one.</summary>
+/// <summary>The node has had the time to join with the incarnation after this one.</summary>
 public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 
 /// <summary>This node has had the time to join a quorum before it unfences itself.</summary>

@@ -23,7 +23,9 @@ public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Since which life of the node its machine runs, where a shared disk says which lives are to end.</summary>
+/// <summary>
+/// Since which incarnation of the node its machine runs, where a shared disk says which incarnations are to end.
+/// </summary>
 [Wire(15, 32), Since(2)]
 public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife) : Record;
 

@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The place of this node on a disk that all nodes share (a poison pill, paper 4.4.3). There another node writes up to
-/// which life this one is to end. A machine that has been reset since then has carried that out, so nothing is ever
-/// taken back.
+/// which incarnation this one is to end. A machine that has been reset since then has carried that out, so nothing is
+/// ever taken back.
 /// </summary>
 internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
@@ -41,7 +41,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         _incarnation = started.Incarnation;
         var last = started.Records.OfType<WatchedBoot>().SingleOrDefault();
         IsSameBoot = last?.Boot == started.Boot;
-        // On an empty disk nothing says since when the machine runs, so any sentence may concern it.
+        // On an empty disk nothing says since when the machine runs, so any poison pill may concern it.
         _firstOfBoot = last is null ? 0 : IsSameBoot ? last.FirstLife : _incarnation;
         if (!IsSameBoot) _boot = new WatchedBoot(started.Boot, _firstOfBoot);
         (_isTrusted, _hasChanged) = (!IsSameBoot && !hasChanged, hasChanged);

@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Which nodes outside the view may still run a resource (paper 4.4.5). Its start waits for these alone: a sick node
-/// whose fencing takes long does not delay the recovery from another one.
+/// Which nodes outside the view may still run a resource (paper 4.4.5). Its start waits for these alone: a degraded
+/// node whose fencing takes long does not delay the recovery from another one.
 /// </summary>
 /// <remarks>
 /// What a lost node runs is known to the coordinator to which it reported, if no other view with quorum can have given

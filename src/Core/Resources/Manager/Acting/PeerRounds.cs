@@ -20,10 +20,10 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
 
     private Round?[] _rounds = new Round?[view.Configuration.Resources.Count];
 
-    // By resource: the nodes that were lost, or had another life, since the agents were last told of such.
+    // By resource: the nodes that were lost, or had another incarnation, since the agents were last told of such.
     private NodeSet[] _lost = new NodeSet[view.Configuration.Resources.Count];
 
-    // The resources whose agents are told of their peers. No other one has a round.
+    // The resources whose agents are notified of their peers. No other one has a round.
     private int[] _notifying = NotifyingIn(view.Configuration);
 
     // By resource: its last transition, and what should remain of it after the last round.
@@ -158,7 +158,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
 
     /// <summary>
     /// The end of a node ends its instance: for the others it has stopped, once nobody doubts that any more. One that
-    /// runs on, although its node has a new life, has not.
+    /// runs on, although its node has a new incarnation, has not.
     /// </summary>
     private void ReportLost(int resource, NodeSet notKnownOff, Effects effects)
     {

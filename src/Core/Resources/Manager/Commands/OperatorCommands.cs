@@ -110,7 +110,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
     private void OnDone(OperatorRequestDone done, Effects effects)
     {
-        // An earlier life of this node numbered its commands alike, but was in another view.
+        // An earlier incarnation of this node numbered its commands alike, but was in another view.
         if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsKept: false } kept) return;
         kept.IsKept = true;
         // What the coordinator has found may be the work of this command in an earlier view.
@@ -219,7 +219,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
     /// <summary>
     /// The node itself must know that it leaves, so that it starts nothing more whatever node coordinates next. It is
-    /// asked in one life only: what has started since then was not told to leave.
+    /// asked in one incarnation only: what has started since then was not told to leave.
     /// </summary>
     private void ForwardLeave(WaitingCommand waiting, Effects effects)
     {
@@ -297,7 +297,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         /// <summary>What it decided is agreed on, or the node that is to leave has taken it up.</summary>
         public bool IsKept { get; set; }
 
-        /// <summary>The life of the node that is to leave; 0 before it was a member.</summary>
+        /// <summary>The incarnation of the node that is to leave; 0 before it was a member.</summary>
         public ulong Incarnation { get; set; } = command.Life;
     }
 }

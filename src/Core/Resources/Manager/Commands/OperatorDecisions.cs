@@ -201,7 +201,7 @@ internal sealed class OperatorDecisions
 
     /// <summary>
     /// Takes back the moves and bans whose lifetime is over; true if there were any. That is a decision like any other,
-    /// so a clock that is set back revives nothing. Every member keeps the alarm, because it may become coordinator.
+    /// so a clock that is set back revives nothing. Every member keeps the timer, because it may become coordinator.
     /// </summary>
     /// <param name="isNewest">All members have reported, so none of them holds a newer state.</param>
     public bool TryExpire(LifetimeDue due, bool isNewest, Effects effects)

@@ -8,8 +8,8 @@ namespace Ocf.Resources;
 /// passed it on once no crash can undo it. That node may then ask to be told when the cluster has settled.
 /// </summary>
 /// <remarks>
-/// The key of an order such as a restart is kept only when the members have heard the order. A key that was kept
-/// earlier could outlive the order, and the next coordinator would confirm what no node has done.
+/// The key of a command such as a restart is kept only when the members have heard the command. A key that was kept
+/// earlier could outlive the command, and the next coordinator would confirm what no node has done.
 /// </remarks>
 /// <param name="spread">Has the newest operator state kept.</param>
 internal sealed class OperatorRequests(
@@ -145,7 +145,7 @@ internal sealed class OperatorRequests(
         foreach (var each in _unconfirmed)
         {
             if (!each.Asked.IsEmpty || each.Once == "") continue;
-            Invariant.That(each.IsInState); // Else the order would be confirmed before its key is agreed on.
+            Invariant.That(each.IsInState); // Else the command would be confirmed before its key is agreed on.
             if (decisions.TryKeepKey(each.Once, effects)) spread(effects);
             each.Once = "";
         }

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class Foresight
 {
-    /// <summary>More steps than that are no plan any more: the planner would go in a circle.</summary>
+    /// <summary>More steps than that are no plan any more: the planner would go in a cycle.</summary>
     private const int MaxRounds = 1000;
 
     /// <param name="decisions">What operators have decided until now.</param>
@@ -61,7 +61,7 @@ internal static class Foresight
 
     /// <summary>The same for a ticket that is granted, put in standby or revoked.</summary>
     /// <param name="state">Null if it is revoked.</param>
-    /// <returns>The members that are cut off for it, and what follows.</returns>
+    /// <returns>The members that are fenced for it, and what follows.</returns>
     public static (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps) OfTicket(
         in Situation now, string ticket, TicketState? state)
     {

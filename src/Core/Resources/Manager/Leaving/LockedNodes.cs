@@ -72,7 +72,7 @@ public sealed partial record RollCall(ViewId View, ulong Number) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The answer to a roll call: the sender is in contact with all members, and has no order to leave.</summary>
+/// <summary>The answer to a roll call: the sender is in contact with all members and has no command to leave.</summary>
 [Wire(7, 24), Since(2)]
 public sealed partial record MemberStays(ViewId View, ulong Number) : Message
 {
@@ -89,5 +89,5 @@ public sealed partial record LockedOut(ViewId View) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>This node begins to leave because it is locked. Told to the log.</summary>
+/// <summary>This node begins to leave because it is locked. Sent to the log.</summary>
 public sealed record LockObeyed : Event;

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// <c>no-quorum-policy: fence</c> (paper 4.4.3): a node that has lost its quorum has its own power cut. No recovery
 /// rests on that: the partition with quorum still fences the node.
 /// </summary>
-/// <remarks>A node that never had quorum in this life stays on, or no cluster could boot node by node.</remarks>
+/// <remarks>A node that never had quorum in this incarnation stays on, or no cluster could boot node by node.</remarks>
 internal sealed class QuorumLoss(ManagerView view)
 {
     private bool _wasQuorate;

@@ -7,11 +7,11 @@ namespace Ocf.Resources;
 public sealed record AskAgainDue(ViewId View) : Alarm;
 
 /// <summary>Nodes that were never seen have had their time to show up (<c>dc-deadtime</c>).</summary>
-/// <param name="Turn">How often nodes have been added in this life.</param>
+/// <param name="Turn">How often nodes have been added in this incarnation.</param>
 public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 
 /// <summary>A rule that asks for the date may say something else from now on.</summary>
-/// <param name="Changes">How often the configuration had changed in this life when the alarm was set.</param>
+/// <param name="Changes">How often the configuration had changed in this incarnation when the timer was set.</param>
 public sealed record DateDue(long Changes) : DatedAlarm;
 
 /// <summary>A lifetime in the operator state of that number may be over.</summary>

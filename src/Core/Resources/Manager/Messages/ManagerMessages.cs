@@ -4,7 +4,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>What a member tells the coordinator of its view about itself, beside its resources.</summary>
-/// <param name="Seen">The nodes with which it shared a view, or heard of one that did, in this life.</param>
+/// <param name="Seen">The nodes with which it shared a view, or heard of one that did, in this incarnation.</param>
 /// <param name="Leaving">It was asked to leave, and starts nothing any more.</param>
 /// <param name="Operator">The decisions that it knows, for a coordinator whose own log may lack some.</param>
 /// <param name="IsDetaching">It probes whether it has to detach, or waits for the members to store that.</param>
@@ -31,8 +31,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 }
 
 /// <summary>
-/// An operator's command on its way from the node that heard it. It may be repeated without harm within a view, where
-/// the coordinator knows it by its id, and in the next one, where that may not know it yet.
+/// An operator's command on its way from the node that received it. It may be repeated without harm within a view,
+/// where the coordinator knows it by its id, and in the next one, where that may not know it yet.
 /// </summary>
 /// <param name="View">The sender's. A command to leave goes to the node itself, in whatever view that is.</param>
 /// <param name="Subject">The id of the resource or group that it is about; "" for a command about a node.</param>
@@ -41,8 +41,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// </param>
 /// <param name="Once">See <see cref="OrderGiven"/>.</param>
 /// <param name="Until">When a move or ban ends by itself, in seconds since 1970; zero for never.</param>
-/// <param name="MayBeVetoed">Of an order to leave. At level 1 it is absent, because no veto could be told.</param>
-/// <param name="Seconds">Of an order to leave: the time within which it is answered; zero for the usual time.</param>
+/// <param name="MayBeVetoed">Of a command to leave. At level 1 it is absent, because no veto could be told.</param>
+/// <param name="Seconds">Of a command to leave: the time within which it is answered; zero for the usual time.</param>
 /// <param name="IsRetry">See <see cref="OrderGiven"/>.</param>
 /// <param name="KeyBefore">
 /// Of a command that was sent in an earlier view: the newest key that the sender knew then. Keys are forgotten in their

@@ -94,8 +94,8 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     public Func<OperatorState, NodeId, string, OperatorState>? Change { get; init; }
 
     /// <summary>
-    /// Whether a repetition is recognised by its key. An order to leave is for one life of one node and needs no
-    /// quorum, so no coordinator could keep its key: the order names that life instead.
+    /// Whether a repetition is recognised by its key. A command to leave is for one incarnation of one node and needs
+    /// no quorum, so no coordinator could keep its key: the order names that incarnation instead.
     /// </summary>
     public bool TakesKey => Action != OperatorAction.Leave;
 

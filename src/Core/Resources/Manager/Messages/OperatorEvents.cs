@@ -42,20 +42,20 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>It is one of the commands to leave that make up a <see cref="StopCluster"/>.</summary>
     internal bool StopsCluster { get; init; }
 
-    /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
+    /// <summary>The incarnation of the node that is to leave; zero for the first one that is found in a view.</summary>
     public ulong Life { get; init; }
 
-    /// <summary>Of an order to leave: programs on that node can delay it, and cannot veto it.</summary>
+    /// <summary>Of a command to leave: clients on that node can delay it, and cannot veto it.</summary>
     public bool IsForced { get; init; }
 
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }
 
-    /// <summary>The protocol level since which members can hear and keep the order.</summary>
+    /// <summary>The protocol level since which members can hear and keep the command.</summary>
     internal int Level => Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
 
     /// <summary>
-    /// The program that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.
+    /// The client that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.
     /// </summary>
     public ClientCall? Call { get; init; }
 }
@@ -82,7 +82,7 @@ public sealed record OperatorAnswer(
     OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
 
 /// <summary>
-/// The coordinator carries out an order that has a key. If its view is out of date, nothing comes of it. Told to
+/// The coordinator carries out a command that has a key. If its view is out of date, nothing comes of it. Told to
 /// checkers.
 /// </summary>
 /// <param name="Epoch">The number of its view.</param>

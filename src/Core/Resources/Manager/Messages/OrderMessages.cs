@@ -3,8 +3,8 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>An operator's command that a program on this node gives.</summary>
-/// <param name="Node">The node that it is about; that of the program if it is empty.</param>
+/// <summary>An operator's command that a client on this node gives.</summary>
+/// <param name="Node">The node that it is about; that of the client if it is empty.</param>
 /// <param name="Subject">
 /// The resource or group that it is about, for the actions that have one. Without a key, the id of a unique clone or a
 /// bundle means each of its instances.
@@ -14,19 +14,22 @@ namespace Ocf.Resources;
 /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
 /// </param>
 /// <param name="Once">
-/// Chosen by the program: a second order with the same text changes nothing, and is answered as the first. Empty
-/// for none, and for an order to leave.
+/// Chosen by the client: a second command with the same text changes nothing, and is answered as the first. Empty
+/// for none, and for a command to leave.
 /// </param>
 /// <param name="Life">
-/// Of an order to leave, which needs it: the incarnation of the member that is meant. No other life of the node leaves.
+/// Of a command to leave, which needs it: the incarnation of the member that is meant. No other incarnation of the node
+/// leaves.
 /// </param>
 /// <param name="IsRetry">
 /// An earlier attempt with this key got no answer. Unless the cluster has the key, or is certain that it never carried
-/// the order out, it does nothing and answers that the outcome is unknown.
+/// the command out, it does nothing and answers that the outcome is unknown.
 /// </param>
 /// <param name="Lifetime">After which a move or ban ends by itself; zero for never.</param>
-/// <param name="IsForced">Of an order to leave: clients on that node cannot veto it.</param>
-/// <param name="IsForAnyLife">An order to leave without a life means the first that is found. Never repeat it.</param>
+/// <param name="IsForced">Of a command to leave: clients on that node cannot veto it.</param>
+/// <param name="IsForAnyLife">
+/// A command to leave without an incarnation means the first that is found. Never repeat it.
+/// </param>
 [Wire(7, 11), Since(2), ReleasedAt(2)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
@@ -52,7 +55,7 @@ public sealed partial record OrderGiven(
         + (IsForced ? " --force" : "");
 }
 
-/// <summary>What became of a program's command.</summary>
+/// <summary>What became of a client's command.</summary>
 /// <param name="Why">A clause for people, if it was not done.</param>
 /// <param name="WasSoAlready">
 /// It is done, and is known to have changed nothing: NO_OP in SA Forum's CLM. False where that is not certain.

@@ -28,7 +28,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         Invariant.That(Date <= _nextChange);
         var isNews = date < Date || date >= _nextChange;
         if (isNews) (Date, _nextChange) = (date, NextChangeAfter(date));
-        Invariant.That(_nextChange > date); // Or the alarm would ring for ever.
+        Invariant.That(_nextChange > date); // Or the timer would ring for ever.
         effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue(_changes));
         return isNews;
     }

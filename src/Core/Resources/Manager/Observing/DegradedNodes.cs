@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// The nodes that hand their resources over while they still can (<c>sick-node-handover</c>, paper 4.2.1): their
 /// heartbeats have long told of a slow disk or processor, or of bad links to most peers. Every node keeps this set,
-/// because a sick coordinator is soon replaced.
+/// because a degraded coordinator is soon replaced.
 /// </summary>
 internal sealed class DegradedNodes(ManagerView view)
 {

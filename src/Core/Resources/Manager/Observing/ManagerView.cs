@@ -27,7 +27,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
 
     public NodeId Self => self;
 
-    /// <summary>Null until the first view of this life.</summary>
+    /// <summary>Null until the first view of this incarnation.</summary>
     public View? Current { get; private set; }
 
     /// <summary>Its id; <see cref="ViewId.None"/> before the first.</summary>

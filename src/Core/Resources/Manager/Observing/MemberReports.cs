@@ -18,12 +18,12 @@ internal sealed class MemberReports(ManagerView view)
     // Members that may still begin an action up to that id, which their reports would not show.
     private (NodeSet Nodes, long UpTo) _revoking;
 
-    /// <summary>Which resource is in which state on which node. Most lives never get a report.</summary>
+    /// <summary>Which resource is in which state on which node. Most incarnations never get a report.</summary>
     public ResourceTable Table => _table ??= new ResourceTable(view.Configuration);
 
     public ReportedOrphans Orphans { get; } = new();
 
-    /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
+    /// <summary>Nodes with which some member shared a view, or heard of one that did, since it started.</summary>
     public NodeSet Seen { get; private set; }
 
     /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>

@@ -168,7 +168,7 @@ internal sealed class MissingNodes(ManagerView view)
     /// <summary>A node that is heard again gets the time to join, however long it was away; true if one does.</summary>
     private bool OnHeard(Instant now, Connectivity contacts, Effects effects)
     {
-        // A sick node that is no member may say for long that it hears a dead one.
+        // A degraded node that is no member may say for long that it hears a dead one.
         Invariant.That(contacts.Self == view.Self);
         var heard = contacts.HeardBy(view.Members);
         var back = heard - _heard;

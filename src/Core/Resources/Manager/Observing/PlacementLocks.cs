@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// Keeps each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
 /// locks, and plans by those that the state has.
 /// </summary>
-/// <param name="former">Those of the configuration before in this life, whose alarms may still ring.</param>
+/// <param name="former">Those of the configuration before in this incarnation, whose timers may still ring.</param>
 internal sealed class PlacementLocks(ClusterConfiguration configuration, PlacementLocks? former)
 {
     private const string Scope = "placement-lock";
@@ -133,7 +133,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         /// <summary>Null if the lock is not written yet, or is of an earlier configuration.</summary>
         public PlacementLock? Lock { get; init; }
 
-        /// <summary>The number of its alarm; zero if it has none.</summary>
+        /// <summary>The number of its timer; zero if it has none.</summary>
         public long Number { get; set; }
 
         public bool IsExpired { get; set; }

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// What agents and operators say of nodes and of this cluster, as far as it decides where resources run.
 /// </summary>
-/// <param name="former">That of the configuration before in this life; null if there was none.</param>
+/// <param name="former">That of the configuration before in this incarnation; null if there was none.</param>
 internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid? former = null)
 {
     public PromotionScores Scores { get; } = new(configuration);

@@ -18,7 +18,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
     }
 
     /// <summary>
-    /// Placing keeps a mandatory colocation, except in a circle of them, and for a member of a group behind one that
+    /// Placing keeps a mandatory colocation, except in a cycle of them, and for a member of a group behind one that
     /// cannot be moved. True if a start is forbidden for that.
     /// </summary>
     private bool ForbidUnmet(Instance resource)

@@ -6,7 +6,7 @@ namespace Ocf.Resources.Scheduling;
 internal static class ExecutionOrder
 {
     /// <summary>
-    /// Of all steps that are ready the first one comes next. Steps that wait for each other in a circle never begin,
+    /// Of all steps that are ready the first one comes next. Steps that wait for each other in a cycle never begin,
     /// nor does what comes after them.
     /// </summary>
     public static ClusterAction[] Of(ActionGraph graph)

@@ -125,7 +125,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>Where an instance of a clone runs, if it has no reason to change places with another one.</summary>
     public Node? SettledOn { get; set; }
 
-    /// <summary>Its wishes are being counted now: a circle of colocations ends here.</summary>
+    /// <summary>Its wishes are being counted now: a cycle of colocations ends here.</summary>
     public bool IsHeard { get; set; }
 
     /// <summary>Colocations of this resource with another one, which is placed first.</summary>

@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 /// <summary>When and where a group may move alive (paper 4.4.5).</summary>
 internal static class MigrationLimits
 {
-    /// <summary>A group moves alive only while all its migrating members are well: each needs those before.</summary>
+    /// <summary>A group moves alive only while all migrating members are healthy: each needs those before.</summary>
     public static bool IsAllowed(ResourceGroup group, in Situation situation)
     {
         if (!situation.MayMigrate || !group.Members[0].AllowsMigration) return false;

@@ -10,7 +10,7 @@ public sealed record LocationConstraint(
     string Discovery,
     IReadOnlyList<Rule> Rules)
 {
-    /// <summary>The usual <see cref="Discovery"/>: the node looks whether the resources run there.</summary>
+    /// <summary>The usual <see cref="Discovery"/>: the node checks whether the resources run there.</summary>
     public const string Always = "always";
 
     public const string Never = "never";
@@ -104,7 +104,7 @@ public sealed record ColocationConstraint(
 public sealed record TicketConstraint(
     string Id, string Ticket, string Resource, Role Role, string LossPolicy, IReadOnlyList<ResourceSet> Sets)
 {
-    /// <summary>The loss policy by which the nodes that run the resource are cut off.</summary>
+    /// <summary>The loss policy by which the nodes that run the resource are fenced.</summary>
     public const string Fences = "fence";
 }
 

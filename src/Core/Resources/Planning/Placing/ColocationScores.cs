@@ -61,7 +61,7 @@ internal sealed class ColocationScores(ClusterState state)
     public void Follow(Colocation colocation, int[] scores, bool isWish = true)
     {
         Invariant.That(scores.Length == state.Nodes.Count);
-        // In a circle of colocations the first one decides.
+        // In a cycle of colocations the first one decides.
         if (colocation.Primary.Phase == PlacingPhase.Placing) return;
         // A wish for the company of one resource says nothing to a clone that has an instance for every node.
         if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted

@@ -5,7 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>When a rule about the date has to be looked at again. All moments are in seconds since 1970.</summary>
 internal static class DateChanges
 {
-    /// <summary>So many hours, say, are looked at in advance; then it is time to look again.</summary>
+    /// <summary>So many hours, say, are looked at in advance; then it is time to check again.</summary>
     private const int MaxSteps = 1000;
 
     private static readonly (string Part, long Seconds)[] Fine = [("seconds", 1), ("minutes", 60), ("hours", 3600)];

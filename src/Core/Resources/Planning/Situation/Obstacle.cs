@@ -47,7 +47,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
 
     public string Describe(ClusterConfiguration configuration)
     {
-        // The sentences name what an operator has to mend, and the nodes that are waited for.
+        // The sentences name what an operator has to fix, and the nodes that are waited for.
         Invariant.That(Resource >= 0 || Kind is not (ObstacleKind.Invalid or ObstacleKind.StopFailed
             or ObstacleKind.Blocked or ObstacleKind.KeptDown));
         Invariant.That(!Nodes.IsEmpty || !IsPassing || Kind == ObstacleKind.WaitsForFencingState);

@@ -49,7 +49,7 @@ public sealed class ResourceTable
     /// <summary>The nodes on which failures of the resource ask for that.</summary>
     public NodeSet Demanding(int resource, OnFail demand) => _demanding[resource * Demands + (int)demand];
 
-    /// <summary>The nodes that are to be cut off because of the resource.</summary>
+    /// <summary>The nodes that are to be fenced because of the resource.</summary>
     public NodeSet BeyondRepair(int resource) =>
         Demanding(resource, OnFail.Fence)
         | (In(resource, ResourceState.StopFailed) - Demanding(resource, OnFail.Block));

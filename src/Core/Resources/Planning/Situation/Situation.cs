@@ -26,7 +26,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The detached nodes that are neither back nor off.</summary>
     internal NodeSet Away => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
 
-    /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
+    /// <summary>Nodes with which some member shared a view, or heard of one that did, since it started.</summary>
     public required NodeSet Seen { get; init; }
 
     /// <summary>Nodes that a member saw before it restarted. Each may run resources, or be slow to boot.</summary>
@@ -43,7 +43,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
     public required bool DeadtimeOver { get; init; }
 
-    /// <summary>The nodes are taking up a change of the configuration, or have just done so.</summary>
+    /// <summary>The nodes are applying a change of the configuration, or have just done so.</summary>
     public bool IsRegrouping { get; init; }
 
     /// <summary>
