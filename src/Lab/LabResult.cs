@@ -30,7 +30,7 @@ public sealed record LabResult(
             if (Promises.Any(invariant => invariant.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (verdicts.Contains(Verdict.Failed)) return Verdict.Failed;
             var isOpen = Promises.Any(
-                invariant => invariant.Pending is not null || (invariant.IsUnknown && Named.Contains(invariant.Promise)));
+                each => each.Pending is not null || (each.IsUnknown && Named.Contains(each.Promise)));
             return isOpen || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;
         }
     }

@@ -176,7 +176,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 
     private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
 
-    private void ReportPaths(NodeId node) => lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
+    private void ReportPaths(NodeId node) =>
+        lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
 
     private async Task<int> StatusAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
     {

@@ -15,7 +15,9 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
     public Scenario? Read(ValueReader values)
     {
         Read(new Bound(count => count - 1), values);
-        return Read(new Bound(_ => 0), values) is { } smallest ? smallest with { Drawn = draw, GeneratedBy = For } : null;
+        return Read(new Bound(_ => 0), values) is { } smallest
+            ? smallest with { Drawn = draw, GeneratedBy = For }
+            : null;
     }
 
     private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];

@@ -26,7 +26,7 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
             "Client/ChangeSender.cs", "missing = null;\n                    if (await",
             "missing = null;\nif (ON && retry.IsInDoubt) retry = new ChangeRetry(null); if (await"),
         new("a-call-misses-the-end-of-its-session", "queue: take against leave and loss", "a call hangs",
-            "Client/ProgramSession.cs", "if (_end is not null) answers.Writer.TryComplete();",
+            "Client/ServiceSession.cs", "if (_end is not null) answers.Writer.TryComplete();",
             "if (_end is not null && !ON) answers.Writer.TryComplete();"),
         new("a-message-misses-the-end-of-its-place", "group: send against leave and loss", "a call hangs",
             "Client/Groups/GroupSender.cs", "|| Volatile.Read(ref _isOver))", "|| Volatile.Read(ref _isOver) && !ON)"),

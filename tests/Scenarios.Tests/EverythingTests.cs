@@ -46,7 +46,8 @@ public sealed class EverythingTests
         var source = new SourceText("everything", Text);
         var file = Assert.IsType<YamlMapping>(YamlTree.Read(source, new Diagnostics(source)));
         var generator = new GeneratedScenario(file, Assert.IsType<ClusterDraw>(Swarm.Drawn), source, null);
-        var generated = Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
+        var generated =
+            Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
         string[] missing = [.. OptionsOf(Definitions?["cluster"], "", []).Except(generated).Select(path => path[1..])];
         AssertNone(missing.Where(path => !NeverGenerated.Keys.Any(path.StartsWith)));
         AssertNone(NeverGenerated.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));

@@ -8,7 +8,8 @@ public sealed class ScenarioGenerationTests
 {
     private const int Seeds = 2000;
 
-    private static readonly Scenario[] Generated = [.. Enumerable.Range(1, Seeds).Select(seed => Read().For((ulong)seed))];
+    private static readonly Scenario[] Generated =
+        [.. Enumerable.Range(1, Seeds).Select(seed => Read().For((ulong)seed))];
 
     private static readonly Scenario[] WithAllObjects =
         [.. Enumerable.Range(1, 300).Select(seed => Sample.Read(Text("1..9, all-objects: true")).For((ulong)seed))];

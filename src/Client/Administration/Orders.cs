@@ -166,7 +166,8 @@ public sealed class Orders : IOrders
         var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
         if (!status.IsOfEarlierRelease) return order;
         var name = order.Node == "" ? status.Details.Node : order.Node;
-        var incarnation = status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
+        var incarnation =
+            status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
         return incarnation is > 0 && order is { IsForced: false, Lifetime.Ticks: 0 }
             ? order with { Life = incarnation.Value }
             : throw RequestRefusedException.ByEarlierRelease();

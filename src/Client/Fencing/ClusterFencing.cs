@@ -95,7 +95,8 @@ public sealed class ClusterFencing : IClusterFencing
 
     private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
     {
-        var incarnation = order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
+        var incarnation =
+            order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
         switch (await AskAsync(order with { Life = incarnation }, cancellation).ConfigureAwait(false))
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:

@@ -147,7 +147,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         {
             var parts = Encoding.UTF8.GetBytes(write()).Chunk(CibPart.MaxBytes).ToList();
             call(() => parts.ForEach(part =>
-                session.Notify(new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
+                session.Notify(
+                    new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
         });
 
     void IClients.Lose(ClientCall call)

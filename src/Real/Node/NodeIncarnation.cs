@@ -30,7 +30,8 @@ internal sealed class NodeIncarnation(
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(10);
 
     // Null: the next incarnation has the configuration that this one has at its end.
-    private readonly TaskCompletionSource<IncarnationEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<IncarnationEnd?> _ended =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Departing? _departure;
     private ulong _refusedUpTo;
 

@@ -53,7 +53,8 @@ public sealed record AgentFailed(int Resource, AgentAction Action, AgentOutcome 
 /// <summary>A node asks a power switch to fence another one.</summary>
 public sealed record FenceAsked(NodeId Target) : Happening("fence")
 {
-    internal override string Describe(ClusterConfiguration cluster) => $"asks for {cluster.NameOf(Target)} to be cut off";
+    internal override string Describe(ClusterConfiguration cluster) =>
+        $"asks for {cluster.NameOf(Target)} to be cut off";
 }
 
 /// <summary>A power switch answers, truly or not.</summary>

@@ -30,7 +30,8 @@ internal sealed class FenceCall(IStage stage, NodeId target, bool isConfirmation
         stage.Acts.Ask(node, _request, answer =>
         {
             if (Objection() is { } why) End(CommandStory.NoEffect(Command, why));
-            else if (answer is NodeFenced { Life: { } incarnation }) stage.Acts.Ask(node, _request with { Life = incarnation }, End);
+            else if (answer is NodeFenced { Life: { } incarnation })
+                stage.Acts.Ask(node, _request with { Life = incarnation }, End);
             else End(answer);
         });
     }

@@ -91,7 +91,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         stage.When(() => stage.Acts.IncarnationOf(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.After(StopTimeout, () =>
         {
-            if (stage.Acts.IncarnationOf(node) == incarnation) stage.Acts.Kill(node, "did not end in time and is killed");
+            if (stage.Acts.IncarnationOf(node) == incarnation)
+                stage.Acts.Kill(node, "did not end in time and is killed");
         });
     }
 

@@ -68,7 +68,8 @@ internal sealed class CommandsGiven(World world)
         var (cluster, about) = (world.Configuration, OperatorActionKind.Of(action).Subject);
         if (about == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
-        if (about == OperatorSubject.Node) History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
+        if (about == OperatorSubject.Node)
+            History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
         else History.OnGroupCommand(action, subject, node, All, until);
     }
 

@@ -343,7 +343,8 @@ internal sealed class PhysicalTruth
         var bans = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         Failed(call.Resource, node, bans, exitCode);
-        if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].IncarnationCount;
+        if (call.Action == AgentAction.Stop)
+            Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].IncarnationCount;
         _world.Report(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }
 

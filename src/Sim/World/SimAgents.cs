@@ -76,7 +76,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (call.Former is { } former && !RunningCopies.AreSameCopy(former, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, "");
-            _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
+            _world.Simulation.Schedule(
+                0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
             return;
         }
 
@@ -113,7 +114,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Content is not AgentRun run) return;
-        if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended) TakeEffect(run);
+        if (occurrence.Incarnation != _node.IncarnationCount && _leftovers.Remove(run) && !_node.IsSuspended)
+            TakeEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
         else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
@@ -173,7 +175,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             if (isDone) run.Unprepared = null;
             var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOut;
-            _world.Simulation.Schedule(isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
+            _world.Simulation.Schedule(
+                isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
         });
     }
 
@@ -332,7 +335,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (!expected) _world.Truth.ActionFailed(run.Call, _node.Id, outcome, exitCode);
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
-        _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
+        _world.Simulation.Schedule(
+            0, new Occurrence(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
         if (!SimService.IsNeeded(resource)) return;
         _services ??= new SimService?[_world.Configuration.Resources.Count];
         (_services[resource.Index] ??= new SimService(_world, _node, resource)).AgentEnded(run.Call, reply);

@@ -78,7 +78,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         {
             // Not through the queue of the simulation, which may reorder what is due at one moment.
             node.Happen(new(node, NodeInput.Command, occurrence.Incarnation, 0, new Reconfigured(next, node.Date)));
-            node.Happen(new(node, NodeInput.Reply, occurrence.Incarnation, occurrence.Number, new RevisionInstalled(id)));
+            node.Happen(
+                new(node, NodeInput.Reply, occurrence.Incarnation, occurrence.Number, new RevisionInstalled(id)));
         }
         else
         {

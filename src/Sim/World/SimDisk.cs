@@ -120,7 +120,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (occurrence.Code == Drained)
         {
-            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var late)) _image.Append(late.Change);
+            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var late))
+                _image.Append(late.Change);
             return;
         }
 

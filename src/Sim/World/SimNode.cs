@@ -149,7 +149,8 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (_host is null && occurrence.Code == NodeInput.Message && HasBooted && !IsSuspended)
             _world.Network.AnswerClosed(Id, new NodeId((byte)occurrence.Number));
-        if (_host is null || (occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount)) return;
+        if (_host is null || (occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount))
+            return;
         if (_inbox.IsOpen) Handle(_host, occurrence);
         else if (!IsSuspended || occurrence.Code != NodeInput.Message) _inbox.Add(occurrence);
     }
@@ -198,7 +199,8 @@ internal sealed class SimNode : IWorldPart, IClock
         if (store.Fault != "")
         {
             IncarnationCount++;
-            _world.Report(Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
+            _world.Report(
+                Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
             return;
         }
 

@@ -44,6 +44,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
         _beats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);
         if (!_beats) return;
         node.Schedule(0, NodeInput.Command, 0, new ReportHealth(resource.Id, 0, ResourceHealth.Ok, "", ""));
-        world.Simulation.Schedule(resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _incarnation, 0, null));
+        world.Simulation.Schedule(
+            resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _incarnation, 0, null));
     }
 }

@@ -50,7 +50,8 @@ internal sealed class DowntimeMeter
         StopAtFailure = false,
         Observer = Observe,
         IsGivenUp = () => World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity) is var quiet
-            && quiet >= hold.Ticks && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
+            && quiet >= hold.Ticks
+            && !World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsMoving))
             && (quiet >= timeout.Ticks || _services.All(service => !_history[service][^1].Nodes.IsEmpty)),
     };
 

@@ -148,7 +148,8 @@ public sealed class Section4_3_2_GroupQuorum
         var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
         vote.Begin(now, now.Nodes, forgetting: default, effects);
         foreach (var node in now.Nodes)
-            vote.Receive(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
+            vote.Receive(
+                node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
         Assert.Equal(open.Split(' ').Select(PrimaryOf), written.Tried);
     }

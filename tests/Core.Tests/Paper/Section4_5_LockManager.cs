@@ -12,7 +12,7 @@ public sealed class Section4_5_LockManager
 
     public Section4_5_LockManager() => _cluster.RunSeconds(5);
 
-    /// <summary>Conversions and value blocks, and a greater token for each holder.</summary>
+    /// <summary>Each holder has a greater token.</summary>
     [Fact]
     public void An_exclusive_lock_has_one_holder_after_the_other()
     {

@@ -24,7 +24,8 @@ public sealed class ViewCountPlugin : ITestbedPlugin
         Observes = [typeof(ViewCounted)],
         Facts =
         [
-            Fact.OfNode("lives_of", "lives_of(alice): how many lives it has counted, this one included", IncarnationsOf),
+            Fact.OfNode(
+                "lives_of", "lives_of(alice): how many lives it has counted, this one included", IncarnationsOf),
             Fact.OfNode("views_of", "views_of(alice): how many views it has counted", CountOf),
             Fact.OfNode(
                 "views_heard_by", "views_heard_by(alice): the most views that a member has told it of", MostHeardBy),

@@ -29,7 +29,8 @@ public sealed class MembershipChangeTests
     private static IAsyncEnumerable<Membership> Watch(string views) => views.Split(',')
         .Select(view => new Membership("a", 0, view.Length > 1, [.. view.Select(Incarnation)])).ToAsyncEnumerable();
 
-    private static Member Incarnation(char letter) => new($"{char.ToLowerInvariant(letter)}", char.IsUpper(letter) ? 2UL : 1);
+    private static Member Incarnation(char letter) =>
+        new($"{char.ToLowerInvariant(letter)}", char.IsUpper(letter) ? 2UL : 1);
 
     private static string Names(IEnumerable<Member> members) => string.Concat(members.Select(member => member.Name));
 }

@@ -115,7 +115,8 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("resource", "move", "web", "bob");
         var fencing = new Cluster(Socket).Fencing;
         var incarnation = await fencing.LifeOfAsync("bob");
-        var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => fencing.FenceAsync("bob", incarnation - 1, "x"));
+        var refused =
+            await Assert.ThrowsAsync<RequestRefusedException>(() => fencing.FenceAsync("bob", incarnation - 1, "x"));
         Assert.Equal("bob has started again", refused.Message);
         Assert.False(File.Exists(Folder.At("fenced")));
         await fencing.FenceAsync("bob", "x");

@@ -19,7 +19,8 @@ public sealed class ExemptionTests
     private static IEnumerable<IGrouping<Exemption, string>> Declared => Testbed.Excuses
         .SelectMany(excuse => Testbed.Promises.Where(invariant => excuse.Excuses(invariant))
             .Select(invariant => (new Exemption(excuse.Name, excuse.Lie), invariant.Id)))
-        .Concat(Testbed.Promises.SelectMany(invariant => invariant.Exemptions, (invariant, each) => (each, invariant.Id)))
+        .Concat(
+            Testbed.Promises.SelectMany(invariant => invariant.Exemptions, (invariant, each) => (each, invariant.Id)))
         .GroupBy(each => each.Item1, each => each.Id);
 
     [Theory]

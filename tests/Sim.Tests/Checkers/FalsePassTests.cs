@@ -101,7 +101,9 @@ public sealed class FalsePassTests
             "{at: 10s, other-site: crash}, {at: 11s, crash: {node: all, down-for: 1s}}");
         var incarnations = 0;
         var bug = Planting.In("tickets", site =>
-            ++incarnations > site.Cluster.Nodes.Count ? Planting.Deaf<QuorumDecided>(site.Sound, _ => null) : site.Sound);
+            ++incarnations > site.Cluster.Nodes.Count
+                ? Planting.Deaf<QuorumDecided>(site.Sound, _ => null)
+                : site.Sound);
         Assert.Equal(Judgement.Held, Judge("L7", text));
         Assert.Equal(Judgement.Failed, Judge("L7", text, bug));
     }

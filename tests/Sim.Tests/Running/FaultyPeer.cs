@@ -128,7 +128,8 @@ internal sealed class FaultyPeer(int seed)
         public bool IsOver { get; set; }
     }
 
-    private sealed class Faulty(IComponent sound, FaultyPeer peer, ClusterConfiguration cluster, NodeId self, Incarnation incarnation)
+    private sealed class Faulty(
+        IComponent sound, FaultyPeer peer, ClusterConfiguration cluster, NodeId self, Incarnation incarnation)
         : IComponent
     {
         private readonly Effects _own = new();

@@ -91,7 +91,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech) _clients.Speakers.Send(say, speech, effects);
+                if (_keys.Admit(say, _own.Incarnation, effects) is { } speech)
+                    _clients.Speakers.Send(say, speech, effects);
                 SendSoon(effects);
                 break;
             case RestDue due:

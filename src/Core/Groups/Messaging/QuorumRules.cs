@@ -40,7 +40,8 @@ internal sealed class QuorumRules(GroupTable table, SeatList seats)
     public void Renew(ulong view, ulong place, Effects effects)
     {
         Invariant.That(view > 0);
-        foreach (var group in _nodes.Keys.Union(table.Names).ToArray()) Check(group, view, place, effects, isAnew: true);
+        foreach (var group in _nodes.Keys.Union(table.Names).ToArray())
+            Check(group, view, place, effects, isAnew: true);
     }
 
     /// <summary>Something has changed in the group.</summary>

@@ -56,7 +56,8 @@ internal sealed class LocalSessions(NodeId self, RequestsUnderWay requests)
         foreach (var notice in notices)
         {
             var (node, incarnation, number) = notice.To;
-            if (node != self || incarnation != requests.Incarnation || !_calls.TryGetValue(number, out var call)) continue;
+            if (node != self || incarnation != requests.Incarnation || !_calls.TryGetValue(number, out var call))
+                continue;
             Invariant.That(!requests.IsUnderWay(number), number); // A procedure knows only of calls that were applied.
             switch (notice)
             {

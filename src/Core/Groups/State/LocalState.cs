@@ -122,7 +122,8 @@ internal sealed class LocalState(ComponentContext node)
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
         command = command with { MaxSessions = ClientSessions.InPiece };
         var position = Machine.At.Position + 1;
-        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _incarnation, position), command);
+        var entry =
+            new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _incarnation, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, node));
         Readers.OnApplied(effects);
         return result;

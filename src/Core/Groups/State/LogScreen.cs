@@ -65,7 +65,8 @@ internal sealed class LogScreen(
 
     /// <summary>A request of this incarnation gets into a log only after this node has sent it.</summary>
     private bool IsKnown(ProgramCall? caller) =>
-        caller is not { } call || call.Node != self || call.Life != requests.Incarnation || requests.HasGiven(call.Number);
+        caller is not { } call || call.Node != self || call.Life != requests.Incarnation
+            || requests.HasGiven(call.Number);
 
     /// <summary>The entries begin within this log, and replace nothing that is committed.</summary>
     private bool Continues(EntriesGiven given)

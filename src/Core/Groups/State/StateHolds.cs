@@ -112,7 +112,8 @@ internal sealed class StateHolds(
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
             var incarnation = view.IncarnationOf(node);
-            var over = new StateAction(StateActionKind.NodeOver, Node: node, Life: incarnation > 0 ? incarnation - 1 : newest);
+            var over =
+                new StateAction(StateActionKind.NodeOver, Node: node, Life: incarnation > 0 ? incarnation - 1 : newest);
             if (incarnation > oldest || tenure.Fenced.Contains(node) && tenure.IsOverFor(node))
             {
                 actions.Add(over);
@@ -146,7 +147,8 @@ internal sealed class StateHolds(
     private void Check(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
         Invariant.That(caller.Number > 0, caller.Number);
-        if (caller.Node == self && caller.Life == requests.Incarnation && _holds.TryGetValue(caller.Number, out var hold))
+        if (caller.Node == self && caller.Life == requests.Incarnation
+            && _holds.TryGetValue(caller.Number, out var hold))
             Check(caller.Number, hold, outcome, effects);
     }
 

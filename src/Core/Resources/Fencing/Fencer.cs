@@ -290,13 +290,15 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         if (_off.View is not { } view) return;
         Invariant.That(view.Contains(_self));
         for (var i = 0; i < notice.Facts.Count; i++)
-            if (notice.Facts[i] is (var node, var incarnation, OffReason.Fenced) && _configuration.AllNodes.Contains(node)
+            if (notice.Facts[i] is (var node, var incarnation, OffReason.Fenced)
+                && _configuration.AllNodes.Contains(node)
                 && incarnation >= view.LastLifeOf(node) && !_off.IsOver(node))
                 NoteRate(now, node, effects);
     }
 
     private bool IsAboutThisIncarnation(OffNotice notice) =>
-        notice.Facts.Any(fact => fact is (var of, var incarnation, OffReason.Fenced) && of == _self && incarnation >= _incarnation);
+        notice.Facts.Any(fact =>
+            fact is (var of, var incarnation, OffReason.Fenced) && of == _self && incarnation >= _incarnation);
 
     private void OnFenceExecute(Instant now, NodeId from, FenceExecute execute, Effects effects)
     {

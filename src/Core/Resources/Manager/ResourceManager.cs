@@ -236,7 +236,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
-                if (input.Event is ConnectivityChanged heard) _coordinator.Degraded?.OnHeard(heard.Connectivity, effects);
+                if (input.Event is ConnectivityChanged heard)
+                    _coordinator.Degraded?.OnHeard(heard.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
@@ -333,7 +334,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private void AfterStep(Instant now, Effects effects)
     {
         if (IsLeaving
-            && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
+            && _coordinator.Departure.TryFinish(
+                _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
         _commands.Calls.Advance(now, effects);
         _status.AnswerDue(now, effects);

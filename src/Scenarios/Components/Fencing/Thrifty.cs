@@ -109,7 +109,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         // One that was fenced in an earlier incarnation and has no power now has lost it by something else, and what an
         // earlier incarnation asked for, which a late device carries out now, is no answer to this cut.
         var incarnation = truth.LifeOf(entry.By);
-        var isStillCut = _cutIncarnations[by] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
+        var isStillCut =
+            _cutIncarnations[by] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
         var mutual = isStillCut && _cutBy[by] == entry.Target;
         _cutIncarnations[target] = truth.LifeOf(entry.Target);
         _cutBy[target] = entry.By;

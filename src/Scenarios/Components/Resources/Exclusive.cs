@@ -50,5 +50,6 @@ internal sealed class Exclusive(ITruth truth) : IChecker
         return promoted > clone.PromotedMax ? $"{clone.Id} has {promoted} promoted instances" : null;
     }
 
-    private string Describe(string id, string what, NodeSet nodes) => $"{id} is {what} on {truth.Cluster.NamesOf(nodes)}";
+    private string Describe(string id, string what, NodeSet nodes) =>
+        $"{id} is {what} on {truth.Cluster.NamesOf(nodes)}";
 }

@@ -93,7 +93,8 @@ public sealed class LateNewsTests
     {
         var bench = new ComponentBench(new Membership(Self, TestResources.Cluster(4)), Self);
         bench.Deliver(new Started(1, []) { Speaks = LevelRange.Ours, Level = 1 }).Deliver(ListenDue.Instance);
-        bench.Deliver(new ConnectivityChanged(Picture)).Deliver(Founder, new Propose(1, Set("023"), [1, 0, 1, 1], level));
+        bench.Deliver(new ConnectivityChanged(Picture))
+            .Deliver(Founder, new Propose(1, Set("023"), [1, 0, 1, 1], level));
         bench.Forget();
         return bench;
     }

@@ -17,7 +17,8 @@ public sealed class WitnessClientTests
         bench.Deliver(new VoteWanted(Alone.Id, [7], default, Alone.Nodes));
         Assert.Empty(bench.Deliver(new ArbiterReply(Poll(bench), null, "connection refused")).Take<VoteMissed>());
         Assert.Equal(["does not reach the arbiter third: connection refused"], client.Warnings);
-        bench.Deliver(new ArbiterReply(Poll(bench), new VoteVerdict(Alone.Id, 7, VoteOutcome.Behind, new NodeSet(0b10))));
+        bench.Deliver(
+            new ArbiterReply(Poll(bench), new VoteVerdict(Alone.Id, 7, VoteOutcome.Behind, new NodeSet(0b10))));
         Assert.StartsWith("gets no vote from the arbiter third, because bob had it", Assert.Single(client.Warnings));
         Assert.Single(bench.Take<VoteMissed>());
     }

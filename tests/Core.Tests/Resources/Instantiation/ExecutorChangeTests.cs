@@ -191,7 +191,8 @@ public sealed class ExecutorChangeTests
         };
     }
 
-    private static void Change(ExecutorBench bench, ClusterConfiguration next) => bench.Deliver(new Reconfigured(next, 0));
+    private static void Change(ExecutorBench bench, ClusterConfiguration next) =>
+        bench.Deliver(new Reconfigured(next, 0));
 
     private static NodeReport ReportInNextView(ExecutorBench bench)
     {

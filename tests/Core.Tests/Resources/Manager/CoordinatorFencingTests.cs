@@ -41,7 +41,8 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     public void A_coordinator_whose_heartbeats_most_nodes_lose_waits_longer_for_a_node_that_is_heard()
     {
         var picture = TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1));
-        Bench.Deliver(new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
+        Bench.Deliver(
+            new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
         Enter(View(5, 0, 1));
         var timer = Assert.Single(Bench.All, effect => effect.Event is ViewLasted { IsPatienceOver: true });
         Assert.Equal(4 * TimingOptions.Default.Patience, timer.Delay);

@@ -169,7 +169,8 @@ public sealed class CoordinatorTests : CoordinatorBench
     public void A_full_report_comes_in_parts_and_in_order()
     {
         var manager = new ResourceManager(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 300)]), Self);
-        var bench = new ComponentBench(manager, Self).Deliver(new Started(1, [])).Deliver(new QuorumDecided(First, true));
+        var bench =
+            new ComponentBench(manager, Self).Deliver(new Started(1, [])).Deliver(new QuorumDecided(First, true));
         bench.Deliver(Off(First));
         var part = Enumerable.Repeat(Stopped, NodeReport.MaxStatuses).ToArray();
         foreach (var node in First.Nodes.ToArray())

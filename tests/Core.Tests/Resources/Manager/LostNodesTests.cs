@@ -24,7 +24,8 @@ public sealed class LostNodesTests
     [InlineData(1, true, false)]
     [InlineData(2, true, true)]
     [InlineData(1, false, true)]
-    public void A_node_stays_idle_only_in_the_same_incarnation_and_without_a_view_between(ulong incarnation, bool isNext, bool mayRun)
+    public void A_node_stays_idle_only_in_the_same_incarnation_and_without_a_view_between(
+        ulong incarnation, bool isNext, bool mayRun)
     {
         Begin(incarnation, isNext);
         Begin(incarnation: 0);

@@ -16,7 +16,8 @@ internal static class CommandRules
         {
             var action = command.Actions[i];
             var endsIncarnation = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
-            if (endsIncarnation ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine)) return false;
+            if (endsIncarnation ? hasCaller || action.Life == 0 : !hasCaller || !Allow(action, command, machine))
+                return false;
         }
 
         return true;
