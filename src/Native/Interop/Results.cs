@@ -8,7 +8,7 @@ internal static unsafe class Results
 {
     private static readonly ConcurrentDictionary<nint, Arena> Given = [];
 
-    /// <summary>An array, which incarnations until the program frees it, as does all else in its arena.</summary>
+    /// <summary>An array, which lives until the program frees it, as does all else in its arena.</summary>
     public static T* Give<T>(Func<Arena, T[]> write) where T : unmanaged
     {
         var arena = new Arena();

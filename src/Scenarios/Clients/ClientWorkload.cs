@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Workers that are one client after another, each on a node whose daemon runs. A frozen daemon stops no client.
+/// Slots that hold one client after another, each on a node whose daemon runs. A frozen daemon stops no client.
 /// </summary>
 internal abstract class ClientWorkload(IClientStage stage, Workload workload) : IClientWorkload
 {
@@ -17,7 +17,7 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
 
     public IClientStage Stage => stage;
 
-    /// <summary>Whether its clients go on to begin clients.</summary>
+    /// <summary>Whether it goes on to begin clients.</summary>
     public virtual bool HasMore => stage.Now < _end;
 
     /// <summary>How many groups, entries or locks the clients share.</summary>
@@ -34,12 +34,12 @@ internal abstract class ClientWorkload(IClientStage stage, Workload workload) : 
     public void Work(IWorker client, Dice dice, int times = 1) =>
         stage.Wake(dice.Draw(workload.Think) * times, client);
 
-    /// <summary>A client has ended, and its client begins another one later.</summary>
+    /// <summary>A client has ended, and its slot begins another one later.</summary>
     public void BeginAnother(Dice dice) => BeginLater(dice, 0);
 
     protected abstract void BeginOn(NodeId node, Dice dice);
 
-    /// <summary>A client begins no more clients.</summary>
+    /// <summary>A slot begins no more clients.</summary>
     protected virtual void OnClientDone()
     {
     }

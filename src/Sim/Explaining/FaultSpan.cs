@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// </summary>
 public static class FaultSpan
 {
-    /// <summary>False for what fixes, waits, or only leads other steps.</summary>
+    /// <summary>False for what repairs, waits, or only leads other steps.</summary>
     public static bool IsFault(Verb verb) => verb.Kind.Role == VerbRole.Fault;
 
     /// <summary>

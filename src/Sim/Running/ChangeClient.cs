@@ -132,7 +132,8 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
         foreach (var id in nodes)
         {
             var node = world.Nodes[id.Index];
-            if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.IncarnationCount) continue;
+            if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id)) continue;
+            if (_toldToLeave[id.Index] == node.IncarnationCount) continue;
             _toldToLeave[id.Index] = node.IncarnationCount;
             world.Operators.Give(node, OperatorAction.Leave, id, 0);
         }

@@ -15,7 +15,7 @@ internal sealed class MachineTruth
     /// </summary>
     public long TroubledSince { get; set; } = -1;
 
-    /// <summary>When it last became healthy, or ill.</summary>
+    /// <summary>When it last became healthy, or degraded.</summary>
     public long ChangedAt { get; set; }
 
     /// <summary>Whether it has power and a daemon that nothing hampers, whatever its links.</summary>

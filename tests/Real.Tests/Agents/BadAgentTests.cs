@@ -8,7 +8,7 @@ namespace Ocf.Tests;
 public sealed class BadAgentTests : IDisposable
 {
     /// <summary>
-    /// Incarnations as long as the folder of the test, so a runner that waited for it would time out.
+    /// Lives as long as the folder of the test, so a runner that waited for it would time out.
     /// </summary>
     private const string Daemon = "sh -c 'while [ -e $OCF_ROOT ]; do sleep 1; done'";
 

@@ -68,7 +68,8 @@ public sealed class StateWaitTests : IDisposable
     }
 
     private static Task<RequestRefusedException> RefusalOf(Group group) =>
-        Assert.ThrowsAsync<RequestRefusedException>(() => group.ReadAsync().CountAsync().AsTask().WaitAsync(WaitTimeout));
+        Assert.ThrowsAsync<RequestRefusedException>(
+            () => group.ReadAsync().CountAsync().AsTask().WaitAsync(WaitTimeout));
 
     private async Task<Group> JoinFirstAsync(GroupOptions? options = null)
     {

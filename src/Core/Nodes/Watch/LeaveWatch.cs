@@ -41,7 +41,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private View? _view;
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
-    // The shortest of the open orders; null while no command waits for clients.
+    // The shortest of the open commands; null while no command waits for clients.
     private TimeSpan? _timeout;
     private bool _lacksQuorum;
 

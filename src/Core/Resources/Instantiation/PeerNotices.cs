@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Tells the agents of this node what becomes of the other instances of their clones. The coordinator goes on once all
-/// have been told, so an order of this kind counts as applied only when its agent has ended.
+/// have been told, so an order of this kind counts as accepted only when its agent has ended.
 /// </summary>
 internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
 {

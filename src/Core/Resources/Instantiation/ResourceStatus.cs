@@ -73,7 +73,7 @@ public enum ResourceBan
 }
 
 /// <summary>One resource on one node, as that node reports it.</summary>
-/// <param name="ActionId">The last action of the current view's coordinator that the node has applied.</param>
+/// <param name="ActionId">The last action of the current view's coordinator that the node has accepted.</param>
 /// <param name="Reason">Why it failed last, for people.</param>
 /// <param name="Demands">What its failures ask of the cluster beyond a new start.</param>
 /// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>

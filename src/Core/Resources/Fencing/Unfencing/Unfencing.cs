@@ -6,7 +6,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Gives this node back the storage from which it was fenced (paper 4.4.3). By then other nodes may run all that used
+/// Gives this node back the storage from which it was cut off (paper 4.4.3). By then other nodes may run all that used
 /// it here. So nothing of that may be left when the storage is there again, or what it had yet to write would follow.
 /// </summary>
 /// <remarks>

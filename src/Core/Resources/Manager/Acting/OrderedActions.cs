@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// What the coordinator of the view has ordered and not yet seen ended: at most one action for each resource on each
-/// node, repeated at a fixed pace until the node has applied it.
+/// node, repeated at a fixed pace until the node has accepted it.
 /// </summary>
 internal sealed class OrderedActions
 {
@@ -81,7 +81,7 @@ internal sealed class OrderedActions
         else _pending[place] = pending with { Progress = Progress.TakenUp };
     }
 
-    /// <summary>Sends again what no node has applied, and lets what was refused be planned anew.</summary>
+    /// <summary>Sends again what no node has accepted, and lets what was refused be planned anew.</summary>
     public void Repeat(Effects effects)
     {
         Invariant.That(_view.IsHead || Count == 0);
