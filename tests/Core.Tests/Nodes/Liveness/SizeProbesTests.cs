@@ -47,9 +47,9 @@ public sealed class SizeProbesTests
         _cluster.RunSeconds(10);
         Assert.All([0, 1, 2, 3, 4], node => Assert.NotEmpty(WarningsOf(node)));
         // One node after the other finds its links fixed, as when their beats differ in phase.
-        foreach (var fixed in Enumerable.Range(0, 5))
+        foreach (var repaired in Enumerable.Range(0, 5))
         {
-            Narrow((_, to) => to.Index > fixed);
+            Narrow((_, to) => to.Index > repaired);
             _cluster.Run(TimeSpan.FromMilliseconds(100));
         }
 
