@@ -55,7 +55,7 @@ public static class LabLimits
                     $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: "
                     + (workload.Kind == WorkloadKind.KvRegister
                         ? "the agents of a lab serve no clients"
-                        : $"programs of the kind {workload.Kind.Name} need a simulated node"));
+                        : $"clients of the kind {workload.Kind.Name} need a simulated node"));
         return [.. refused.Distinct()];
     }
 

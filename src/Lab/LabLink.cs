@@ -84,7 +84,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         if (length is not { } known
             || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var told))
         {
-            blame($"a program on {node.Name} is told bytes that are no answer");
+            blame($"a client on {node.Name} is told bytes that are no answer");
             _isBroken = true;
             return null;
         }
@@ -98,6 +98,6 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     {
         if (told.Answer is ClientAnswer answer) client.Told(answer, told.IsLast);
         else if (told.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
-        else blame($"a program on {node.Name} is refused: {told.Why}");
+        else blame($"a client on {node.Name} is refused: {told.Why}");
     }
 }

@@ -7,7 +7,7 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// One client of the control socket: a line of JSON in, a line of JSON out, or the frames of a client
+/// One user of the control socket: a line of JSON in, a line of JSON out, or the frames of a client
 /// (<see cref="ClientSession"/>). Lines are short, and a client that does not read is cut off, so no client can make
 /// the node use memory without bound.
 /// </summary>

@@ -126,7 +126,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
                 for (var i = 0; i < said.Messages.Count; i++) Receive(said.Messages[i]);
             }
 
-            if (!_replica.Receive(answer)) stage.Blame("a program has another state of its group than others have");
+            if (!_replica.Receive(answer)) stage.Blame("a client has another state of its group than others have");
         }
 
         private void Receive(MessageTold message)
@@ -134,7 +134,7 @@ internal sealed class GroupWorkload(IClientStage stage, Workload workload) : Cli
             workload._order.Receive(message, ref _last);
             if (message.IsRest || message.From != _self) return;
             if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
-                workload.Stage.Blame("a program does not hear what it has said itself, once and in order");
+                workload.Stage.Blame("a client does not hear what it has said itself, once and in order");
         }
 
         private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) =>

@@ -91,6 +91,6 @@ internal sealed class LeaveWorkload(IClientStage stage, Workload workload) : Cli
             _ => false,
         };
 
-        private void Blame(string what) => _stage.Blame($"a program on {_stage.Cluster.NameOf(_node)} {what}");
+        private void Blame(string what) => _stage.Blame($"a client on {_stage.Cluster.NameOf(_node)} {what}");
     }
 }

@@ -22,7 +22,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
     {
         if (answer is MessageAbandoned abandoned) _begun.Remove(abandoned.From);
         if (answer is GroupChanged changed && changed.Gone.Any(gone => _begun.ContainsKey(gone.Id)))
-            blame("a program keeps the parts of a message whose sender is gone");
+            blame("a client keeps the parts of a message whose sender is gone");
         if (answer is not GroupSaid { Messages: var messages }) return answer;
         var whole = new List<MessageTold>(messages.Count);
         for (var i = 0; i < messages.Count; i++)
@@ -38,7 +38,7 @@ internal sealed class LongMessageJudge(Action<string> blame)
         if (!told.IsPart && !told.IsRest) return true;
         if (told.IsRest && !isKnown) return false;
         var (message, place) = (BitConverter.ToInt32(told.Content.Bytes.Span), told.Content.Bytes.Span[^1]);
-        if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a program hears a long message with a gap");
+        if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a client hears a long message with a gap");
         if (told.IsPart) _begun.Add(told.From, (message, place + 1));
         return !told.IsPart;
     }

@@ -21,7 +21,7 @@ internal sealed class MessageOrderJudge(Action<string> blame)
     public void Receive(MessageTold told, ref MessageTold? last)
     {
         MessageId message = (told.From, told.Number);
-        if (!Agrees(_views, message, told.View)) blame("programs hear one message in two views");
+        if (!Agrees(_views, message, told.View)) blame("clients hear one message in two views");
         // A client that joins within a long message does not hear that message.
         if (told.IsRest) return;
         if (last is { } previous)
@@ -29,7 +29,7 @@ internal sealed class MessageOrderJudge(Action<string> blame)
             var isFirst = previous.View != told.View;
             MessageId before = isFirst ? default : (previous.From, previous.Number);
             if (!Agrees(_before, message, before) || (!isFirst && !Agrees(_after, before, message)))
-                blame("programs hear the messages of a view in two orders, or with a gap");
+                blame("clients hear the messages of a view in two orders, or with a gap");
         }
 
         last = told;

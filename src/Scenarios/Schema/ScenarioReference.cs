@@ -62,7 +62,7 @@ public static class ScenarioReference
         ## The kinds of fault of a swarm
 
         `chaos` draws from these, as often as their weights say. One that is not safe is on only where `mix` names it or
-        `beyond: true` is said: under it no cluster can keep its safety promises, and those promises are not demanded.
+        `beyond: true` is said: under it no cluster can keep its safety invariants, and those are not demanded.
 
         | kind | weight | needs | safe | what happens |
         |---|---|---|---|---|

@@ -50,18 +50,18 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             var isOld = (holder.Rights.WritesAlone && told.Token <= known.LastToken)
                 || (isValueSure && !known.Allows(NumberIn(told.Value.Content)));
             if (isOld && !Exemptions.GrantToFrozenNode())
-                Blame($"a program on {NodeOf(holder)} gets '{name}' with an old token or value");
+                Blame($"a client on {NodeOf(holder)} gets '{name}' with an old token or value");
             return;
         }
 
         if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToSplitPair(cluster))
-            Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
+            Blame($"a client on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
         // Beside a writer the value may be another one by the time at which the client hears of it.
         if (!isValueSure) return;
         var value = NumberIn(told.Value.Content);
         if (!known.MayBe(value) && !Exemptions.GrantToSplitPair(cluster))
-            Blame($"a program on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
+            Blame($"a client on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
     }
 
@@ -128,7 +128,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
                 && Exemptions.GrantToFrozenNode())
                 _contested.Add(name);
             else if (!Exemptions.GrantToSplitPair(cluster))
-                Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
+                Blame($"clients on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
                     + "and exclude each other");
         }
     }

@@ -53,10 +53,10 @@ public sealed class TransactionLedger
     /// <summary>The client has been told how its transaction has ended.</summary>
     public void Told(string transaction, TransactionOutcome outcome)
     {
-        if (outcome is TransactionOutcome.Committed) Note(transaction, true, "its program was told so");
+        if (outcome is TransactionOutcome.Committed) Note(transaction, true, "its client was told so");
         else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
                  or TransactionOutcome.NoGroupQuorum)
-            Note(transaction, false, "its program was told so");
+            Note(transaction, false, "its client was told so");
     }
 
     /// <summary>Something else is wrong with what transactions have done.</summary>

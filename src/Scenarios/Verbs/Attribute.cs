@@ -17,14 +17,14 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     internal static VerbKind Word { get; } = new(
         "attribute", VerbFamily.Operator,
         """
-        description: A program on a node gives that node an attribute, which all nodes then know.
+        description: A client on a node gives that node an attribute, which all nodes then know.
         type: object
         required: [node, name]
         additionalProperties: false
         properties:
           node:
             $ref: "#/definitions/nodes"
-            description: The nodes that get it, each from a program of its own.
+            description: The nodes that get it, each from a client of its own.
           name:
             type: string
             description: >-

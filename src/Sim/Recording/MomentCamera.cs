@@ -37,7 +37,7 @@ internal static class MomentCamera
             "daemon",
             !node.IsRunning ? "does not run"
             : node.IsPaused ? "is frozen"
-            : $"runs, life {node.IncarnationCount}");
+            : $"runs, incarnation {node.IncarnationCount}");
         var ahead = (node.Now.Ticks - world.Simulation.Now) / (decimal)TimeSpan.TicksPerMillisecond;
         state.Add(ClockLine, string.Create(CultureInfo.InvariantCulture, $"{ahead:0.###} ms"));
         state.Add("cannot reach", CannotReach(world, node.Id));

@@ -80,7 +80,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, Dice dice,
                 workload.Work(this, dice);
                 break;
             case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
-                Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no program has purged it");
+                Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no client has purged it");
                 break;
             case LockTold { Outcome: LockOutcome.Invalid } told:
                 Ledger.Blame($"a sound request for '{plan.Path}' is refused: {told.Why}");

@@ -25,7 +25,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         if (World.Truth.MayHaveLostState
             && World.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, SharedExemptions.StateLost)) return;
         var name = World.Configuration.NameOf(node.Id);
-        World.BlameAnswer($"a program on {name} knows something else of revision {revision} than others do");
+        World.BlameAnswer($"a client on {name} knows something else of revision {revision} than others do");
     }
 
     private enum Habit

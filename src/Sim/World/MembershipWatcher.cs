@@ -22,11 +22,11 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
         if (answer is not MembershipTold told) return;
         var name = world.Configuration.NameOf(id);
         if (told.Node != name)
-            world.BlameAnswer($"a program on {name} is told what it did not ask");
+            world.BlameAnswer($"a client on {name} is told what it did not ask");
         else if (told.View < _last?.View)
-            world.BlameAnswer($"a program on {name} is told of an earlier view after a later one");
+            world.BlameAnswer($"a client on {name} is told of an earlier view after a later one");
         else if (world.Truth.Beliefs.ViewOf(id) is { } view && view.Id.Packed == told.View && !IsSo(told, view))
-            world.BlameAnswer($"a program on {name} is told other members than those of {view}");
+            world.BlameAnswer($"a client on {name} is told other members than those of {view}");
         _last = told;
     }
 

@@ -12,6 +12,6 @@ internal static class ClaimHelp
         "eventually" => "The claim must come true in time in every run.",
         "sometimes" => "The claim must come true in one run at least: else the scenario tests less than it says.",
         _ => testbed.Promises.FirstOrDefault(invariant => invariant.Id == claim.Id)?.Help
-            ?? "A promise that holds in every run of every scenario.",
+            ?? "An invariant that holds in every run of every scenario.",
     };
 }

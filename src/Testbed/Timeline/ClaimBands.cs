@@ -38,7 +38,7 @@ internal static class ClaimBands
         if (held.Length == 0) yield break;
         var names = string.Join(", ", held);
         yield return new BandRow(
-            "claims", "claim", "standard promises", [new Band(0, run.End, "claim-held", $"{names} held")]);
+            "claims", "claim", "standard invariants", [new Band(0, run.End, "claim-held", $"{names} held")]);
     }
 
     private static Band Undecided((long From, long Until) window, string text) =>

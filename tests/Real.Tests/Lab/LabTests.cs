@@ -72,7 +72,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     {
         using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("lost-disk.yaml"));
         output.WriteLine(run.Output);
-        Assert.Matches("S9 is broken.*: a program on n1 ", run.Output);
+        Assert.Matches("S9 is broken.*: a client on n1 ", run.Output);
     }
 
     /// <summary>Every phase is found in what the nodes log, or the command fails.</summary>

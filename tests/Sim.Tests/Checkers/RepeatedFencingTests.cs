@@ -46,7 +46,7 @@ public sealed class RepeatedFencingTests
         var planted = Planting.Hears<PowerReply>(
             "fencing", reply => reply.Id % 2 == 0 ? reply with { Outcome = PowerOutcome.On } : reply);
         var run = ScenarioRunner.Run(ScenarioTexts.Read(OneLoss), 1, planted);
-        Assert.Contains(run.Promises, each => each.Violation?.Explanation.Contains("cut off again and again") == true);
+        Assert.Contains(run.Promises, each => each.Violation?.Explanation.Contains("fenced again and again") == true);
     }
 
     [Fact]

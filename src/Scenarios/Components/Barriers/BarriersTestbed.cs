@@ -17,7 +17,7 @@ public static class BarriersTestbed
         static truth => truth is IProgramTruth played ? new BarrierAgreement(played) : null)
     {
         Exemptions = [ClientExemptions.DegradedNode],
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("barriers")

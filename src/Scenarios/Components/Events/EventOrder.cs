@@ -57,7 +57,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ClientChecker<EventOrder
     }
 
     private string? Place(string topic, ulong number, string text) =>
-        !_published.ContainsKey(text) ? $"is told '{text}', which no program has published"
+        !_published.ContainsKey(text) ? $"is told '{text}', which no client has published"
         : !Agrees(_numbers, text, number) ? $"is told that '{text}' is event {number}, and it is {_numbers[text]} too"
         : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
         : null;

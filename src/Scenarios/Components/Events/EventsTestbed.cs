@@ -14,12 +14,12 @@ public static class EventsTestbed
         "event-order",
         FailureKind.Safety,
         "every event comes once, in one order, and no gap is silent",
-        "A program was told an event twice, at another place than others were, or not at all. Look at requests that "
+        "A client was told an event twice, at another place than others were, or not at all. Look at requests that "
         + "were repeated, and at nodes that have fetched the replicated state.",
         static truth => truth is IProgramTruth played ? new EventOrder(played) : null)
     {
         Exemptions = [ClientExemptions.DegradedNode, ClusterLines.RemovedPublisher],
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("events")

@@ -39,7 +39,7 @@ public static class FencingTestbed
     public static Metric FencingCount { get; } = Metric.AtEnd(
         "fencing_count",
         MetricUnit.Count,
-        "how many times a node was cut off in a run",
+        "how many times a node was fenced in a run",
         static truth => [truth.Fencing.Entries.Count(entry => entry.Kind == FencingKind.Cut)]);
 
     public static TestbedSlice Slice { get; } = new("fencing")

@@ -68,7 +68,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var isRepeated = _heardOff[entry.By.Index].Contains(entry.Target);
         if (_repeated[entry.By.Index].Contains(entry.Target)
             || (isRepeated && !truth.Exemptions.Grant(ThriftExemptions.FencedOnceMore)))
-            return $"{by} has {target} cut off again and again, though it was told that {target} is off";
+            return $"{by} has {target} fenced again and again, though it was told that {target} is off";
         if (isRepeated) _repeating[entry.By.Index] += entry.Target;
 
         if (truth.IsOrderedFenced(entry.Target)) return null;
@@ -81,12 +81,12 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
             return !HasLasted(truth.FaultlessSince(entry.Target))
                 || truth.Exemptions.Grant(ThriftExemptions.DegradedMember)
                     ? null
-                    : $"{by} has {target} cut off, which had no fault, while too few others were running";
+                    : $"{by} has {target} fenced, which had no fault, while too few others were running";
         if (IsEitherEnd(entry.Target)) return null;
         foreach (var member in (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By)
             if (!HasLasted(truth.SoundSince(member)) && truth.Exemptions.Grant(ThriftExemptions.DegradedMember))
                 return null;
-        return $"{by} has {target} cut off, which is well and has good links, and had nothing failed";
+        return $"{by} has {target} fenced, which is healthy and has good links, and had nothing failed";
     }
 
     private bool IsEitherEnd(NodeId target)

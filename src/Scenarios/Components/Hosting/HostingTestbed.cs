@@ -19,15 +19,15 @@ public static class HostingTestbed
                 static (facts, node) => facts is ITruth truth ? truth.IsUp(node) && !truth.IsWell(node) : null),
             Fact.OfNode(
                 "unread",
-                "unread(alice): how many answers the node keeps for the program that reads least; simulated nodes only",
+                "unread(alice): how many answers the node keeps for the client that reads least; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.UnreadOn(node)),
             Fact.OfNode(
                 "losses",
-                "losses(alice): how many calls of programs on it ended because they did not read; simulated nodes only",
+                "losses(alice): how many calls of clients on it ended because they did not read; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.LossesOn(node)),
             Fact.OfNode(
                 "ousted",
-                "ousted(alice): how often a program on it lost its connection, lock or session; simulated nodes only",
+                "ousted(alice): how often a client on it lost its connection, lock or session; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.OustedOn(node)),
             Fact.OfNode(
                 "change",

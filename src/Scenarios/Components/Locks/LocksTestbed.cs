@@ -10,12 +10,12 @@ public static class LocksTestbed
         "S7",
         "lock-exclusion",
         FailureKind.Safety,
-        "no two programs have locks that exclude each other, and no value of a lock is stale without a word",
-        "Two programs could act at once for what only one may do, or one could take an old value for the newest. Look "
+        "no two clients have locks that exclude each other, and no value of a lock is stale without a word",
+        "Two clients could act at once for what only one may do, or one could take an old value for the newest. Look "
         + "for a lock that was passed on before the node of its holder was known to be off.",
         static truth => truth is IProgramTruth played ? new LockExclusion(played) : null)
     {
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
         Exemptions = [SharedExemptions.SplitPair, SharedExemptions.FrozenNode],
     };
 

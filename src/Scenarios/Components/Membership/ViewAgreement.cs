@@ -51,7 +51,8 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         if (JudgeLevel(node, view) is { } offence) return offence;
         for (var i = 0; i < view.Members.Count; i++)
             if (view.Members[i] is var member && view.LastLifeOf(member.Node) < member.Incarnation)
-                return $"{name} installs {view} with a life of {truth.Cluster.NameOf(member.Node)} that none agreed to";
+                return $"{name} installs {view} with an incarnation of {truth.Cluster.NameOf(member.Node)} "
+                    + "that none agreed to";
 
         var id = (view.Id, DiskOf(view.Id.Founder, view));
         if (!_views.TryGetValue(id, out var known))

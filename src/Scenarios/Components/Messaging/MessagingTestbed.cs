@@ -10,7 +10,7 @@ public static class MessagingTestbed
         "group-order",
         FailureKind.Safety,
         "members that stay together hear the same, in the same order",
-        "Two nodes told their programs different things, or in another order, or one left a view with less than those "
+        "Two nodes told their clients different things, or in another order, or one left a view with less than those "
         + "that left it with it. Look at how the last order of the view was ended.",
         static truth => truth is IExactTruth exact ? new GroupOrder(exact) : null)
     {

@@ -43,7 +43,7 @@ internal sealed class Answered(ITruth truth) : IChecker
             if (exact.OrdersDone.Contains(taken.Once)
                 && !truth.Exempts(
                     isLeftBehind ? SharedExemptions.StaleDecision : FindExemption(exact.NewlyRaised[i].Node)))
-                return "an order is carried out again, although its program was told that it is done";
+                return "an order is carried out again, although its client was told that it is done";
             if (!_orders.ContainsKey(taken.Once)) _unconfirmed.Add(taken.Once);
             if (!isLeftBehind) _orders[taken.Once] = taken.Epoch;
         }

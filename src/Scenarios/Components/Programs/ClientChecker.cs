@@ -31,7 +31,7 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
             else if (!_clients.ContainsKey(client) && Begin(what) is { } known) _clients.Add(client, (node, known));
             if (what is null || !_clients.TryGetValue(client, out var seen)) continue;
             IsExercised = true;
-            if (Judge(seen.Known, what) is { } wrong) return $"a program on {truth.Cluster.NameOf(node)} {wrong}";
+            if (Judge(seen.Known, what) is { } wrong) return $"a client on {truth.Cluster.NameOf(node)} {wrong}";
         }
 
         return null;
@@ -43,7 +43,7 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
             if (Awaited(known) is { } what
                 && ((truth.OwesAnswers(node) && (!WaitsForQuorum || truth.Quorate(node)))
                     || !truth.Exemptions.Grant(ClientExemptions.DegradedNode)))
-                return $"a program on {truth.Cluster.NameOf(node)} still waits for {what}";
+                return $"a client on {truth.Cluster.NameOf(node)} still waits for {what}";
         return null;
     }
 

@@ -17,7 +17,7 @@ public static class QueuesTestbed
         static truth => truth is IProgramTruth played ? new QueueDelivery(played) : null)
     {
         Exemptions = [ClientExemptions.DegradedNode],
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("queues")

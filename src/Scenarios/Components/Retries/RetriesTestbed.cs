@@ -16,7 +16,7 @@ internal static class RetriesTestbed
         + "answer, and at the sessions that expired before the retry.",
         static truth => truth is IProgramTruth played ? new AtMostOnce(played) : null)
     {
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("retries")

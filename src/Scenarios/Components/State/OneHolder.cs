@@ -20,7 +20,7 @@ internal sealed class OneHolder(IProgramTruth truth)
                 var isFrozen = truth.MayRevokeLate(node);
                 if (token < last && !holders.Exists(each => each.Token == last)
                     && !(isFrozen && truth.Exemptions.GrantToFrozenNode()))
-                    return $"a program on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {last}";
+                    return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after {last}";
                 if (!isFrozen) _tokens[key] = Math.Max(last, token);
             }
 
@@ -29,7 +29,7 @@ internal sealed class OneHolder(IProgramTruth truth)
                 ? truth.Exemptions.GrantToFrozenNode()
                 : truth.Exemptions.GrantToSplitPair(truth.Cluster);
             if (!isExempt)
-                return $"programs on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "
+                return $"clients on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "
                     + $"hold '{key}' at once";
         }
 

@@ -13,13 +13,13 @@ public static class TransactionsTestbed
         "atomic-transactions",
         FailureKind.Safety,
         "a transaction is committed in all stores or in none, and no store waits for ever",
-        "One store has committed what another one has rolled back, or a program was told otherwise. Look for a branch "
+        "One store has committed what another one has rolled back, or a client was told otherwise. Look for a branch "
         + "that was ended before the replicated state had decided. In the stores of nodes a transaction may also have "
         + "seen what no order of the others explains.",
         static truth => truth is IExactTruth exact ? new Atomicity(exact) : null)
     {
         Exemptions = [Atomicity.NoDecider, SharedExemptions.SurvivorGivenUp],
-        WhyUnknown = "no programs of the lab use transactions",
+        WhyUnknown = "no clients of the lab use transactions",
     };
 
     public static Metric InDoubt { get; } = Metric.AtEnd(

@@ -14,12 +14,12 @@ public static class VotingTestbed
         "vote-agreement",
         FailureKind.Safety,
         "a vote has one result, which follows from the votes cast",
-        "Programs were told different results of a vote, or one that the votes do not give, or none. The number of a "
+        "Clients were told different results of a vote, or one that the votes do not give, or none. The number of a "
         + "proposal is its position in the log of the replicated state.",
         static truth => truth is IProgramTruth played ? new VoteAgreement(played) : null)
     {
         Exemptions = [ClientExemptions.DegradedNode, SharedExemptions.VotesInTransition],
-        WhyUnknown = "this world plays no programs",
+        WhyUnknown = "this world plays no clients",
     };
 
     public static TestbedSlice Slice { get; } = new("voting")
