@@ -13,7 +13,7 @@ public sealed class ImportedClusterTests
     [Theory]
     [InlineData("ext-ipmi.xml trio.conf", "its node loses power +until repaired", "fails too")]
     [InlineData("kdump.xml trio.conf", @"loses power +until repaired\n.*kdump reports that +[12]\d\.",
-        "fails too|In the end no ")]
+        "fails too|In the end ")]
     [InlineData("trio.xml trio.conf", @"its node loses power +[34]\.\d s +[34]\.\d s  lab-measured", "odd number")]
     [InlineData("trio.xml trio.conf", @"watchdog.*\n.*fails too: until repaired before, \d+\.\d s after", "No tried")]
     [InlineData("cloud.xml trio.conf", @"its node loses power +\d{2,3}\.\d s .* guessed", "fails too|until repaired")]

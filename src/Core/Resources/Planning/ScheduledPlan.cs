@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ScheduledPlan
 {
-    /// <summary>With fewer steps left, a plan costs too little to be worth saving.</summary>
+    /// <summary>With fewer steps, a plan costs too little to be worth saving.</summary>
     private const int ManySteps = 500;
 
     private readonly Plan _plan;
@@ -90,7 +90,7 @@ internal sealed class ScheduledPlan
     public bool IsAdvancing()
     {
         (var hasProgressed, _hasProgressed) = (_hasProgressed, false);
-        return hasProgressed && _steps.Count > ManySteps && _situation.Orphans.Count == 0;
+        return hasProgressed && Schedule.Steps.Length > ManySteps && _situation.Orphans.Count == 0;
     }
 
     /// <summary>

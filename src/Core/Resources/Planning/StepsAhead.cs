@@ -20,10 +20,8 @@ internal sealed class StepsAhead(SchedulerModel model)
     private readonly List<int> _next = [];
     private readonly Stack<int> _finished = new();
     private Step[] _steps = [];
+    private int _count;
     private int _stops;
-
-    /// <summary>How many are still to be done.</summary>
-    public int Count { get; private set; }
 
     /// <summary>Something is yet to be stopped or demoted.</summary>
     public bool HaveStops => _stops > 0;
@@ -46,7 +44,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     {
         Array.Clear(_open);
         _queues.ForEach(queue => queue.Clear());
-        (Count, _stops) = (0, 0);
+        (_count, _stops) = (0, 0);
         foreach (ref var step in _steps.AsSpan())
         {
             step.Awaited = step.After.Length;
@@ -64,7 +62,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     }
 
     /// <summary>Everything is as the scheduler wanted it.</summary>
-    public bool AreDone => Count == 0;
+    public bool AreDone => _count == 0;
 
     public bool Contain(AgentAction action, int resource, NodeId node) => _open[(int)action, resource].Contains(node);
 
@@ -166,9 +164,9 @@ internal sealed class StepsAhead(SchedulerModel model)
 
     private void Tally(AgentAction action, int change)
     {
-        Count += change;
+        _count += change;
         if (action is AgentAction.Stop or AgentAction.Demote) _stops += change;
-        Invariant.That(_stops >= 0 && _stops <= Count, _stops, Count);
+        Invariant.That(_stops >= 0 && _stops <= _count, _stops, _count);
     }
 
     private bool IsOpen(in Step step) => step.Resource >= 0 && Contain(step.Action, step.Resource, step.Node);
