@@ -143,6 +143,14 @@ public sealed class CoyoteSearchTests : IDisposable
             () => new ClusterTest().Explore($"{Pair}steps: [{{at: 0s, fault-budget: {budget}}}]\n{Claim}")).Message);
 
     [Fact]
+    public void An_explored_failure_of_liveness_says_what_the_nodes_wait_for()
+    {
+        const string Never = """expect: {eventually: [{id: twice, that: "active(app) > 1", within: 5s}]}""";
+        var test = new ClusterTest { FailureFolder = _folder };
+        Assert.Contains("nodes at", Assert.Throws<ClusterTestException>(() => test.Explore(Budget + Never)).Message);
+    }
+
+    [Fact]
     public void A_cluster_test_leaves_a_trace_that_fails_in_the_same_way()
     {
         var test = new ClusterTest { FailureFolder = _folder };
