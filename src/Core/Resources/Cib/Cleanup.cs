@@ -52,7 +52,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
                 ClusterAction.Connect(stop, delete, Link.NeedsFirst);
     }
 
-    /// <summary>An orphan's failures are of no interest, nor are those that have expired.</summary>
+    /// <summary>Failures end when they expire, when a monitor changes, and when their resource is deleted.</summary>
     private void Forgive(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
@@ -63,9 +63,10 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable t
         var isOutdated = _changes.HaveOutdatedFailure(instance, node);
         var isOver = failures.HasExpired || (instance.IsOrphan && instance.Parent is null
             && state.Nodes.Exists(each => instance.Records[each.Index] is not null && IsReachable(each)));
-        isOver |= node.IsAvailable && instance.RunningOn.Contains(node) && instance.Records[node.Index]?.Operations
-            .Any(each => each.IntervalMs > 0 && Operations.Find(instance, each.Task, each.IntervalMs) is not null
-                && _changes.HasChanged(instance, node, each)) == true;
+        if (node.IsAvailable && !instance.IsContainer && instance.RunningOn.Contains(node))
+            isOver |= (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
+                && Operations.Find(instance, each.Task, each.IntervalMs) is not null
+                && _changes.HasChanged(instance, node, each));
         if (isOutdated || (failures.Count > 0 && isOver))
             graph.Add("clear_failcount", instance, node, true, "the failure has expired").RecordId =
                 instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;

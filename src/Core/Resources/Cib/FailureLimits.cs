@@ -18,6 +18,7 @@ internal sealed class FailureLimits(ClusterState state)
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
         if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;
+        if (instance.Home == node) instance.NextRole = Role.Stopped;
         // Any instance of an anonymous clone would fail there.
         Forbid(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
     }

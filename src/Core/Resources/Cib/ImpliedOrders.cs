@@ -12,12 +12,11 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     public void Add(OrderReader constraints)
     {
         foreach (var resource in state.Resources) AddWithin(resource);
-        foreach (var (first, firstTask, then, thenTask, kind) in constraints.Applied)
+        foreach (var (first, firstTask, then, thenTask) in constraints.Applied)
         {
             if (firstTask == "stop") Order(Of(first, "probe"), Of(then, thenTask));
-            if (state.Has(Quirk.OrdersSpanClones)) Order(Of(first, firstTask), Of(then, thenTask));
-            if (kind == OrderKind.Serialize && firstTask == "start" && state.Has(Quirk.SerializesMigrations))
-                Order(Of(first, "migrate_from"), Of(then, "migrate_to"));
+            if (first.Clone is null || state.Has(Quirk.OrdersSpanClones))
+                Order(Of(first, firstTask), Of(then, thenTask));
         }
 
         var byNode = plan.ToLookup(each => each.Node);
@@ -30,11 +29,15 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     {
         foreach (var child in resource.Children) AddWithin(child);
         Order(Of(resource, "demote", "stop"), Of(resource, "promote"));
-        if (resource.Kind == ResourceKind.Group) Order(Of(resource, "probe"), Of(resource, "stop"));
+        if (resource.Kind is ResourceKind.Group or ResourceKind.Clone)
+            Order(Of(resource, "probe"), Of(resource, "stop"));
         if (resource.IsPrimitive) AddOfPrimitive(resource);
+        else if (resource is { Clone: not null, Definition.IsImplied: true })
+            OrderOnNodes([.. resource.Children.SelectMany(each => Of(each.Lead, "probe"))], Of(resource, "start"));
         else if (resource.Kind != ResourceKind.Bundle && state.Has(Quirk.ChangesInPhases))
         {
-            Order(Of(resource, "demote"), Of(resource, "stop"));
+            var stops = Of(resource, "stop");
+            Order(Of(resource, "demote").Concat(stops.Where(stop => stop.IsPseudo).SelectMany(FencesFor)), stops);
             Order(Of(resource, "demote", "stop"), Of(resource, "start"));
             Order(Of(resource, "start"), Of(resource, "promote"));
             if (resource.Clone is not null) Order(Of(resource, "probe"), Of(resource, "start"));
@@ -69,8 +72,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     {
         if ((left, taken) != (Role.Unknown, Role.Unknown) && !state.Has(Quirk.RivalRolesWait)) return;
         var ends = left == Role.Promoted ? Of(leaving, "demote") : Of(leaving, "stop", "probe");
-        foreach (var begin in Of(coming, taken == Role.Promoted ? "promote" : "start"))
-            Order(ends.Where(end => end.Node == begin.Node), [begin]);
+        OrderOnNodes(ends, Of(coming, taken == Role.Promoted ? "promote" : "start"));
     }
 
     private void AddOn(Node node, ILookup<string, ClusterAction> here)
@@ -80,15 +82,24 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             Order(here["stop"], [.. here["start"].SelectMany(start => Of(start.Instance, "start", "migrate_to"))]);
         if (node.Connection is not { } connection) return;
         Order(Of(connection, "start"), [.. here["monitor"]]);
+        Order(Of(connection, "stop"), Of(connection.Container, "start"));
+        Order(Of(connection, "probe"), Of(connection.Container, "migrate_to"));
+        var inside = state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
+        Order(inside.SelectMany(each => Of(each, "probe")), Of(connection, "stop"));
+        foreach (var each in state.Primitives.Where(each => each.IsProbedOn(node) && !each.IsKnownOn[node.Index]))
+            Order(Of(connection.Container, "probe"), Of(each, "start"));
         // A guest is fenced by the stop of its container.
         Order(Of(connection.Container, "stop"), [.. here[state.Options.FencingAction]]);
-        Order(here[state.Options.FencingAction], Of(connection, "stop"));
+        Order(here[state.Options.FencingAction], Of(connection, "stop", "clear_failcount"));
     }
 
     private void EndCoordinatorLast(string task, bool isSerial) => Chain(_steps[(null, task)]
         .Where(each => !each.IsPseudo).OrderBy(each => each.Node?.Name, StringComparer.Ordinal)
         .GroupBy(each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null))
         .OrderBy(turn => turn.Key.IsLast).Select(turn => turn.ToArray()));
+
+    private IEnumerable<ClusterAction> FencesFor(ClusterAction stop) =>
+        _steps[(null, state.Options.FencingAction)].Where(fence => fence.Node == stop.Node);
 
     private ClusterAction[] Of(Instance? resource, params string[] tasks) =>
         [.. (resource?.Primitives ?? []).SelectMany(each => tasks.SelectMany(task => _steps[(each, task)]))];
@@ -98,6 +109,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         var taken = turns.Where(turn => turn.Length > 0).ToList();
         foreach (var (firsts, thens) in taken.Zip(taken.Skip(1))) Order(firsts, thens);
     }
+
+    private static void OrderOnNodes(ClusterAction[] firsts, ClusterAction[] thens) =>
+        Array.ForEach(thens, then => Order(firsts.Where(first => first.Node == then.Node), [then]));
 
     private static void Order(IEnumerable<ClusterAction> earlier, ClusterAction[] thens)
     {

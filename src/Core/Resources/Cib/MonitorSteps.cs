@@ -147,7 +147,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         if (instance.EnclosingClone is { Clone.IsUnique: false }) return;
         foreach (var node in state.Nodes)
         {
-            if (!node.IsOnline || node.IsUnclean || node.IsPending) continue;
+            if (!node.IsAvailable && (!node.IsOnline || node.IsUnclean || node.IsPending)) continue;
             var isRecorded = IsRecorded(instance, node, operation.IntervalMs)
                 && steps.StopOn(node) is not { IsPlanned: true };
             if (node == active && isRecorded)

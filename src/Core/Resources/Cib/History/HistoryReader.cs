@@ -30,8 +30,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             foreach (var node in order.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
                 RemoteNodes.Read(state, node);
-                // What a guest has recorded ended with its container.
-                if (node.Connection is not { IsActive: false, Container.IsActive: false }) Read(node);
+                // Without fencing, what a node has recorded ends with its connection.
+                if (state.Options.FencingEnabled || node.Connection is not { IsActive: false }) Read(node);
                 RemoteNodes.RecoverGuest(node);
             }
 
@@ -101,6 +101,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             foreach (var each in Alike(instance))
                 Array.Fill(each.Scores, Score.MinusInfinity);
         if (replay.IsUnfit) Ban(instance, node);
+        if (replay.IsUnfit && instance.Home == node) instance.NextRole = Role.Stopped;
         if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
         if (replay.Departure is { } departure) _departures.Add((instance, node, departure));
         if (replay.Role <= Role.Stopped)

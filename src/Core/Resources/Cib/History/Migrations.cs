@@ -54,7 +54,8 @@ internal sealed class Migrations(ClusterState state)
             return;
         }
 
-        if (isActiveThere || instance.Records[target.Index] is null || StoppedSince(instance, target, departure)) return;
+        if (isActiveThere || instance.Records[target.Index] is null || StoppedSince(instance, target, departure))
+            return;
         instance.RunningOn = [target, .. instance.RunningOn];
         if (instance.Role < Role.Started) instance.Role = Role.Started;
         if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);

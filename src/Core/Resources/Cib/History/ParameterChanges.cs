@@ -70,7 +70,6 @@ internal sealed class ParameterChanges(ClusterState state)
                 && operation.ExitCode != operation.Expected
                 && operation.Id.Contains("_last_failure_", StringComparison.Ordinal))
                 return operation;
-        Invariant.That(instance.IsPrimitive);
         return null;
     }
 

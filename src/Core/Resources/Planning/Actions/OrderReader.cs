@@ -10,7 +10,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     private SortedSet<string>? _known;
 
     /// <summary>The constraints as pairs of resources, with the inverse of each symmetrical one.</summary>
-    public List<(Instance First, string FirstTask, Instance Then, string ThenTask, OrderKind)> Applied { get; } = [];
+    public List<(Instance First, string FirstTask, Instance Then, string ThenTask)> Applied { get; } = [];
 
     public void Read()
     {
@@ -48,7 +48,6 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         foreach (var stop in each.Stops)
             if (stop.Node is { Connection: { } old } node)
                 ReadStop(stop, each.Instance, node, old);
-        Invariant.That(each.Instance.IsPrimitive);
     }
 
     /// <summary>A stop uses the present connection, or the next one if that is lost.</summary>
@@ -70,7 +69,6 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     {
         foreach (var child in instance.Children) ReadGroups(child);
         if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("ordered", true)) return;
-        Invariant.That(instance.Clone is null);
         for (var index = 1; index < instance.Children.Length; index++)
         {
             // A container goes on while its address is brought back.
@@ -90,12 +88,12 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         _known ??= new SortedSet<string>(StringComparer.Ordinal);
         if (!_known.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
         Order(first, firstTask, then, thenTask, LinkOf(constraint, first, then), constraint.RequireAll);
-        Applied.Add((first, firstTask, then, thenTask, constraint.Kind));
+        Applied.Add((first, firstTask, then, thenTask));
         if (!constraint.Symmetrical) return;
         (firstTask, thenTask) = (OrderConstraint.Inverse(firstTask), OrderConstraint.Inverse(thenTask));
         var link = constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order;
         Order(then, thenTask, first, firstTask, link, true);
-        Applied.Add((then, thenTask, first, firstTask, constraint.Kind));
+        Applied.Add((then, thenTask, first, firstTask));
     }
 
     /// <summary>An order that is not symmetrical restarts no instance of a clone, and in Pacemaker nothing.</summary>

@@ -40,6 +40,8 @@ internal sealed class OrderSets(ClusterState state, ActionGraph graph, OrderRead
             foreach (var other in then.SelectMany(each => each.Primitives))
                 foreach (var action in orders.StepsOf(other).Of(TaskOf(later)))
                     ClusterAction.Connect(gate, action, Link.NeedsFirst);
+            if (constraint.Symmetrical && (TaskOf(earlier), TaskOf(later)) is ("start", "start"))
+                orders.Applied.AddRange(from one in first from other in then select (other, "stop", one, "stop"));
             return;
         }
 

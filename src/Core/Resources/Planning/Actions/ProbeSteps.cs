@@ -34,7 +34,6 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
 
         foreach (var child in resource.Children) Add(child, node);
         if (!resource.IsPrimitive || resource.IsKnownOn[node.Index]) return;
-        Invariant.That(resource.Children.Length == 0);
         Probe(resource, node);
     }
 
@@ -65,7 +64,8 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (table.Of(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.
-        if (instance is { RemoteNode: not null, Container: { } around } && table.Of(around).Start is { } begin)
+        if (instance is { RemoteNode: not null, Container: { } around } && table.Of(around).Start is { } begin
+            && !begin.IsMigration)
             ClusterAction.Connect(
                 begin, probe, around.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
         if (node.Connection is { Target: null } ending)

@@ -42,7 +42,6 @@ internal sealed class ResourceSteps(Instance instance)
         foreach (var stop in Stops)
             if (stop.Node == node)
                 return stop;
-        Invariant.That(Instance.IsPrimitive);
         return null;
     }
 

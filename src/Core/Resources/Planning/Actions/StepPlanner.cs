@@ -68,7 +68,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         foreach (var node in instance.Leftovers) AddStop(instance, node, true, reason, steps);
         AddStart(instance, leaves || !instance.IsActive || instance.IsStarting, stays, steps);
         if (steps.Start is { } arrival && MigrationSteps.IsPossible(instance)
-            && !(state.Has(Quirk.LeftoverPreventsMigration) && instance.Leftovers is [_, ..])) arrival.IsMigration = true;
+            && !(state.Has(Quirk.LeftoverPreventsMigration) && instance.Leftovers is [_, ..]))
+            arrival.IsMigration = true;
         AddPromotion(instance, leaves, stays, steps);
         if (steps.Start is not { } start) return;
         if (!stays && !isBroken && instance.Meta["multiple-active"] == "stop_unexpected"
@@ -105,7 +106,6 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         var start = graph.Add(AgentAction.Start, instance, instance.Target, isRequired && instance.Target is not null);
         steps.Start = start;
-        Invariant.That(!stays || instance.Target is not null);
         if (instance.Target is null) graph.Forbid(start, "no node for " + instance.Id);
         else if (Refusal(instance, stays) is { } refusal) graph.Forbid(start, refusal);
         else fencing.DelayStart(start, instance);

@@ -176,6 +176,9 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>All primitives inside, or itself.</summary>
     public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : PrimitivesOf(Children);
 
+    /// <summary>The first primitive; of a replica with an address, the container.</summary>
+    public Instance Lead => Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
+
     /// <summary>A list of this resource and nothing else.</summary>
     public Instance[] Alone => IsPrimitive ? Primitives : [this];
 

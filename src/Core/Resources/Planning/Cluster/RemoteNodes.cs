@@ -91,9 +91,10 @@ internal static class RemoteNodes
         node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;
         if (connection.Container is { } container)
         {
-            // A container that failed, or was on a lost host, takes its guest with it.
+            // A guest is lost with its container, and with the member that has that or the connection.
             if (connection.IsFailed) container.IsFailed = true;
-            var isLost = container.IsFailed || Array.Exists(container.RunningOn, at => at.IsUnclean && !at.IsOnline);
+            var isLost = container.IsFailed || container.RunningOn.Concat(connection.RunningOn)
+                .Any(at => at is { IsUnclean: true, IsOnline: false, IsRemote: false });
             if (isLost) node.IsOnline = false;
             if (container.IsActive && !node.IsOnline && (isLost || connection.IsActive)) node.Fence("guest is unclean");
         }

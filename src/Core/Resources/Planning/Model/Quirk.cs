@@ -36,7 +36,7 @@ internal enum Quirk
     /// <summary>A colocation of the promoted role outweighs the clone's own preference for a node.</summary>
     ColocationRanksPromotion,
 
-    /// <summary>Instances obey finite negative colocations of the promoted role, and no positive unpromoted one.</summary>
+    /// <summary>Placement obeys finite negative colocations of primaries, and no positive ones of replicas.</summary>
     RoleColocationsPlace,
 
     /// <summary>Each instance of a clone counts the preferences of the resources that avoid the clone.</summary>
@@ -66,7 +66,7 @@ internal enum Quirk
     /// <summary>With a <c>placement-strategy</c>, what a resource avoids also counts for when it is placed.</summary>
     RivalsRank,
 
-    /// <summary>A frozen primitive satisfies colocations; a frozen instance none, nor an order after promotion.</summary>
+    /// <summary>A frozen primitive satisfies colocations; an instance none, nor an order after its promotion.</summary>
     FrozenIsNoCompany,
 
     /// <summary><c>clone-min</c> holds for optional and one-way orders too, and even above <c>clone-max</c>.</summary>
@@ -110,9 +110,6 @@ internal enum Quirk
 
     /// <summary>An order between clones waits for the actions on all nodes, even with <c>interleave</c>.</summary>
     OrdersSpanClones,
-
-    /// <summary><c>kind=Serialize</c> keeps two live migrations apart, even if it is symmetrical.</summary>
-    SerializesMigrations,
 
     /// <summary>With a colocation of <c>-INFINITY</c>, one role ends on a node before the other begins.</summary>
     RivalRolesWait,

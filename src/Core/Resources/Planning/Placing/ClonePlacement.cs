@@ -151,9 +151,10 @@ internal sealed class ClonePlacement(
     {
         Invariant.That(limit > 0);
         var first = instance.Primitives[0];
+        if (instance.Lead is { Definition.IsImplied: true, IsActive: false }) return null;
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
-        return !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit && first.Scores[node.Index] >= 0
-            ? node : null;
+        return !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit
+            && instance.Lead.Scores[node.Index] >= 0 ? node : null;
     }
 
     /// <summary>That node, if no other one is better.</summary>
@@ -199,7 +200,8 @@ internal sealed class ClonePlacement(
         var held = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
             if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]
-                || (held is not null && node != held))
+                || (held is not null && node != held)
+                || (instance.Definition.IsImplied && instance.Lead.Scores[node.Index] <= Score.MinusInfinity))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                 {
                     each.Scores[node.Index] = Score.MinusInfinity;
@@ -256,7 +258,7 @@ internal sealed class ClonePlacement(
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(RoleToKeep)
-            .ThenBy(instance => instance.Primitives[0].Target is { IsDegraded: true })
+            .ThenBy(each => each.Primitives[0].Target is { IsDegraded: true } or { IsReserved: true, IsUnclean: true })
             .ThenBy(instance => state.Has(Quirk.RoleMovesWithInstance)
                 && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {

@@ -77,8 +77,9 @@ internal sealed class ColocationScores(ClusterState state)
 
         var hosts = HostsFor(colocation).Select(host => NodeFor(colocation.Dependent, host)).ToList();
         // Any member can hold the connection with a replica. Without its container it cannot start anyway.
-        if (colocation.Dependent is { RemoteNode: not null, Parent.Definition.IsImplied: true }
-            && hosts.TrueForAll(host => scores[host.Index] < 0)) return;
+        if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
+            and { Primary.Target: not { IsRemote: true } })
+            (colocation, isWish) = (colocation with { Score = 10_000 }, false);
         if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
@@ -261,8 +262,8 @@ internal sealed class ColocationScores(ClusterState state)
         {
             // The resource inside has the role, its container has the node.
             foreach (var replica in replicas.Children)
-                if (First(replica).Target is { } host && (role == Role.Unknown || primary.Children.Skip(1).Any(
-                    clone => Fits(clone.Children[replica.Number].Primitives[0], role))))
+                if (First(replica) is { Target: { } host, IsBlocked: false } && (role == Role.Unknown
+                    || primary.Children.Skip(1).Any(clone => Fits(clone.Children[replica.Number].Primitives[0], role))))
                     yield return host;
             yield break;
         }

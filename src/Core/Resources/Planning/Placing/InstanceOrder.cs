@@ -13,8 +13,7 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
     public int Compare(Instance? one, Instance? other)
     {
         Invariant.That(one?.Parent == clone && other?.Parent == clone);
-        var first = one.Primitives[0];
-        var second = other.Primitives[0];
+        var (first, second) = (one.Lead, other.Lead);
         var order = MayWait(first).CompareTo(MayWait(second));
         if (order == 0 && !MayWait(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
         if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);

@@ -26,7 +26,8 @@ internal sealed class Placement(ClusterState state)
             if (connection is { Target: null, IsFailed: true, Container: null }) RemoteNodes.Reset(state, connection);
             // Nobody can stop what runs there any more.
             if (connection is { Target: null, IsActive: true } && state.Options.FencingEnabled
-                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && MayRunAnything(node))
+                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && MayRunAnything(node)
+                && connection is not { Container: not null, RunningOn: [{ IsOnline: true }] })
                 node.Fence("resources may be active but connection is unrecoverable");
             RemoteNodes.RecoverGuest(node);
         }

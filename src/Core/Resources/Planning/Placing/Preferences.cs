@@ -149,7 +149,8 @@ internal sealed class Preferences(ClusterState state)
         // What the cluster does not manage sticks to every node on which it runs.
         if (instance.RunningOn.Length > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
         var stickiness = !Placement.IsManaged(instance) ? Score.Infinity
-            : instance.Meta.Score("resource-stickiness", instance.EnclosingClone is null ? 0 : 1);
+            : instance.Meta.Score(
+                "resource-stickiness", instance.EnclosingClone is null || instance.Definition.IsImplied ? 0 : 1);
         foreach (var node in instance.RunningOn)
             instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
     }
