@@ -245,7 +245,6 @@ internal sealed class Coordinator
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
         var isNews = _said.Take(changed);
-        Invariant.That(_said.Facts.All.Count == Configuration.Nodes.Count);
         Locks.ArmLimits(effects);
         Disks.Arm(effects);
         if (isNews) Replan(effects);

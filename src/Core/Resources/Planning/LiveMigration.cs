@@ -24,7 +24,7 @@ internal static class LiveMigration
         if (!situation.Table.HasAny(ResourceState.Expected)) return;
         for (int resource = 0, count = situation.Configuration.Resources.Count; resource < count; resource++)
             foreach (var node in situation.Table.In(resource, ResourceState.Expected) & situation.Members)
-                if (!steps.ArrivalsOf(resource).Contains(node))
+                if (!steps.NodesAwaiting(AgentAction.MigrateFrom, resource).Contains(node))
                     next.Add(new PlannedAction(resource, node, AgentAction.Monitor));
     }
 
@@ -41,16 +41,16 @@ internal static class LiveMigration
         if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
         var remains = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
         if (step.Action != AgentAction.MigrateTo) return remains.IsEmpty;
-        Invariant.That(steps.DeparturesOf(resource).Contains(step.Node));
+        Invariant.That(steps.NodesAwaiting(AgentAction.MigrateTo, resource).Contains(step.Node));
         foreach (var node in situation.Members)
             if (situation.UnderWay(resource, node) is not null)
                 return false;
-        return remains.IsEmpty && steps.DeparturesOf(resource).Lowest == step.Node;
+        return remains.IsEmpty && steps.NodesAwaiting(AgentAction.MigrateTo, resource).Lowest == step.Node;
     }
 
     private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
-        var arrivals = steps.ArrivalsOf(step.Resource);
+        var arrivals = steps.NodesAwaiting(AgentAction.MigrateFrom, step.Resource);
         var expecting = arrivals & situation.Table.In(step.Resource, ResourceState.Expected);
         var target = (expecting.IsEmpty ? arrivals : expecting).Lowest;
         Invariant.That(target != step.Node);

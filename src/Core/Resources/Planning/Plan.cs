@@ -56,15 +56,6 @@ public sealed class Plan(int groups)
     public void Block(Obstacle obstacle) => Array.Fill(Obstacles, obstacle);
 
     /// <summary>Nothing to do now, and nothing that is only a matter of waiting.</summary>
-    public bool IsSettled
-    {
-        get
-        {
-            if (Actions.Count > 0 || !(Fence | (NotKnownOff - Spared)).IsEmpty) return false;
-            foreach (var obstacle in Obstacles)
-                if (obstacle.IsPassing)
-                    return false;
-            return true;
-        }
-    }
+    public bool IsSettled => Actions.Count == 0 && (Fence | (NotKnownOff - Spared)).IsEmpty
+        && !Array.Exists(Obstacles, obstacle => obstacle.IsPassing);
 }

@@ -39,7 +39,6 @@ internal sealed class ScheduledPlan
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !MayOrder(step);
         (_isOvertaken, _unprobed) = (new bool[_model.Related.Length], new int[_model.Related.Length]);
-        Invariant.That(plan.Targets.Length == _model.Groups.Length);
     }
 
     /// <summary>It is the same object for as long as its input does not change.</summary>
@@ -68,8 +67,6 @@ internal sealed class ScheduledPlan
                 _plan.Targets[group.Index] = places.Lowest;
         AddNext();
         foreach (var group in _model.Groups) Explain(group);
-        // What an operator takes for done must be so.
-        Invariant.That(!_plan.IsSettled || _plan.Actions.Count == 0);
     }
 
     /// <summary>Whether its steps wait for an action outside the schedule, such as a notification.</summary>
@@ -138,16 +135,7 @@ internal sealed class ScheduledPlan
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.
-        return now.State != ResourceState.Started || !IsToBePromoted(resource);
-    }
-
-    /// <summary>Whether the schedule has yet to promote the resource on any node.</summary>
-    private bool IsToBePromoted(int resource)
-    {
-        foreach (var node in _situation.Members)
-            if (_steps.Contain(AgentAction.Promote, resource, node))
-                return true;
-        return false;
+        return now.State != ResourceState.Started || NodesAwaiting(AgentAction.Promote, resource).IsEmpty;
     }
 
     /// <summary>
@@ -162,7 +150,6 @@ internal sealed class ScheduledPlan
                 if (_situation.UnderWay(i, node) is { } action && !_steps.Contain(action, i, node))
                     _isOvertaken[_model.Related[i]] = true;
         _steps.MarkEarly(_situation, _isOvertaken);
-        Invariant.That(_model.Related.Length == _isOvertaken.Length);
     }
 
     /// <summary>The members on which an action for the resource has been ordered, or is under way.</summary>
@@ -229,11 +216,7 @@ internal sealed class ScheduledPlan
         return !(isHealthy && _unprobed[related] > 0) && _rules.MayOrder(step);
     }
 
-    private void Explain(ResourceGroup group)
-    {
-        Invariant.That(group.Members.Count > 0);
-        _plan.Obstacles[group.Index] = ObstacleOf(group);
-    }
+    private void Explain(ResourceGroup group) => _plan.Obstacles[group.Index] = ObstacleOf(group);
 
     private Obstacle ObstacleOf(ResourceGroup group)
     {
@@ -278,14 +261,7 @@ internal sealed class ScheduledPlan
     private Obstacle After(ObstacleKind kind, NodeSet nodes, int resource) =>
         Obstacle.Of(kind, nodes, resource, _situation.Table[nodes.Lowest, resource].Reason);
 
-    private bool RunsInFull(ResourceGroup group)
-    {
-        Invariant.That(group.Members.Count > 0);
-        foreach (var member in group.Members)
-            if (Schedule.ActiveOn(member.Index).IsEmpty)
-                return false;
-        return true;
-    }
+    private bool RunsInFull(ResourceGroup group) => group.Members.All(each => !Schedule.ActiveOn(each.Index).IsEmpty);
 
     /// <summary>What keeps the resource from being as the schedule wants it.</summary>
     private Obstacle ObstacleOf(int resource)

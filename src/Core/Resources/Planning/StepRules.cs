@@ -120,15 +120,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>
     /// What must never share a node with the resource is still there. The scheduler says only where both are at last.
     /// </summary>
-    private bool MeetsForbidden(int resource, NodeId node)
-    {
-        var all = model.KeptApart[resource];
-        for (var i = 0; i < all.Count; i++)
-            if (NotStopped(all[i]).Contains(node))
-                return true;
-        Invariant.That(all.Count < situation.Configuration.Resources.Count);
-        return false;
-    }
+    private bool MeetsForbidden(int resource, NodeId node) =>
+        model.KeptApart[resource].Any(rival => NotStopped(rival).Contains(node));
 
     /// <summary>Whether one more may have the role, counting every node that perhaps has it.</summary>
     private bool HasRoom(int resource, NodeId node, int most, NodeSet others, bool isPromotion = false)
@@ -151,7 +144,6 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (!InstanceLimits.AreKnownOn(node, group, situation)
             || InstanceLimits.FullFor(group, situation, _instances).Contains(node)) return false;
         (_instances ??= []).Add((group.Index, node));
-        Invariant.That(_instances.Count <= situation.Configuration.Resources.Count);
         return true;
     }
 

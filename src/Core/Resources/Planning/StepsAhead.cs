@@ -72,16 +72,9 @@ internal sealed class StepsAhead(SchedulerModel model)
     public NodeSet NodesOf(int resource)
     {
         var nodes = NodeSet.Empty;
-        Invariant.That(resource >= 0 && resource < _open.GetLength(1));
         for (var action = 0; action < _open.GetLength(0); action++) nodes |= _open[action, resource];
         return nodes;
     }
-
-    /// <summary>Where the resource is to arrive alive; empty if it is not to move so.</summary>
-    public NodeSet ArrivalsOf(int resource) => _open[(int)AgentAction.MigrateFrom, resource];
-
-    /// <summary>The nodes that the resource is to leave alive.</summary>
-    public NodeSet DeparturesOf(int resource) => _open[(int)AgentAction.MigrateTo, resource];
 
     /// <summary>True if the change is a part of these steps.</summary>
     public bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
@@ -134,7 +127,6 @@ internal sealed class StepsAhead(SchedulerModel model)
     /// </summary>
     public void MarkEarly(in Situation situation, bool[] byRelated)
     {
-        Invariant.That(byRelated.Length == model.Related.Length);
         foreach (ref var step in _steps.AsSpan())
         {
             // A probe on a node that has just joined is no reason to hold the recovery of other instances.

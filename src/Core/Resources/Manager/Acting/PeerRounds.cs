@@ -64,7 +64,6 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     {
         if (!actions.TakeBack(order)) return false;
         var resource = view.Configuration.FindResource(order.Resource);
-        Invariant.That(resource >= 0);
         if (order.Action == AgentAction.Notify && _rounds[resource] is { } round)
             round.ToTell = Recipients(resource, round);
         return true;

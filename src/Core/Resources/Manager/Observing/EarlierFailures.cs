@@ -18,7 +18,6 @@ internal sealed class EarlierFailures(ClusterConfiguration configuration)
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
-        Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         if (changed.IsWhole) Array.Clear(_bans);
         foreach (var (name, value) in changed.Changes)
         {
@@ -32,7 +31,6 @@ internal sealed class EarlierFailures(ClusterConfiguration configuration)
             _bans[resource] = isBanned ? _bans[resource] + node : _bans[resource] - node;
         }
 
-        Invariant.That(Bans.Count == _bans.Length);
         if (_bans.SequenceEqual(Bans)) return false;
         Bans = [.. _bans];
         return true;

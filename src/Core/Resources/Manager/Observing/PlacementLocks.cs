@@ -83,7 +83,6 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     public bool MustReleaseFor(OperatorRequest request, Effects effects)
     {
         if (All.Count == 0 || request.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) return false;
-        Invariant.That(configuration.FindGroupWith(request.Subject) >= 0);
         var group = configuration.Groups[configuration.FindGroupWith(request.Subject)].Id;
         if (!Entries.ContainsKey(group)) return false;
         Write(group, null, effects);

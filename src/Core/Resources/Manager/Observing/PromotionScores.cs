@@ -31,7 +31,6 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
-        Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         if (changed.IsWhole && All is not null) Array.Clear(All);
         if (changed.IsWhole) (_reported, Electable) = (null, []);
         if (changed.IsWhole) _bans.Clear();

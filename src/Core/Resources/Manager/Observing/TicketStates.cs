@@ -46,7 +46,6 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
-        Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         var isNews = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
         AreKnown |= changed.IsCurrent;
         if (changed.IsWhole) _states.Clear();

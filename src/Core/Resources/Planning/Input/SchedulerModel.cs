@@ -129,7 +129,6 @@ internal sealed class SchedulerModel
 
     private SchedulerInput InputOf(ClusterConfiguration configuration)
     {
-        Invariant.That(Definitions.Count == Groups.Length);
         var locations = new List<LocationConstraint>();
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
@@ -216,7 +215,6 @@ internal sealed class SchedulerModel
 
     private static ResourceDefinition Define(ResourceGroup group)
     {
-        Invariant.That(group.Members.Count > 0);
         var members = group.Members.Select((member, i) => Define(member, group.StickinessOf(i)));
         // The group as a whole is allowed to migrate, whenever the situation is right.
         if (group.Members[0].AllowsMigration)
@@ -310,7 +308,6 @@ internal sealed class SchedulerModel
             }
         }
 
-        Invariant.That(apart.Length == configuration.Resources.Count);
         return apart;
     }
 

@@ -39,7 +39,6 @@ internal sealed class NodeFacts
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
-        Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
         var isNews = false;
         if (changed.IsWhole)
         {

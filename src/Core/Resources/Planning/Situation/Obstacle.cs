@@ -52,7 +52,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             or ObstacleKind.Blocked or ObstacleKind.KeptDown));
         Invariant.That(!Nodes.IsEmpty || !IsPassing || Kind == ObstacleKind.WaitsForFencingState);
         var what = Resource >= 0 ? configuration.Resources[Resource].Id : "it";
-        var where = Names(configuration);
+        var where = string.Join(", ", Nodes.Select(configuration.NameOf));
         return Kind switch
         {
             ObstacleKind.None => "",
@@ -86,11 +86,4 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
 
     private static string NoFencing(ClusterConfiguration configuration) =>
         configuration.Properties.FencingEnabled ? "such members would cost the quorum" : "is disabled";
-
-    private string Names(ClusterConfiguration configuration)
-    {
-        var text = "";
-        foreach (var node in Nodes) text += (text == "" ? "" : ", ") + configuration.NameOf(node);
-        return text;
-    }
 }

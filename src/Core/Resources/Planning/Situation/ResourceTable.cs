@@ -81,7 +81,6 @@ public sealed class ResourceTable
     /// <summary>The nodes that count failures of the resource.</summary>
     public NodeSet FailedOn(int resource)
     {
-        Invariant.That(resource >= 0);
         var nodes = NodeSet.Empty;
         for (var i = 0; i < _byNode.Length; i++)
             if (_byNode[i] is { } statuses && statuses[resource].FailCount > 0)

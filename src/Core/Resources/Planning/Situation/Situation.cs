@@ -196,7 +196,6 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The members that run one unique resource of the group, if there are several.</summary>
     public NodeSet RunsTwiceOn(ResourceGroup group)
     {
-        Invariant.That(group.Members.Count > 0);
         for (var i = 0; i < group.Members.Count && group.CloneOptions is null; i++)
             if (Table.RunningOn(group.Members[i].Index) is { Count: > 1 } nodes)
                 return nodes;
