@@ -43,7 +43,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return (action, situation.Table[node, resource].State) switch
         {
             (AgentAction.Start, ResourceState.Stopped) => IsItsTurn(resource, node, action)
-                && !MeetsForbidden(resource, node)
+                && !MeetsForbidden(resource, node) && !FollowsAnotherStart(model.GroupOf(resource), node)
                 && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
                 && HasRoomOnNode(model.GroupOf(resource), node),
             // Galera's first primary scores the others before its promotion ends, and they must find it promoted.
@@ -122,6 +122,20 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// </summary>
     private bool MeetsForbidden(int resource, NodeId node) =>
         model.KeptApart[resource].Any(rival => NotStopped(rival).Contains(node));
+
+    /// <summary>
+    /// The instances of an <c>ordered</c> clone start one at a time, since its agent may initialise what they share.
+    /// Only a start that is under way or admitted holds another one back, so this cannot deadlock.
+    /// </summary>
+    private bool FollowsAnotherStart(ResourceGroup group, NodeId node)
+    {
+        foreach (var member in group.CloneOptions is { IsOrdered: true } ? group.Members : [])
+            foreach (var other in situation.Members - node)
+                if (situation.UnderWay(member.Index, other) == AgentAction.Start
+                    || _admitted?[2 * member.Index].Contains(other) == true)
+                    return true;
+        return false;
+    }
 
     /// <summary>Whether one more may have the role, counting every node that perhaps has it.</summary>
     private bool HasRoom(int resource, NodeId node, int most, NodeSet others, bool isPromotion = false)

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+
 using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
@@ -167,5 +168,19 @@ public sealed class PlannerStartTests
         var table = new PlannerTable(Two, first, "..", "..");
         table.Situation = table.Situation with { IsWanted = [false] };
         return table;
+    }
+
+    [Theory]
+    [InlineData(".. .. ..", "start r0 n0")]
+    [InlineData("s. .. ..", "")]
+    [InlineData("R. .. ..", "start r1 n0")]
+    [InlineData("Rs .. ..", "")]
+    [InlineData("RR .. ..", "start r0 n1")]
+    public void The_instances_of_an_ordered_clone_start_one_after_the_other(string rows, string expected)
+    {
+        var clone = new CloneOptions(3, 0, IsInterleaved: false, IsOrdered: true);
+        var cluster = TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { CloneOptions = clone }, group => group, [2]);
+        Assert.Equal(expected, string.Join(", ", new PlannerTable(cluster, rows.Split(' ')).Actions()));
     }
 }
