@@ -1,6 +1,5 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Resources;
 

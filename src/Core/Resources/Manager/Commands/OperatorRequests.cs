@@ -1,5 +1,4 @@
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Resources;
 

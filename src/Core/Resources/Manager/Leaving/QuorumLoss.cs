@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Resources;
 

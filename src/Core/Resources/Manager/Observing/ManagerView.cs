@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 

@@ -1,6 +1,5 @@
 using Ocf.Configuration;
 using Ocf.Groups;
-using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;

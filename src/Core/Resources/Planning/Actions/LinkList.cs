@@ -1,5 +1,3 @@
-using Ocf.Kernel;
-
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
