@@ -118,13 +118,13 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 
     private int CutWrong(SwitchOrder order, (NodeId Node, int Device) asked)
     {
-        CutSupply(Neighbour(asked), asked.Device, $"is cut off by {order.By}, which wanted {order.Plug}");
+        CutSupply(Neighbour(asked), asked.Device, $"is fenced by {order.By}, which wanted {order.Plug}");
         return Answer(order, PowerOutcome.Off);
     }
 
     private int Cut(SwitchOrder order, (NodeId Node, int Device) asked)
     {
-        if (!CutSupply(asked.Node, asked.Device, $"is cut off by {order.By}"))
+        if (!CutSupply(asked.Node, asked.Device, $"is fenced by {order.By}"))
         {
             lab.Truth.SwitchesAtWork--;
             return Done; // The other power supply still feeds it.

@@ -54,7 +54,7 @@ public sealed record AgentFailed(int Resource, AgentAction Action, AgentOutcome 
 public sealed record FenceAsked(NodeId Target) : Happening("fence")
 {
     internal override string Describe(ClusterConfiguration cluster) =>
-        $"asks for {cluster.NameOf(Target)} to be cut off";
+        $"asks for {cluster.NameOf(Target)} to be fenced";
 }
 
 /// <summary>A power switch answers, truly or not.</summary>
@@ -62,7 +62,7 @@ public sealed record FenceAnswered(NodeId Target, PowerOutcome Outcome) : Happen
 {
     internal override string Describe(ClusterConfiguration cluster)
     {
-        var said = Outcome == PowerOutcome.Off ? "off" : $"not cut off ({Outcome.ToString().ToLowerInvariant()})";
+        var said = Outcome == PowerOutcome.Off ? "off" : $"not fenced ({Outcome.ToString().ToLowerInvariant()})";
         return $"is told that {cluster.NameOf(Target)} is {said}";
     }
 }

@@ -294,7 +294,7 @@ internal sealed class PhysicalTruth
     {
         PathsChanged(node);
         var by = _world.Configuration.Fencing[device].Id;
-        _world.Report(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
+        _world.Report(node, new Told("storage", has ? $"is let in again by {by}" : $"is fenced by {by}, and runs on"));
     }
 
     /// <summary>What runs on that node counts from now on by the paths that the devices leave it.</summary>

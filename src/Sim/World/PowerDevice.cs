@@ -260,7 +260,7 @@ internal sealed class PowerDevice : IWorldPart
                 if (!_world.Power.AreSuppliesCut(target.Id)) break;
                 var kind = target.Id == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
                 Note(session, kind, target.Id, PowerOutcome.Off);
-                target.PowerOff($"is cut off by {_world.Configuration.Fencing[_index].Id} for {by}");
+                target.PowerOff($"is fenced by {_world.Configuration.Fencing[_index].Id} for {by}");
                 break;
             case PowerAction.On:
                 target.PowerOn();

@@ -23,7 +23,7 @@ public sealed class LabResourceTests(ITestOutputHelper output)
         using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("remote.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
-        Assert.Matches("edge +is cut off by", run.Output);
+        Assert.Matches("edge +is fenced by", run.Output);
     }
 
     [Fact]

@@ -18,8 +18,8 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("split-brain.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
-        Assert.Matches("alice +is told that bob is not cut off", run.Output);
-        Assert.Matches("bob +is cut off by alice|alice +is cut off by bob", run.Output);
+        Assert.Matches("alice +is told that bob is not fenced", run.Output);
+        Assert.Matches("bob +is fenced by alice|alice +is fenced by bob", run.Output);
         Assert.Matches("held +invariant +S1", run.Output);
         Assert.Matches("held +invariant +S2", run.Output);
         Assert.Empty(LeftBy(run));
@@ -36,7 +36,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Equal(0, await run.EndAsync(0));
         AssertHasResults(Path.Combine(results, "crash", "latest"));
         Directory.Delete(results, recursive: true);
-        Assert.Matches("is cut off by|is told that n1 is off", run.Output);
+        Assert.Matches("is fenced by|is told that n1 is off", run.Output);
         var failover = Failover().Match(run.Output);
         Assert.True(failover.Success, run.Output);
 
@@ -164,7 +164,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("n1 +has its cluster process end with exit code 137", run.Output);
-        Assert.Matches("n4 +is cut off by n[23], which wanted n1", run.Output);
+        Assert.Matches("n4 +is fenced by n[23], which wanted n1", run.Output);
         Assert.Empty(LeftBy(run));
     }
 

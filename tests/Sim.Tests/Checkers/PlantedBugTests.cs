@@ -189,7 +189,7 @@ public sealed class PlantedBugTests
         """,
         new RunOptions { BuildStack = Alter("fencing", (_, self) => inner => new ShootsLate(inner, self)) },
         "L2"),
-        "asks for n3 to be cut off",
+        "asks for n3 to be fenced",
         @"is woken by FenceDue, set 20\.000 s before",
         @"is in view 2\.0 of n1 and n2 with quorum",
         @"the network falls apart: n1 and n2 \| n3");

@@ -14,7 +14,7 @@ public sealed class DemoTests
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.Equal("", run.Error);
         string[] story =
-            ["alice runs vip", "the network falls apart", "alice is cut off by pdu", " runs vip", "seed 1, trace"];
+            ["alice runs vip", "the network falls apart", "alice is fenced by pdu", " runs vip", "seed 1, trace"];
         var from = 0;
         foreach (var sentence in story)
         {

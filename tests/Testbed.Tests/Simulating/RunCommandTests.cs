@@ -14,7 +14,7 @@ public sealed partial class RunCommandTests
     {
         var run = await ProgramRun.Of("sim", "run", SplitBrain, "--seed", "1");
         Assert.Equal(ExitCode.Success, run.ExitCode);
-        Assert.Contains(" s  bob    is cut off by pdu for alice\n", run.Output);
+        Assert.Contains(" s  bob    is fenced by pdu for alice\n", run.Output);
         await Verify(WithoutStory(run.ToString()));
     }
 
