@@ -17,8 +17,8 @@ internal static class StatusRecords
     {
         var (cluster, now) = (input.Model.Cluster, input.Nodes[node.Index]);
         var (name, join) = (cluster.NameOf(node), now.IsPresent || isLost ? "member" : "down");
-        List<(string, string)> attributes = now.IsEmptied ? [("standby", "on")] : [];
-        var records = new List<ResourceRecord>();
+        var (attributes, records) = (new List<(string, string)>(), new List<ResourceRecord>());
+        if (now.IsEmptied) attributes.Add(("standby", "on"));
         foreach (var resource in now.IsPresent ? cluster.Resources : [])
         {
             if (HistoryOf(input, resource.Index, node) is not [_, ..] history) continue;
