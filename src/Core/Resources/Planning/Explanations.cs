@@ -109,6 +109,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         ReasonKind.Maintenance => "is in maintenance",
         ReasonKind.Rival => $"has a blocked or unmanaged resource that {ban.Subject} must avoid",
         ReasonKind.Migration => "is ruled out until the migration of its group has ended",
+        ReasonKind.LeftToRival => $"is left to a resource that would have to give way, by '{ban.Subject}'",
         ReasonKind.Capacity => "has too little capacity left",
         ReasonKind.Prerequisite => $"cannot start it, because it waits for {ban.Subject}",
         ReasonKind.Cycle => "cannot start it, because its orders form a cycle",

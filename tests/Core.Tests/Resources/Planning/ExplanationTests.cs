@@ -40,6 +40,21 @@ public sealed class ExplanationTests
         ReasonOf(new PlannerTable(Colocated, "R.", "..").Failed(0, 1, ban: ResourceBan.Here), 0));
 
     [Fact]
+    public void A_node_that_is_only_left_to_a_rival_is_not_called_ruled_out()
+    {
+        var apart = Colocated with { Colocations = [Colocated.Colocations[0] with { Score = Score.MinusInfinity }] };
+        Assert.StartsWith("is left to a resource", BanOf(new PlannerTable(apart, ".R", "R."), 0));
+    }
+
+    [Fact]
+    public void A_colocation_that_a_cycle_leaves_unmet_is_named()
+    {
+        ColocationConstraint apart = new("apart", "r0", default, "r1", default, Score.MinusInfinity, null, null, []);
+        var table = new PlannerTable(Colocated with { Colocations = [.. Colocated.Colocations, apart] }, "..", "..");
+        Assert.Equal("is ruled out by 'r1 with r0'", BanOf(table, 1));
+    }
+
+    [Fact]
     public void A_start_that_an_order_prevents_names_the_prerequisite()
     {
         var table = new PlannerTable(Ordered, "..", "..");

@@ -83,6 +83,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         var action = colocation.DependentRole == Role.Promoted ? steps.Promote : steps.Start;
         if (action is not { IsPossible: true, IsFixed: false }) return false;
         graph.Forbid(action, "colocation with " + colocation.Primary.Id, colocation.Primary);
+        if (action == steps.Start && action.Node is { } node) steps.Instance.RuleOut(node, colocation.Reason);
         return true;
     }
 }

@@ -37,6 +37,7 @@ internal enum ReasonKind : byte
     Rival,
     Migration,
     Colocation,
+    LeftToRival,
     Capacity,
     Prerequisite,
     Cycle,

@@ -197,7 +197,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (IsVoid(scores, next)) return;
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
-        owner?.Blame(colocation.Reason);
+        owner?.Blame(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // Those that follow a group as a whole are heard when the group is placed, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
