@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Pacemaker;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
@@ -44,9 +45,9 @@ internal sealed record InjectedEvents
     public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> configuration)
     {
         var supposed = Apply(input);
-        if (!SituationAttributes.AreIn(input)) return Scheduler.Plan(supposed);
+        if (!ExportedSituation.AreIn(input)) return Scheduler.Plan(supposed);
         var cluster = configuration();
-        var forecast = new Forecast(SituationAttributes.Read(cluster, supposed));
+        var forecast = new Forecast(ExportedSituation.Read(cluster, supposed));
         forecast.Join(Nodes(Up));
         foreach (var result in Results) result.Apply(forecast, cluster);
         forecast.Leave(Nodes(Down));

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Ocf.Configuration;
 using Ocf.Hosting;
+using Ocf.Pacemaker;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
+using Ocf.Pacemaker;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
@@ -37,7 +38,7 @@ internal sealed class ForecastTrial
         var coordinator = _stacks.Where(each => facts.IsUp(each.Key)).Select(each => each.Value.Of<IManager>())
             .FirstOrDefault(each => each is { IsCoordinator: true, IsStable: true });
         if (coordinator?.Description is not { } input) return;
-        var schedule = Suppose(SituationAttributes.Read(_cluster, input)).Run();
+        var schedule = Suppose(ExportedSituation.Read(_cluster, input)).Run();
         facts = Run(End);
         foreach (var step in schedule.Actions.Where(each => each.Task is not ("monitor" or "do_shutdown")))
             Foreseen.Add(step.Task == "off" ? $"fence {step.Node}" : $"{step.Task} {step.Resource} {step.Node}");

@@ -13,25 +13,25 @@ namespace Ocf.Resources;
 /// <remarks>Each value is a list of numbers. A later release may append to it.</remarks>
 internal static class SituationAttributes
 {
-    private const string Cluster = "ocf-situation";
-    private const string Detached = "ocf-detached";
-    private const long None = long.MinValue;
+    public const string Cluster = "ocf-situation";
+    public const string Detached = "ocf-detached";
+    public const long None = long.MinValue;
 
     /// <summary>The numbers of the cluster as a whole, in their order.</summary>
-    private static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
+    public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
-        (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, Nodes(it, bits))),
-        (it => Of(it.KnownOff), (it, bits) => it with { KnownOff = Nodes(it, bits) }),
-        (it => Of(it.Seen), (it, bits) => it with { Seen = Nodes(it, bits) }),
-        (it => Of(it.Standby), (it, bits) => it with { Standby = Nodes(it, bits) }),
-        (it => Of(it.Locked), (it, bits) => it with { Locked = Nodes(it, bits) }),
-        (it => Of(it.Unsteady), (it, bits) => it with { Unsteady = Nodes(it, bits) }),
-        (it => Of(it.Flapping), (it, bits) => it with { Flapping = Nodes(it, bits) }),
-        (it => Of(it.Maintenance), (it, bits) => it with { Maintenance = Nodes(it, bits) }),
-        (it => Of(it.Leaving), (it, bits) => it with { Leaving = Nodes(it, bits) }),
+        (it => Of(it.Members), (it, bits) => ClusterDescription.Idle(it.Configuration, NodesOf(it, bits))),
+        (it => Of(it.KnownOff), (it, bits) => it with { KnownOff = NodesOf(it, bits) }),
+        (it => Of(it.Seen), (it, bits) => it with { Seen = NodesOf(it, bits) }),
+        (it => Of(it.Standby), (it, bits) => it with { Standby = NodesOf(it, bits) }),
+        (it => Of(it.Locked), (it, bits) => it with { Locked = NodesOf(it, bits) }),
+        (it => Of(it.Unsteady), (it, bits) => it with { Unsteady = NodesOf(it, bits) }),
+        (it => Of(it.Flapping), (it, bits) => it with { Flapping = NodesOf(it, bits) }),
+        (it => Of(it.Maintenance), (it, bits) => it with { Maintenance = NodesOf(it, bits) }),
+        (it => Of(it.Leaving), (it, bits) => it with { Leaving = NodesOf(it, bits) }),
         (it => Of(it.MayMigrate), (it, flag) => it with { MayMigrate = flag != 0 }),
         (it => (long)it.Currency, (it, number) => it with { Currency = (StateCurrency)number }),
-        (it => Of(it.Remembered), (it, bits) => it with { Remembered = Nodes(it, bits) }),
+        (it => Of(it.Remembered), (it, bits) => it with { Remembered = NodesOf(it, bits) }),
     ];
 
     public static AttributeBlock Write(Situation now)
@@ -67,86 +67,18 @@ internal static class SituationAttributes
             values.Add((name, string.Join(' ', numbers.Select(each => each.ToString(CultureInfo.InvariantCulture)))));
     }
 
-    /// <summary>False for a CIB of Pacemaker, or of a node of an earlier release.</summary>
-    public static bool AreIn(SchedulerInput input) =>
-        !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
+    public static string NameOf(ResourceGroup group) => $"ocf-group-{group.Id}";
 
-    public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
-    {
-        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
-        var idle = ClusterDescription.Idle(configuration, NodeSet.Empty);
-        foreach (var (each, number) in Fields.Zip(Find(Cluster) ?? [])) idle = each.With(idle, number);
-        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
-        foreach (var node in idle.Members)
-        foreach (var (i, resource) in configuration.Resources.Index())
-        {
-            if (Find(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
-                continue;
-            idle.Table.Set(node, i, new((ResourceState)state, (int)count, (ResourceBan)ban, 0, "", (OnFail)demands));
-            scores[i, node.Index] = score == None ? null : (int)score;
-        }
+    public static string NameOf(Resource resource, NodeId node) => $"ocf-instance-{node.Index}-{resource.Id}";
 
-        // A group may have been created between the client's two requests.
-        var groups = configuration.Groups.Select(
-            group => Find(NameOf(group))
-                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers]).ToList();
-        return idle with
-        {
-            Detached = ReadDetached(configuration, Nodes(idle, Find(Detached)?[0] ?? 0), Find),
-            IsWanted = groups.ConvertAll(each => each[0] != 0),
-            EnabledMembers =
-                [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
-            IsManaged = groups.ConvertAll(each => each[1] != 0),
-            Preferred = groups.ConvertAll(each => NodeOf(each[2])),
-            Banned = groups.ConvertAll(each => Nodes(idle, each[3])),
-            LastTargets = groups.ConvertAll(each => NodeOf(each[4])),
-            Locks =
-            [
-                .. from each in groups.Index()
-                   where each.Item[5] != 0
-                   select new PlacementLock(each.Index, NodeOf(each.Item[6])),
-            ],
-            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => Facts(FactsOf(node))),
-            PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
-        };
+    public static string FactsOf(NodeId node) => $"ocf-attribute-{node.Index}-";
 
-        long[]? Find(string name) => values.TryGetValue(name, out var text)
-            ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
-            : null;
+    public static long Of(NodeSet nodes) => unchecked((long)nodes.Bits);
 
-        IReadOnlyList<(string Name, string Value)> Facts(string prefix) =>
-        [
-            .. from each in values
-               where each.Key.StartsWith(prefix, StringComparison.Ordinal)
-               select (each.Key[prefix.Length..], each.Value),
-        ];
-    }
-
-    private static DetachedNodes ReadDetached(ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> find)
-    {
-        return new(nodes, nodes.Select(node => new DetachRecord(new(node, 0, true), [.. InstancesOn(node)])));
-
-        IEnumerable<InstanceState> InstancesOn(NodeId node) =>
-            from resource in cluster.Resources
-            from state in find(NameOf(resource, node))?.Take(1) ?? []
-            select new InstanceState(resource.Id, (ResourceState)state);
-    }
-
-    private static string NameOf(ResourceGroup group) => $"ocf-group-{group.Id}";
-
-    private static string NameOf(Resource resource, NodeId node) => $"ocf-instance-{node.Index}-{resource.Id}";
-
-    private static string FactsOf(NodeId node) => $"ocf-attribute-{node.Index}-";
-
-    private static long Of(NodeSet nodes) => unchecked((long)nodes.Bits);
-
-    private static NodeSet Nodes(Situation of, long bits) =>
+    public static NodeSet NodesOf(Situation of, long bits) =>
         new NodeSet(unchecked((ulong)bits)) & of.Configuration.AllNodes;
 
-    private static long Of(bool flag) => flag ? 1 : 0;
+    public static long Of(bool flag) => flag ? 1 : 0;
 
-    private static long Of(NodeId? node) => node?.Index ?? None;
-
-    private static NodeId? NodeOf(long number) => number == None ? null : new NodeId((byte)number);
+    public static long Of(NodeId? node) => node?.Index ?? None;
 }

@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -10,8 +9,7 @@ namespace Ocf.Resources;
 /// <see cref="Planner"/> decides, as on a coordinator. Every action and every fencing succeeds, and no time passes.
 /// </summary>
 /// <remarks>
-/// Two rules of the nodes are repeated here: what the result of an action means, and what ends on a node without
-/// quorum. Differential tests hold them equal to the running code.
+/// What ends on a node without quorum is repeated here. Differential tests hold it equal to the running code.
 /// </remarks>
 internal sealed class Forecast(Situation initial)
 {
@@ -19,11 +17,14 @@ internal sealed class Forecast(Situation initial)
     private Situation _now = initial with { Table = Foresight.Settled(initial) };
 
     // Null unless the steps are to be listed.
-    private ForecastSteps? _steps;
-    private IReadOnlyList<PlacementScore>? _scores;
+    private IForecastLog? _steps;
 
     /// <summary>The known faults of a running cluster. With them, a fencing or a start can fail.</summary>
     public Readiness? Readiness { get; init; }
+
+    public Situation Initial { get; } = initial;
+
+    public Situation Now => _now;
 
     public void Join(NodeSet nodes)
     {
@@ -44,26 +45,11 @@ internal sealed class Forecast(Situation initial)
         if (hadMembers) _now = _now with { Table = Foresight.Settled(_now) };
     }
 
-    /// <summary>Supposes that an action has ended so. A node that is no member reports nothing.</summary>
-    public void Report(int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
-    {
-        if (!_now.Members.Contains(node)) return;
-        var reply = new AgentReply(0, AgentOutcome.Exited, exitCode, "");
-        var status = _now.Table[node, resource];
-        if (isProbe) status = status with { State = ResourceState.Unknown };
-        _now.Table.Set(node, resource, StatusAfter(_configuration, resource, status, action, reply));
-    }
-
-    /// <param name="hasQuorum">Null if the votes of the members decide.</param>
-    public Schedule Run(bool? hasQuorum = null)
-    {
-        _steps = new ForecastSteps(initial);
-        return _steps.ToSchedule(Rounds(hasQuorum).Last(), _scores ?? []);
-    }
-
     /// <summary>Runs with at most one plan for each element. The last one is the situation at rest.</summary>
-    public IEnumerable<Situation> Rounds(bool? hasQuorum = null)
+    /// <param name="hasQuorum">Null if the votes of the members decide.</param>
+    public IEnumerable<Situation> Rounds(bool? hasQuorum = null, IForecastLog? steps = null)
     {
+        _steps = steps;
         Probe();
         // Each round but the last one takes nodes out.
         while (true)
@@ -80,7 +66,7 @@ internal sealed class Forecast(Situation initial)
             if (!isQuorate) ExpireTickets();
             var losses = _now.Quorate ? FencingNeed.In(_now) : default;
             var gone = isQuorate ? Fenceable(losses.Fence) : NodeSet.Empty;
-            if (gone.IsEmpty && _steps is not null) _scores ??= new ScoreTable(Explanations.Of(_now).Schedule.State);
+            if (gone.IsEmpty) _steps?.OnPlacing(_now);
             // The coordinator goes on while the fence devices work.
             _steps?.NotifyOfLost(_now, losses.NotKnownOff);
             foreach (var next in Foresight.Rounds(
@@ -99,47 +85,6 @@ internal sealed class Forecast(Situation initial)
         }
 
         yield return _now;
-    }
-
-    /// <summary>What an executor reports after that result. A failed monitor counts at once.</summary>
-    internal static ResourceStatus StatusAfter(
-        ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
-    {
-        var (resource, ban) = (configuration.Resources[index], AgentVerdict.BanFor(reply));
-        if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply))
-            return status with
-            {
-                State = resource.IsPromotable && AgentVerdict.IsPromoted(reply)
-                    ? ResourceState.Promoted
-                    : ResourceState.Started,
-            };
-        if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
-        status = status with { Reason = AgentVerdict.Describe(action, reply) };
-        if (action == AgentAction.Monitor && !status.State.IsRunning())
-        {
-            ban = AgentVerdict.BanForProbe(reply);
-            return Banned(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
-        }
-
-        var onFail = AgentVerdict.After(action, resource.OnFail);
-        if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
-        if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);
-        var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
-        if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
-        var state = (action, onFail, status.State) switch
-        {
-            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
-            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
-            _ => ResourceState.Failed,
-        };
-        return Banned(state) with
-        {
-            FailCount = status.FailCount + 1,
-            Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
-        };
-
-        ResourceStatus Banned(ResourceState next) =>
-            status with { State = next, Ban = ban > status.Ban ? ban : status.Ban };
     }
 
     private void Probe()
@@ -247,4 +192,20 @@ internal sealed class Forecast(Situation initial)
         _steps?.Add(action, reason);
         _now.Table.Set(node, resource, Foresight.AfterSuccess(_now.Table[node, resource], kind));
     }
+}
+
+/// <summary>Receives the steps of a <see cref="Forecast"/>.</summary>
+internal interface IForecastLog
+{
+    void OnPlacing(in Situation now);
+
+    void NotifyOfLost(in Situation now, NodeSet notKnownOff);
+
+    void Add(PlannedAction action, string reason);
+
+    void Add(Situation now, Plan plan);
+
+    void Fence(NodeSet nodes, Func<NodeId, string> reason);
+
+    void Shutdown(NodeSet nodes);
 }

@@ -1,23 +1,29 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
+using ListedStep = Ocf.Resources.Scheduling.PlannedAction;
+using PlannedAction = Ocf.Resources.PlannedAction;
 
-namespace Ocf.Resources;
+namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Records the steps of a <see cref="Forecast"/> as a <see cref="Schedule"/>, with the notifications that
 /// <see cref="PeerRounds"/> would add, and the monitors that the nodes would begin.
 /// </summary>
-internal sealed class ForecastSteps(Situation initial)
+internal sealed class ForecastSteps(Situation initial) : IForecastLog
 {
     private readonly ClusterConfiguration _configuration = initial.Configuration;
     private readonly int[] _related = SchedulerModel.Of(initial.Configuration).Related;
-    private readonly List<Scheduling.PlannedAction> _steps = [];
+    private readonly List<ListedStep> _steps = [];
 
     // By the first of related resources: the steps for which their next ones wait.
     private readonly int[][] _last = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+    private IReadOnlyList<PlacementScore>? _scores;
     private NodeSet _knownGone = initial.KnownOff;
+
+    public void OnPlacing(in Situation now) => _scores ??= new ScoreTable(Explanations.Of(now).Schedule.State);
 
     public void Fence(NodeSet nodes, Func<NodeId, string> reason)
     {
@@ -69,8 +75,8 @@ internal sealed class ForecastSteps(Situation initial)
         }
     }
 
-    public Schedule ToSchedule(Situation end, IReadOnlyList<PlacementScore> scores) =>
-        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, scores);
+    public Schedule ToSchedule(Situation end) =>
+        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, _scores ?? []);
 
     private IEnumerable<PlacedResource> Places(Resource resource, Situation end)
     {
@@ -121,7 +127,7 @@ internal sealed class ForecastSteps(Situation initial)
 
     private int Add(string task, string? resource, NodeId node, string reason, int[] after)
     {
-        _steps.Add(new Scheduling.PlannedAction(task, resource, _configuration.NameOf(node), 0, false, reason, after));
+        _steps.Add(new ListedStep(task, resource, _configuration.NameOf(node), 0, false, reason, after));
         return _steps.Count - 1;
     }
 }

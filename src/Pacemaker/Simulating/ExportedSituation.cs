@@ -1,0 +1,80 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using static Ocf.Resources.SituationAttributes;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Reads the <see cref="SituationAttributes"/> of a CIB that Ocf has written.</summary>
+internal static class ExportedSituation
+{
+    /// <summary>False for a CIB of Pacemaker, or of a node of an earlier release.</summary>
+    public static bool AreIn(SchedulerInput input) =>
+        !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
+
+    public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
+    {
+        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
+        var idle = ClusterDescription.Idle(configuration, NodeSet.Empty);
+        foreach (var (each, number) in Fields.Zip(Find(Cluster) ?? [])) idle = each.With(idle, number);
+        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
+        foreach (var node in idle.Members)
+        foreach (var (i, resource) in configuration.Resources.Index())
+        {
+            if (Find(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
+                continue;
+            idle.Table.Set(node, i, new((ResourceState)state, (int)count, (ResourceBan)ban, 0, "", (OnFail)demands));
+            scores[i, node.Index] = score == None ? null : (int)score;
+        }
+
+        // A group may have been created between the client's two requests.
+        var groups = configuration.Groups.Select(
+            group => Find(NameOf(group))
+                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers]).ToList();
+        return idle with
+        {
+            Detached = ReadDetached(configuration, NodesOf(idle, Find(Detached)?[0] ?? 0), Find),
+            IsWanted = groups.ConvertAll(each => each[0] != 0),
+            EnabledMembers =
+                [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
+            IsManaged = groups.ConvertAll(each => each[1] != 0),
+            Preferred = groups.ConvertAll(each => NodeOf(each[2])),
+            Banned = groups.ConvertAll(each => NodesOf(idle, each[3])),
+            LastTargets = groups.ConvertAll(each => NodeOf(each[4])),
+            Locks =
+            [
+                .. from each in groups.Index()
+                   where each.Item[5] != 0
+                   select new PlacementLock(each.Index, NodeOf(each.Item[6])),
+            ],
+            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => Facts(FactsOf(node))),
+            PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
+        };
+
+        long[]? Find(string name) => values.TryGetValue(name, out var text)
+            ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
+            : null;
+
+        IReadOnlyList<(string Name, string Value)> Facts(string prefix) =>
+        [
+            .. from each in values
+               where each.Key.StartsWith(prefix, StringComparison.Ordinal)
+               select (each.Key[prefix.Length..], each.Value),
+        ];
+    }
+
+    private static DetachedNodes ReadDetached(ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> find)
+    {
+        return new(nodes, nodes.Select(node => new DetachRecord(new(node, 0, true), [.. InstancesOn(node)])));
+
+        IEnumerable<InstanceState> InstancesOn(NodeId node) =>
+            from resource in cluster.Resources
+            from state in find(NameOf(resource, node))?.Take(1) ?? []
+            select new InstanceState(resource.Id, (ResourceState)state);
+    }
+
+    private static NodeId? NodeOf(long number) => number == None ? null : new NodeId((byte)number);
+}

@@ -1,0 +1,73 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// What <c>ocf simulate</c> adds to a <see cref="Forecast"/>. It repeats what the result of an action means to a node,
+/// and <c>SupposedResultTests</c> holds the two equal.
+/// </summary>
+internal static class Suppositions
+{
+    public static Schedule Run(this Forecast forecast, bool? hasQuorum = null)
+    {
+        var steps = new ForecastSteps(forecast.Initial);
+        return steps.ToSchedule(forecast.Rounds(hasQuorum, steps).Last());
+    }
+
+    /// <summary>Supposes that an action has ended so. A node that is no member reports nothing.</summary>
+    public static void Report(
+        this Forecast forecast, int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
+    {
+        var now = forecast.Now;
+        if (!now.Members.Contains(node)) return;
+        var reply = new AgentReply(0, AgentOutcome.Exited, exitCode, "");
+        var status = now.Table[node, resource];
+        if (isProbe) status = status with { State = ResourceState.Unknown };
+        now.Table.Set(node, resource, StatusAfter(now.Configuration, resource, status, action, reply));
+    }
+
+    /// <summary>What an executor reports after that result. A failed monitor counts at once.</summary>
+    internal static ResourceStatus StatusAfter(
+        ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
+    {
+        var (resource, ban) = (configuration.Resources[index], AgentVerdict.BanFor(reply));
+        if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply))
+            return status with
+            {
+                State = resource.IsPromotable && AgentVerdict.IsPromoted(reply)
+                    ? ResourceState.Promoted
+                    : ResourceState.Started,
+            };
+        if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+        status = status with { Reason = AgentVerdict.Describe(action, reply) };
+        if (action == AgentAction.Monitor && !status.State.IsRunning())
+        {
+            ban = AgentVerdict.BanForProbe(reply);
+            return Banned(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
+        }
+
+        var onFail = AgentVerdict.After(action, resource.OnFail);
+        if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
+        if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);
+        var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
+        if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
+        var state = (action, onFail, status.State) switch
+        {
+            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
+            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
+            _ => ResourceState.Failed,
+        };
+        return Banned(state) with
+        {
+            FailCount = status.FailCount + 1,
+            Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
+        };
+
+        ResourceStatus Banned(ResourceState next) =>
+            status with { State = next, Ban = ban > status.Ban ? ban : status.Ban };
+    }
+}
