@@ -20,6 +20,8 @@ steps:
   - {at: 80s, id: second, recover: n3}
 
 expect:
+  always:
+    - {id: runs-once, that: "active(app) <= 1"}
   sometimes:
     - {id: first-recovery-serves, that: "quorate(n2) and not up(n1) and not up(n3)"}
   eventually:
