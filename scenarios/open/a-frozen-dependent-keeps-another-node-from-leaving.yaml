@@ -6,7 +6,7 @@ ocf: 1
 name: a-frozen-dependent-keeps-another-node-from-leaving
 summary: A node that is asked to leave never does, and the status gives no reason.
 tags: [converges]
-seeds: 1..5
+seeds: 1..50
 outcome: fail
 
 cluster:

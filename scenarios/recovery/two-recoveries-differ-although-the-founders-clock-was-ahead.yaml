@@ -2,7 +2,7 @@
 ocf: 1
 name: two-recoveries-differ-although-the-founders-clock-was-ahead
 summary: n1 dates the cluster with a clock that is 14 hours ahead. A recovery on n3 still passes the revisions of an earlier one on n2.
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
