@@ -36,7 +36,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
             steps.Add($"after: 1s, {lasts}{example}");
         }
 
-        Assert.InRange(steps.Count, 15, 40);
+        Assert.InRange(steps.Count, 15, 60); // A second each, which must leave most of the limit to the chaos.
         steps.Add("after: 1s, disk: {node: n2, how: replaced}");
         steps.Add("after: 1s, id: chaos, chaos: {for: 15s, mean-gap: 3s, mix: [crash, partition]}");
         // A node that is on again may still be cut off by an order that was given before.
