@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# Cause: the stop is right. Each step of the Executor compares the lease with the clock (LocalTickets.FindExpired), and
+# on a slow node one can come before the timer of the TicketKeeper. The checker learns of the expiry only from the
+# TicketLeasesChanged that follows that timer (StopCauses). A fix must have it compare the lease with the node's clock.
+# Remedy: none is needed, as the site has lost the ticket.
+ocf: 1
+name: a-slow-node-acts-on-an-expired-ticket-before-it-reports-it
+summary: A slow node loses its arbiter, and stops the service when the lease ends, as it must. The checker has yet to hear of the expiry, and takes the stop for needless.
+tags: [no-needless-fencing, tickets]
+seeds: 1..50
+limit: 6m
+outcome: fail
+
+cluster:
+  name: north
+  nodes: [n1]
+  fencing:
+    - {id: pdu, agent: "sim:power-switch"}
+  resources:
+    - {id: vip, agent: "ocf:heartbeat:Dummy", monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s}
+    - {id: busy, agent: "ocf:heartbeat:Dummy", monitor: 100ms}
+  constraints:
+    - {ticket: vip needs geo}
+  tickets:
+    - {id: geo, sites: [north, south], arbiters: [{host: a1}], expire: 20s, acquire-after: 20s}
+
+steps:
+  - {at: 3s, id: granted, grant: {ticket: geo}}
+  - {at: 8s, id: cut, fail-witness: {how: cut, name: a1, from: n1}, for: 30s}
+  - {at: 15s, slow: {node: n1, takes: 50ms..150ms}, for: 20s}
+
+expect:
+  never:
+    - {id: both, that: "elsewhere and running(vip)"}
+  eventually:
+    - {id: starts, that: "running(vip)", after: granted, within: 6s}
