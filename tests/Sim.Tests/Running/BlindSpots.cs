@@ -35,6 +35,7 @@ internal sealed class BlindSpots(SurvivalTrial trial, SimNode[] members)
             : Cover(_outside) ? "copy-outside-the-view"
             : Cover(cluster.Resources.Where(each => TruthOf(trial, each).Failures > _failures[each.Index]))
                 ? "agent-fails-later"
+            : Cover(cluster.Resources.Where(ServesAfterDemotion)) ? "serves-after-demotion"
             : null;
 
         bool Cover(IEnumerable<Resource> resources) =>
@@ -43,6 +44,11 @@ internal sealed class BlindSpots(SurvivalTrial trial, SimNode[] members)
         int FamilyOf(string id) =>
             cluster.FindGroupWith(id) is >= 0 and var group ? related[cluster.Groups[group].Members[0].Index] : -1;
     }
+
+    /// <summary>Its agent has reported the demotion, and it is a primary until it stops.</summary>
+    private bool ServesAfterDemotion(Resource resource) => resource.IsPromotable && members.Any(node =>
+        trial.World.Truth.Promotion(trial.World.IndexOf(resource)).ActiveOn.Contains(node.Id)
+        && node.Stack?.Of<IInstantiation>().StateOf(resource.Index) == ResourceState.Started);
 
     private static Scenarios.ResourceTruth TruthOf(SurvivalTrial trial, Resource resource) =>
         trial.World.Truth.Resource(trial.World.IndexOf(resource));

@@ -78,7 +78,8 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         if (observed == foreseen) return $"{Agrees}: {(answer.Outages is [var one, ..] ? one.CauseName : "survives")}";
         return blindSpots.Find(foreseen, observed) is { } name
             ? $"cannot know: {name}"
-            : $"{Disagrees}: seed {seed}: without {answer.Node}, foreseen [{foreseen}], observed [{observed}]";
+            : $"{Disagrees}: seed {seed}: without {answer.Node}, foreseen [{foreseen}], observed [{observed}]; "
+                + string.Join("; ", answer.Outages.Select(each => each.Reason));
     }
 
     private static SimNode? CoordinatorOf(SurvivalTrial trial) =>
