@@ -34,3 +34,5 @@ expect:
     - {id: both, that: "elsewhere and running(vip)"}
   eventually:
     - {id: starts, that: "running(vip)", after: granted, within: 6s}
+  sometimes:
+    - {id: outlasts-the-cut, that: "running(vip)", from: cut}
