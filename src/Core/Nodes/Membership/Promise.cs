@@ -12,6 +12,7 @@ internal sealed class Promise(NodeSet configured)
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
     private ulong[] _told = [];
     private ulong _incarnation;
+    private ulong _store;
     private bool _hasEvidence;
     private bool _hasMetCluster;
 
@@ -62,7 +63,7 @@ internal sealed class Promise(NodeSet configured)
     {
         Invariant.That(Epoch == 0, Epoch);
         Level = HighestLevel = started.Level;
-        _incarnation = started.Incarnation;
+        (_incarnation, _store) = (started.Incarnation, started.Store);
 
         // A generation has its own rule: its first quorum needs all founders.
         _hasEvidence = started.Generation is null
@@ -113,7 +114,7 @@ internal sealed class Promise(NodeSet configured)
         FounderIncarnation = propose.LifeOf(founder);
         IncarnationList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
-        if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.Initial;
+        if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.After(IsNew ? _store : 0);
         if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
         Invariant.That(Before.Epoch < Epoch, Before.Epoch, Epoch);
         // Else the next proposal could be below what this node promised.
@@ -125,7 +126,7 @@ internal sealed class Promise(NodeSet configured)
     public void CatchUp(Effects effects)
     {
         Invariant.That(IsNew && Epoch > 0, IsNew, Epoch);
-        (IsNew, Memory) = (false, Memory?.CaughtUp(new PromiseMark(_incarnation, Epoch)));
+        (IsNew, Memory) = (false, Memory?.Since(new PromiseMark(_incarnation, Epoch)));
         Write(effects);
     }
 
@@ -149,9 +150,10 @@ internal sealed class Promise(NodeSet configured)
         if (Memory?.KnowsIncarnationsOf(view, self) == false) effects.After(TimeSpan.Zero, new MemoryDue());
         Memory = Memory?.With(view);
         var before = (IsNew, _hasMetCluster);
-        IsNew |= view.WentBack.Contains(self);
+        var wentBack = view.WentBack.Contains(self);
+        if (wentBack) (IsNew, Memory) = (true, Memory?.Since(new PromiseMark(_incarnation, Epoch)));
         _hasMetCluster |= IsNew && view.Newcomers != view.Nodes;
-        if ((IsNew, _hasMetCluster) != before) Write(effects);
+        if (wentBack || (IsNew, _hasMetCluster) != before) Write(effects);
     }
 
     public void Learn(IReadOnlyList<ulong> lastSeen) => IncarnationList.Merge(_lastSeen, lastSeen);

@@ -8,12 +8,13 @@ public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch
 
 /// <summary>
 /// Shows that a store has gone back, as to a snapshot of its disk: a peer remembers a promise that the store lacks. Its
-/// node has then forgotten writes too, and must not vote until it has caught up.
+/// node has then forgotten writes too, and must not vote until it has caught up. A store that never had a vote is
+/// checked too, because process groups form their primaries without the cluster's quorum.
 /// </summary>
 /// <param name="Own">
 /// The last promise to peers of each recent incarnation of the node, oldest first. Earlier ones cannot be checked.
 /// </param>
-/// <param name="Peers">By node index: the last view that was installed here with that node as a voter.</param>
+/// <param name="Peers">By node index: the last view that was installed here with that node.</param>
 [Wire, Since(FeatureLevel.NewDisks)]
 public sealed partial record PromiseMemory(
     [Max(PromiseMemory.MaxOwn)] IReadOnlyList<PromiseMark> Own,
@@ -21,8 +22,8 @@ public sealed partial record PromiseMemory(
 {
     internal const int MaxOwn = 8;
 
-    /// <summary>Its first mark is below every incarnation, so nothing is too early to be checked.</summary>
-    internal static PromiseMemory Initial { get; } = new([default], []);
+    /// <summary>A store answers for each incarnation after that one. The earlier ones had another disk.</summary>
+    internal static PromiseMemory After(ulong incarnation) => new([new PromiseMark(incarnation, ulong.MaxValue)], []);
 
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
@@ -35,16 +36,16 @@ public sealed partial record PromiseMemory(
         Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwn - 1), promised],
     };
 
-    /// <summary>The node has got again whatever its earlier incarnations had.</summary>
-    internal PromiseMemory CaughtUp(PromiseMark promised) => this with { Own = [promised] };
+    /// <summary>Earlier promises need no check: the node has caught up, or knows that it has lost them.</summary>
+    internal PromiseMemory Since(PromiseMark promised) => this with { Own = [promised] };
 
-    /// <summary>The mark of a member without a vote stays, since that member may miss this view.</summary>
+    /// <summary>The mark that a store lacks stays, since its node may miss this view.</summary>
     internal PromiseMemory With(View installed)
     {
         PromiseMark[] peers = [.. Peers];
         installed.Nodes.MakeRoomIn(ref peers);
         foreach (var member in installed.Members)
-            if (!member.IsNew)
+            if (!installed.WentBack.Contains(member.Node))
                 peers[member.Node.Index] = new PromiseMark(member.Incarnation, installed.Id.Epoch);
         return this with { Peers = peers };
     }

@@ -66,7 +66,7 @@ internal sealed class Proposal(Propose propose)
 
         // Where no node is missing, no data are left to join.
         var onlyJoins = areAllNew && !propose.Members.Contains(votes.MemberNodes)
-            && (!wentBack.IsEmpty || _accepts.Any(accept => accept?.OnlyJoins == true));
+            && (wentBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
         // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
         if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
         return new View(
@@ -86,7 +86,7 @@ internal sealed class Proposal(Propose propose)
         var wentBack = NodeSet.Empty;
         foreach (var node in propose.Members)
         {
-            if (_accepts[node.Index] is not { IsNew: false, Memory: { } own }) continue;
+            if (_accepts[node.Index] is not { Memory: { } own }) continue;
             foreach (var peer in propose.Members - node)
                 if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
                     && marks[node.Index].Incarnation > 0 && own.Lacks(marks[node.Index]))

@@ -4,9 +4,12 @@ namespace Ocf.Tests;
 
 public sealed class PromiseMemoryTests
 {
-    private static readonly PromiseMemory Snapshot = PromiseMemory.Initial.With(new PromiseMark(100, 5));
+    private static readonly PromiseMemory Snapshot = PromiseMemory.After(49).With(new PromiseMark(100, 5));
 
     [Theory]
+    [InlineData(40, 3, false)]
+    [InlineData(49, 3, false)]
+    [InlineData(50, 3, true)]
     [InlineData(100, 4, false)]
     [InlineData(100, 5, false)]
     [InlineData(100, 6, true)]
@@ -20,7 +23,7 @@ public sealed class PromiseMemoryTests
     [Fact]
     public void A_node_that_has_caught_up_answers_for_no_earlier_disk()
     {
-        Assert.False(Snapshot.CaughtUp(new PromiseMark(300, 9)).Lacks(new PromiseMark(200, 50)));
+        Assert.False(Snapshot.Since(new PromiseMark(300, 9)).Lacks(new PromiseMark(200, 50)));
     }
 
     [Fact]
