@@ -16,17 +16,17 @@ cluster:
   nodes:
     n1: {}
     n2: {}
-    n3: {}
     x1: {remote: true}
+  quorum: {two-node: true}
+  timing: {token: 2s}
   fencing:
-    - {id: pill, agent: fence_poison_pill, timeout: 30s}
+    - {id: pill, agent: fence_poison_pill, timeout: 30s, delay: {n2: 8s}}
   resources:
     - {id: web, agent: "ocf:heartbeat:Dummy", prefer: {x1: 100}}
 
 steps:
-  - {at: 5s, for: 10s, power-off: [n1, n2]}
-  - {at: 7s, kill: {node: x1, down-for: 100ms}}
-  - {at: 8s, kill: {node: n3, down-for: 100ms}}
+  - {at: 5s, for: 10s, power-off: n1}
+  - {at: 5s, kill: {node: [n2, x1], down-for: 1s}}
   - {at: 12s, id: lost, power-off: x1}
 
 expect:
