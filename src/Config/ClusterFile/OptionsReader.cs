@@ -90,6 +90,7 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Take("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
                 properties.Take("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
+            IsFencingDisarmed = values.Flag(properties.Take("fencing-disarmed"), "'fencing-disarmed'", false),
             StopAllResources = values.Flag(properties.Take("stop-all-resources"), "'stop-all-resources'", false),
             SymmetricCluster = values.Flag(properties.Take("symmetric-cluster"), "'symmetric-cluster'", true),
             ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),

@@ -122,7 +122,8 @@ internal sealed class ClusterWriter(
                 given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
                 given.NodeHealthStrategy.Word())
             .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
-            .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode)
+            .AddFlag("maintenance-mode", given.IsMaintenanceSet, usual.IsMaintenanceSet)
+            .AddFlag("fencing-disarmed", given.IsFencingDisarmed, usual.IsFencingDisarmed)
             .AddFlag("stop-all-resources", given.StopAllResources)
             .AddFlag("symmetric-cluster", given.SymmetricCluster, true)
             .AddFlag("shutdown-lock", given.ShutdownLock)

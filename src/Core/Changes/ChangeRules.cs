@@ -34,7 +34,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(),
+            .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(), .. JudgeArming(),
             .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
@@ -198,6 +198,19 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             if (!HasDevice(next, node) && (!_now.AllNodes.Contains(node) || HasDevice(_now, node)))
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered", true);
+    }
+
+    private IEnumerable<Objection> JudgeArming()
+    {
+        var disarms = next.Properties.IsFencingDisarmed;
+        if (disarms == _now.Properties.IsFencingDisarmed) yield break;
+        if (disarms && context.Level < FeatureLevel.Disarming)
+            yield return new Objection(
+                $"to disarm fencing needs protocol level {FeatureLevel.Disarming}; first upgrade all nodes");
+        foreach (var name in (_now.AllNodes - context.Present - context.KnownOff).Select(_now.NameOf))
+            yield return new Objection(
+                $"'{name}' is away and {(disarms ? "would stay armed" : "would have to be fenced")}; wait until it is "
+                + $"back, or switch it off and run: ocf fence confirm {name}", CanBeForced: true);
     }
 
     private IEnumerable<Objection> JudgeWatchdogs()

@@ -170,9 +170,13 @@ public sealed record ClusterConfiguration(
     /// <summary>Null for a manual ticket.</summary>
     internal ArbitratedTicket? FindArbitrated(string id) => ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
-    /// <summary>The watchdog or poison pill by which the node resets itself: the first one in its levels.</summary>
-    internal FencingDevice? WatchdogOf(NodeId node) =>
-        LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
+    /// <summary>
+    /// The watchdog or poison pill by which the node resets itself: the first one in its levels. A disarmed one counts
+    /// as removed, so that the proofs for a changed watchdog cover disarming and arming too.
+    /// </summary>
+    internal FencingDevice? WatchdogOf(NodeId node) => Properties.IsFencingDisarmed
+        ? null
+        : LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
 
     /// <summary>Equal for two files that give the node the same kind of watchdog and timeout; 0 for none.</summary>
     internal ulong WatchdogKeyOf(NodeId node) =>

@@ -34,8 +34,24 @@ public sealed record ClusterProperties(
     /// <summary>Whether a resource leaves a node on which its start has failed once.</summary>
     public bool StartFailureIsFatal { get; init; } = true;
 
-    /// <summary>Every resource is left alone: none is started, stopped or watched, and no node is fenced.</summary>
-    public bool MaintenanceMode { get; init; }
+    /// <summary>
+    /// Every resource is left alone: none is started, stopped or watched, and no node is fenced. That also holds while
+    /// fencing is disarmed, because nothing could be recovered safely then.
+    /// </summary>
+    public bool MaintenanceMode
+    {
+        get => IsMaintenanceSet || IsFencingDisarmed;
+        init => IsMaintenanceSet = value;
+    }
+
+    /// <summary><c>maintenance-mode</c> itself, which outlasts <c>ocf fence arm</c>.</summary>
+    internal bool IsMaintenanceSet { get; private init; }
+
+    /// <summary><c>ocf fence disarm</c>: maintenance in which no node fences itself or has a watchdog.</summary>
+    internal bool IsFencingDisarmed { get; init; }
+
+    /// <summary>The command that ends <see cref="MaintenanceMode"/>, or the first of two.</summary>
+    internal string EndOfMaintenance => IsFencingDisarmed ? "ocf fence arm" : "ocf property set maintenance-mode=false";
 
     /// <summary>Every managed resource is kept stopped.</summary>
     public bool StopAllResources { get; init; }

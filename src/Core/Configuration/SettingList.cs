@@ -142,7 +142,8 @@ public sealed class SettingList
             Vital("properties.node-health-strategy", properties.NodeHealthStrategy.ToString().ToLowerInvariant());
         foreach (var (name, score) in properties.HealthScores.Given) Vital($"properties.{name}", Text(score));
         if (!properties.StartFailureIsFatal) Lesser("properties.start-failure-is-fatal", Text(false));
-        if (properties.MaintenanceMode) Vital("properties.maintenance-mode", Text(true));
+        if (properties.IsMaintenanceSet) Vital("properties.maintenance-mode", Text(true));
+        if (properties.IsFencingDisarmed) Vital("properties.fencing-disarmed", Text(true));
         if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));
         if (!properties.SymmetricCluster) Vital("properties.symmetric-cluster", Text(false));
         if (properties.IsFounded) Lesser("properties.initial-cluster-state", "existing");

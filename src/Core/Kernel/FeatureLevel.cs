@@ -62,6 +62,7 @@ internal static class FeatureLevel
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
+    public const int Disarming = 4; // `ocf fence disarm`
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
 }

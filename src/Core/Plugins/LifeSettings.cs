@@ -27,10 +27,10 @@ public static class LifeSettings
     private static bool IsLive(string path, ClusterConfiguration one, ClusterConfiguration other)
     {
         var staying = one.AllNodes & other.AllNodes;
+        if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
+            return staying.Select(node => one.WatchdogOf(node)?.Id == other.WatchdogOf(node)?.Id).All(same => same);
         return path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]
             || (one.AllNodes - staying).Select(one.NameOf).Any(name => path == $"nodes.{name}.remote")
-            || (path.StartsWith("fencing-topology.", StringComparison.Ordinal)
-                && staying.Select(node => one.WatchdogOf(node)?.Id == other.WatchdogOf(node)?.Id).All(same => same))
             || one.Fencing.Any(device => device.Owns(path) && IsLiveIn(device));
 
         bool IsLiveIn(FencingDevice device)

@@ -46,6 +46,8 @@ internal sealed class FenceExecution(
         if (level.Devices.Any(device => device.IsWatchdog) && detachments.Away.Nodes.Contains(order.Target))
             return running.End(now, FenceOutcome.Failed, WatchdogStopped);
         var watchdog = configuration.WatchdogOf(order.Target);
+        if (watchdog is null && level.Devices.Any(device => device.IsWatchdog))
+            return running.End(now, FenceOutcome.Failed, "the watchdogs are disarmed");
         running.ToAsk.AddRange(level.Switches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
         running.Guards.AddRange(level.Guards);
         AskAll(running, PowerAction.Off, effects);

@@ -10,7 +10,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
 {
     private const string OfCluster = "cluster";
 
-    private static readonly Remedy EndMaintenanceMode = new("", "ocf property set maintenance-mode=false");
+    private Remedy EndMaintenanceMode => new("", cluster.Properties.EndOfMaintenance);
 
     private NodeSet Absent => cluster.MemberNodes - members;
 

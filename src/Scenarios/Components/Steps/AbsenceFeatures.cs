@@ -16,6 +16,7 @@ internal static class AbsenceFeatures
             "a return with an old file", 5, draft => WatchdogOf(draft) != "" && !draft.IsPair, AddOldFile, "a pair"),
         Absence("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
         Absence("a missed command", 12, _ => true, AddMissedCommand),
+        Absence("work on the network", 10, _ => true, AddNetworkWork),
     ];
 
     private static Feature Absence(
@@ -71,6 +72,16 @@ internal static class AbsenceFeatures
 
         draft.AddStep($"at: 145s, for: 16s..20s, reconfigure: {{fencing: [{{id: {WatchdogOf(draft)}, {change}}}]}}");
         Hang(draft, "owner(g1)");
+    }
+
+    /// <summary>Fencing is disarmed and armed again. The cables may be out too early, or for too long.</summary>
+    private static void AddNetworkWork(Draft draft)
+    {
+        draft.AddStep("at: 145s, for: 60s, edit: property set fencing-disarmed=true");
+        draft.AddStep(
+            $"at: {draft.OneOf("145s..147s", "160s", "160s", "205s..207s")}, for: {draft.OneOf("30s", "60s")}, "
+            + $"unplug: {draft.OneOf("all", "any")}");
+        draft.AddStep("at: 275s, power-on: all");
     }
 
     /// <summary>A node is cut off, perhaps from its shared disk too, and its daemon dies again and again.</summary>

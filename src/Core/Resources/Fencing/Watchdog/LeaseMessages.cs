@@ -53,6 +53,9 @@ internal sealed partial record ArmedBoot(
 /// <summary>A watchdog of an earlier incarnation would have reset the node by now.</summary>
 internal sealed record ResetOverdue : Alarm;
 
+/// <summary>Time to stop a disarmed watchdog again.</summary>
+internal sealed record DisarmDue : Alarm;
+
 /// <summary>Time to ask again.</summary>
 public sealed record LeaseDue(ulong Number) : Alarm;
 

@@ -15,6 +15,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private ArmedBoot _own = ArmedBoot.Of("", device);
     private ArmedBoot? _stored;
     private WatchdogTerms? _reported;
+    private string? _whyNotStopped = "the node has had no quorum since its daemon started";
+    private bool _isStopping;
 
     // Negative, so that they differ from those for the shared disk.
     private long _lastId;
@@ -34,6 +36,11 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     /// <summary>Why it cannot be used; empty if it can.</summary>
     public string Problem { get; private set; } = "";
+
+    public bool IsKeptStopped { get; private set; }
+
+    /// <summary>While fencing is disarmed: null if no watchdog of an earlier incarnation counts any more.</summary>
+    public string? WhyNotStopped => _stored is null ? null : _whyNotStopped;
 
     public void OnStarted(Started started)
     {
@@ -75,11 +82,26 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public void StopFormer(Effects effects)
     {
         if (_stored is not { } former || (device is not null && former.File == _own.File)) return;
-        var stopped = former.DeviceOf(self);
-        effects.Ask(new PowerCall(--_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
+        AskToStop(former, effects);
         _stored = null;
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, 0, 0));
     }
+
+    /// <summary>
+    /// Stops the watchdog in each period, while fencing is disarmed. A driver with 'nowayout' ignores a stop without an
+    /// error, and would reset all nodes together. To that driver each stop is a feed.
+    /// </summary>
+    public void KeepStopped(Effects effects)
+    {
+        if (_stored is not { } former) return;
+        if (!IsKeptStopped) _whyNotStopped = "its driver has yet to answer";
+        if (!_isStopping) AskToStop(former, effects);
+        (IsKeptStopped, _isStopping) = (true, true);
+        effects.After(new WatchdogTimes(former.Terms.Timeout).Period, new DisarmDue());
+    }
+
+    public void OnStopped(PowerReply reply) =>
+        (_isStopping, _whyNotStopped) = (false, reply.Outcome == PowerOutcome.On ? null : reply.Reason);
 
     public bool IsAnsweredBy(PowerReply reply) => reply.Id == _awaited;
 
@@ -104,5 +126,11 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         (IsOpen, _awaited) = (true, --_lastId);
         effects.Ask(
             new PowerCall(_awaited, device, self, action, WatchdogTimes.Of(device).Fires) { IsRunning = IsInherited });
+    }
+
+    private void AskToStop(ArmedBoot former, Effects effects)
+    {
+        var stopped = former.DeviceOf(self);
+        effects.Ask(new PowerCall(--_lastId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
     }
 }

@@ -17,6 +17,10 @@ namespace Ocf.Resources;
 /// </remarks>
 public sealed class SelfFencing : IComponent, IDescribed, IReported
 {
+    /// <summary>The warning of each node that could lose all its links now without being reset.</summary>
+    internal const string DisarmedWarning =
+        "has fencing disarmed, so no resource is monitored or recovered; after the work run: ocf fence arm";
+
     private const int RequestsPerPeriod = 16;
 
     private readonly NodeId _self;
@@ -58,14 +62,19 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
 
         // The levels say which watchdog a node has. Votes are kept only beside an earlier release.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
-            && (device.Owns(path) || path.Split('.') is ["fencing-topology", ..] or ["nodes", .., "votes"])),
+            && (device.Owns(path) || path.Split('.')
+                is ["fencing-topology", ..] or ["nodes", .., "votes"] or ["properties", "fencing-disarmed"])),
     };
 
     public IEnumerable<string> Warnings
     {
         get
         {
-            if (_device.Problem != "")
+            if (_configuration.Properties.IsFencingDisarmed)
+                yield return _device.WhyNotStopped is { } why
+                    ? $"is to disarm fencing, but its watchdog may still reset it: {why}"
+                    : DisarmedWarning;
+            else if (_device.Problem != "")
                 yield return $"starts no resources, because its watchdog cannot be used: {_device.Problem}";
             if (_pill is { Problem: not "" })
                 yield return $"cannot read {_watchdog?.Id}, and is reset if it loses the others: {_pill.Problem}";
@@ -92,6 +101,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 _hasLeft = true;
                 // Without a watchdog in its configuration a node detaches also where no majority knows of that.
                 if (!departing.KeepsWatchdog && !(departing.Detaches && _watchdog is null)) _device.Stop(effects);
+                break;
+            case DisarmDue when !_hasLeft:
+                _device.KeepStopped(effects);
+                break;
+            case PowerReply reply when _device.IsKeptStopped:
+                _device.OnStopped(reply);
                 break;
             case not null when _watchdog is null:
                 break;
@@ -172,7 +187,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         if (!isNew || _hasLeft) return;
         if (_watchdog is null)
         {
-            if (_device.IsInherited && IsKnownToLaterQuorums(decided)) _device.StopFormer(effects);
+            if (!_device.IsInherited || !IsKnownToLaterQuorums(decided)) return;
+            if (!_configuration.Properties.IsFencingDisarmed) _device.StopFormer(effects);
+            else if (!_device.IsKeptStopped) _device.KeepStopped(effects);
             return;
         }
 

@@ -38,7 +38,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         if (properties.MaintenanceMode)
             return new(
                 OutageCause.Maintenance, "the cluster is in maintenance mode",
-                "run 'ocf property set maintenance-mode=false'");
+                $"run '{properties.EndOfMaintenance}'");
         return properties.FencingEnabled && !after.KnownOff.Contains(failed) ? OfFencing(survivors) : null;
     }
 

@@ -17,7 +17,8 @@ internal sealed class QuorumLoss(ManagerView view)
     /// <summary>Several views may form in this time, and a change of the configuration may restart all nodes.</summary>
     private TimeSpan Timeout => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
 
-    private bool IsPolicy => view.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
+    private bool IsPolicy =>
+        view.Configuration.Properties is { NoQuorumPolicy: NoQuorumPolicy.Fence, IsFencingDisarmed: false };
 
     public void OnQuorumDecided(Effects effects)
     {
