@@ -13,13 +13,13 @@ cluster:
     - {id: pdu, agent: "sim:power-switch", delay: {n2: 3s}}
 
 workload:
-  - {id: members, kind: quorum-members, clients: 48, keys: 24, until: 30s}
+  - {id: members, kind: quorum-members, clients: 48, keys: 24, until: 22s}
 
 steps:
   - {at: 0s, crash: {node: n2, down-for: 9s, boots-in: 1s}}
   - {at: 4s, disk: {node: n1, how: snapshot}}
   - {at: 6s, kill: {node: n1, down-for: 100ms}}
-  - {at: 7s, leave: n1}
+  - {at: 12s, leave: n1}
   - {at: 17s, id: rolled-back, disk: {node: n1, how: rolled-back, takes: 1s}}
 
 expect:
