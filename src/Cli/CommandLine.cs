@@ -86,12 +86,13 @@ internal static class CommandLine
         _ = Environment.ProcessPath;
         if (args is [CommandGuard.Word, ..]) return CommandGuard.Run(args, terminal);
         var tree = Tree(terminal, args.FirstOrDefault());
-        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, args));
+        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, PcsWait.Translate(tree, args)));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         var asked = parsed.Action is HelpAction or VersionAction;
         if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))
             return Explain(parsed, terminal);
         if (parsed.GetValue(NoColor)) terminal.UseColor = false;
+        terminal.Command = AuditedWords.Of(parsed);
         try
         {
             return await parsed.InvokeAsync(new InvocationConfiguration
@@ -196,10 +197,12 @@ internal static class CommandLine
     private static string? InsteadOfPcs(string path, string word) => (path, word) switch
     {
         ("ocf resource", "remove") => "delete",
-        ("ocf resource", "config" or "list" or "status") => "ocf status",
+        ("ocf resource", "list" or "status") => "ocf status",
         ("ocf constraint", "config" or "show") => "list",
         ("ocf cluster", "setup") => "init",
-        ("ocf cluster", "node" or "auth") => "invite",
+        ("ocf cluster", "node") => "ocf node",
+        ("ocf cluster", "auth") => "invite",
+        ("ocf cluster", "authkey") => "rotate-key",
         ("ocf cluster", "start" or "enable" or "disable") => $"systemctl {word} ocf",
         ("ocf constraint" or "ocf quorum device", "delete") => "remove",
         ("ocf quorum" or "ocf quorum device", "status") => "ocf quorum",

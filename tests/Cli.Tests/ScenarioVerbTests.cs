@@ -57,7 +57,7 @@ public sealed class ScenarioVerbTests
         ("It changes no running cluster.",
         [
             "demo", "rehearse", "simulate", "doctor", "import", "status", "why", "query", "wait", "completion",
-            "report", "quorum", "monitor", "alert test",
+            "report", "quorum", "monitor", "alert test", "resource show",
             "node keygen", "node liveness", "resource trace", "constraint list", "property list", "ticket list",
             "fence history", "fence device list", "config check", "config show", "config diff", "config history",
             "state get", "state list", "state watch", "group list", "group report", "event topics", "election leader",
@@ -78,8 +78,9 @@ public sealed class ScenarioVerbTests
         [
             "cluster invite", "constraint colocation", "constraint order", "fence device add", "fence device update",
             "fence device delete", "quorum update", "quorum device add", "quorum device remove", "quorum disk add",
-            "quorum disk remove",
+            "quorum disk remove", "node add", "node remove", "resource edit", "resource meta",
         ]),
+        ("It writes key files, which a simulated machine lacks, and applies two files.", ["cluster rotate-key"]),
         ("Its only change is that of 'fence' with 'for'.", ["fence device test"]),
         ("It is a client. Scenarios have clients as workloads, whose checkers must know every request.",
         [

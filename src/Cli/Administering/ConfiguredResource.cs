@@ -40,7 +40,7 @@ internal static class ConfiguredResource
                 return (new CreateResource(parsed.GetRequiredValue(id), name, words), parsed.GetValue(id));
             },
             anyAgent);
-        yield return create.With(agents, anyAgent, group, disabled);
+        yield return create.With(agents, anyAgent, group, disabled, new MayExistOption());
 
         var known = new Argument<string>("RESOURCE") { Description = "Its id" };
         known.CompleteResources();
@@ -49,9 +49,29 @@ internal static class ConfiguredResource
             parsed => new((
                 new UpdateResource(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []),
                 parsed.GetValue(known))));
+        yield return Meta(known, terminal);
         yield return EditCommand.Create(
             "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [known],
             terminal, parsed => new((new DeleteResource(parsed.GetRequiredValue(known)), null)));
+    }
+
+    private static Command Meta(Argument<string> id, Terminal terminal)
+    {
+        var words = new Argument<string[]>("NAME=VALUE")
+        {
+            Description = "Such as target-role=Stopped; or as for crm: set NAME VALUE | delete NAME",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        return EditCommand.Create("meta", "Set meta attributes of a resource", [id, words], terminal, parsed =>
+        {
+            string[] settings = parsed.GetRequiredValue(words) switch
+            {
+                ["set", var name, var value] => [$"{name}={value}"],
+                ["delete", var name] => [$"{name}="],
+                var given => given,
+            };
+            return new((new UpdateResource(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id)));
+        });
     }
 
     /// <summary>Refuses what the agent would refuse when it is to start. Returns its whole name.</summary>

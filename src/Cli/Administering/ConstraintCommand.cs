@@ -23,7 +23,7 @@ internal static class ConstraintCommand
                 foreach (var constraint in ClusterList.ConstraintsOf(file)) terminal.Output.WriteLine(constraint);
             }),
             EditCommand.Create("add", "Add a constraint", [words], terminal, parsed =>
-                new((new AddConstraint(WordsOf(parsed.GetValue(words))), null))),
+                new((new AddConstraint(WordsOf(parsed.GetValue(words))), null))).With(new MayExistOption()),
             EditCommand.Create("remove", "Remove a constraint", [words], terminal, parsed =>
                 new((new RemoveConstraint(WordsOf(parsed.GetValue(words))), null))),
             OfKind("colocation", "add vip with Promoted db INFINITY | remove vip db", terminal),
@@ -41,7 +41,7 @@ internal static class ConstraintCommand
         };
         words.CompleteResources();
         return EditCommand.Create(kind, $"Add or remove {kind} constraints, as with pcs", [words], terminal, parsed =>
-            new((new PcsConstraint(kind, WordsOf(parsed.GetValue(words))), null)));
+            new((new PcsConstraint(kind, WordsOf(parsed.GetValue(words))), null))).With(new MayExistOption());
     }
 
     /// <summary>A constraint may also be given as one word in quotes.</summary>

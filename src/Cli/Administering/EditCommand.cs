@@ -30,6 +30,7 @@ internal static class EditCommand
             async cluster =>
             {
                 var (order, subject) = await edit(parsed);
+                if (MayExistOption.IsGiven(parsed)) order = new MayExist(order);
                 var applier = new ConfigurationApplier(cluster, terminal, new ChangeOptions
                 {
                     IsForced = parsed.GetValue(force),

@@ -6,6 +6,10 @@ namespace Ocf.Cli;
 /// <summary><c>ocf resource</c>: what an operator asks of the cluster about a resource.</summary>
 internal static class ResourceCommand
 {
+    /// <summary>The words of <c>pcs</c> and <c>crm</c>.</summary>
+    private static readonly (string Name, string Alias)[] Aliases =
+        [("disable", "stop"), ("enable", "start"), ("move", "migrate"), ("unmove", "clear"), ("unmove", "unmigrate")];
+
     public static Command Create(Terminal terminal)
     {
         var command = new Command("resource", "Manage resources");
@@ -13,10 +17,12 @@ internal static class ResourceCommand
             if (kind.Subject != OperatorSubject.Node)
                 command.Add(ChangeCommand.Create(kind, terminal));
         foreach (var each in ConfiguredResource.Commands(terminal)) command.Add(each);
+        command.Add(ResourceTextCommands.Show(terminal));
+        command.Add(ResourceTextCommands.Edit(terminal));
         command.Add(DebugStartCommand.Create(terminal));
         command.Add(HealthCommands.Report());
         command.Add(HealthCommands.Trace(terminal));
-        command.Subcommands.Single(each => each.Name == "unmove").Aliases.Add("clear"); // As pcs calls it.
+        foreach (var (name, alias) in Aliases) command.Subcommands.Single(each => each.Name == name).Aliases.Add(alias);
         return command;
     }
 }

@@ -9,11 +9,12 @@ internal static class ClusterCommands
     {
         DevCommand.Create(terminal),
         InitCommand.Create(terminal),
-        InviteCommand.Create(terminal),
+        InviteCommand.Create("invite", terminal),
         JoinCommand.Create(terminal),
         DestroyCommand.Create(terminal),
         StatusCommand.Create(terminal),
         StopCommand.Create(terminal),
+        RotateKeyCommand.Create(terminal),
         BackupCommand.Create(terminal),
         RestoreCommand.Create(terminal),
         RecoverCommand.Create(terminal),

@@ -28,8 +28,14 @@ internal static class FileCheck
     public static string? SizeOf<T>(ReadResult<T> result, Func<T, string> size, Terminal terminal)
         where T : class
     {
-        InputFiles.Show(result.Diagnostics, terminal);
-        return result.Value is null ? null : size(result.Value);
+        // A node loads such a file, but no change may bring it in.
+        Diagnostic[] found =
+        [
+            .. result.Diagnostics.Select(
+                each => each.Code == Codes.Unsatisfiable ? each with { Severity = Severity.Error } : each),
+        ];
+        InputFiles.Show(found, terminal);
+        return result.Value is null || found.Any(each => each.Severity == Severity.Error) ? null : size(result.Value);
     }
 
     /// <summary>Warns of a key that a node would refuse, for the file may be checked on another machine.</summary>

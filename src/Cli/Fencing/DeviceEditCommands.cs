@@ -30,7 +30,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         var command = Checked("add", "Add a fence device (STONITH)", [id, agent], (parsed, words) =>
             new AddDevice(parsed.GetRequiredValue(id), parsed.GetRequiredValue(agent), words));
         command.Aliases.Add("create");
-        return command;
+        return command.With(new MayExistOption());
     }
 
     public Command Update()

@@ -15,7 +15,7 @@ internal static class NodeCommand
         var command = new Command("node", "Run and manage cluster nodes")
         {
             Run(), KeyGen(terminal), AttributeCommand.Create(terminal), LivenessCommand.Create(terminal),
-            VotesCommand.Create(terminal),
+            VotesCommand.Create(terminal), InviteCommand.Create("add", terminal), RemoveNodeCommand.Create(terminal),
         };
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject == OperatorSubject.Node)

@@ -63,7 +63,7 @@ internal static class QuorumCommand
                 $"host={parsed.GetValue(host)}", $"port={parsed.GetValue(port)}",
                 $"fingerprint={parsed.GetValue(fingerprint)}", .. parsed.GetValue(words) ?? [],
             ]), null)),
-            finish: AwaitRulesAsync).With(fingerprint, port);
+            finish: AwaitRulesAsync).With(fingerprint, port, new MayExistOption());
     }
 
     private static Command AddDisk(Terminal terminal)
@@ -74,7 +74,7 @@ internal static class QuorumCommand
             "add", "Add a quorum disk, and wait until its vote counts", [device, words], terminal,
             parsed => new(
                 (new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(words) ?? []]), null)),
-            finish: AwaitRulesAsync);
+            finish: AwaitRulesAsync).With(new MayExistOption());
     }
 
     private static Command Remove(string key, string what, Terminal terminal) => EditCommand.Create(
@@ -84,7 +84,7 @@ internal static class QuorumCommand
     private static Argument<string[]> Settings(string examples) =>
         new("NAME=VALUE") { Description = $"Such as {examples}" };
 
-    private static async Task<QuorumReport> AskAsync(Cluster node, CancellationToken stop) =>
+    public static async Task<QuorumReport> AskAsync(Cluster node, CancellationToken stop) =>
         (await node.CallAsync<QuorumReport>(new GetQuorum(), stop)).Parts[0];
 
     /// <summary>A rule breaks no tie until all members have stored it, with the identity of its witness.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// <summary>Removes secrets from cluster files, and then those same secrets from other texts.</summary>
 internal sealed partial class Redactor
 {
-    private const string Hidden = "(hidden)";
+    public const string Hidden = "(hidden)";
 
     private readonly HashSet<string> _secrets = [];
 
@@ -64,5 +64,5 @@ internal sealed partial class Redactor
 
     /// <summary>A short number or duration, a flag, an IPv4 address or a path.</summary>
     [GeneratedRegex(@"^(\d{1,5}[a-z]{0,2}|true|false|yes|no|on|off|\d+(\.\d+){3}(/\d+)?|(/[\w.:-]+)+/?)\z")]
-    private static partial Regex Harmless();
+    public static partial Regex Harmless();
 }

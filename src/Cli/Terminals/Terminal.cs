@@ -27,6 +27,9 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>Null in the program <c>ocf</c>.</summary>
     public ITestbed? Testbed { get; init; }
 
+    /// <summary>What the user has typed, as the audit trail is to show it.</summary>
+    public string Command { get; set; } = "";
+
     public string Good(string text) => Paint(text, 32);
 
     public string Bad(string text) => Paint(text, 31);

@@ -41,7 +41,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         options ??= new ChangeOptions();
         var request = new ChangeConfiguration(
             PayloadOf(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
-            $"{Environment.UserName}@{Environment.MachineName}");
+            $"{Environment.UserName}@{Environment.MachineName}", options.Command);
         var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
         if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
         var why = answers is [{ Objections: [var first, ..] }] ? first.Why : _cluster.WhyUnanswered;
@@ -146,4 +146,7 @@ public sealed record ChangeOptions
 
     /// <summary>The time within which the node decides: at most an hour.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <inheritdoc cref="ChangeConfiguration.Command"/>
+    internal string Command { get; init; } = "";
 }

@@ -71,6 +71,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             Topology = topology,
             Alerts = alerts,
         };
+        if (addressesNeeded) constraints.ReportConflicts(configuration);
         DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
@@ -20,6 +21,7 @@ internal sealed class ConstraintsReader(
     private readonly List<ColocationConstraint> _colocations = [];
     private readonly List<OrderConstraint> _orders = [];
     private readonly List<Place> _places = [];
+    private readonly List<Place> _colocationPlaces = [];
 
     public IReadOnlyList<LocationConstraint> Locations => _locations;
 
@@ -49,6 +51,18 @@ internal sealed class ConstraintsReader(
         }
 
         RefuseCycles();
+    }
+
+    /// <summary>These are warnings, because a cluster that runs with such a file must go on running.</summary>
+    public void ReportConflicts(ClusterConfiguration cluster)
+    {
+        if (values.Diagnostics.HasErrors || ConstraintConflict.In(cluster) is not { Count: > 0 } found) return;
+        var places = _orders.Select(ConstraintConflict.NameOf).Concat(_colocations.Select(ConstraintConflict.NameOf))
+            .Zip(_places.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
+        foreach (var each in found.Take(Diagnostics.MaxReported))
+            values.Diagnostics.Warning(
+                places[each.Constraint].First(), each.IsCertain ? Codes.Unsatisfiable : Codes.Conflicting,
+                each.Explain());
     }
 
     private void ReadTicket(MappingReader constraint, YamlNode node)
@@ -97,6 +111,7 @@ internal sealed class ConstraintsReader(
                     Codes.Contradiction,
                     $"'{primary.Id}' cannot depend on its own place; name another resource");
             var isDefault = influence == true && groups.IsCritical(dependent.Id);
+            _colocationPlaces.Add(text.Place);
             _colocations.Add(new ColocationConstraint(
                 $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
                 attribute, isDefault ? null : influence, []));

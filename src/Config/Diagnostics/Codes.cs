@@ -43,6 +43,8 @@ internal static class Codes
 
     public const string BadPartition = "OCF050";
     public const string BadCluster = "OCF051";
+    public const string Unsatisfiable = "OCF055";
+    public const string Conflicting = "OCF056";
 
     public const string NoFencing = "OCF060";
     public const string Unfenceable = "OCF061";

@@ -69,7 +69,7 @@ public static class ClusterList
     private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 
-    private static YamlMapping? Read(string text)
+    internal static YamlMapping? Read(string text)
     {
         var source = new SourceText("", text);
         return YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;

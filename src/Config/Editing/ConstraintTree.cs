@@ -23,6 +23,14 @@ internal static class ConstraintTree
             yield return $"{Name(constraint)} {Options(constraint.Entries.Where(each => !IsKind(each)))}".TrimEnd();
     }
 
+    /// <summary>Those under <c>constraints</c> that name one of these ids.</summary>
+    public static IEnumerable<string> About(YamlMapping file, string[] ids) => Describe(
+        file.Put("resources", null).PutItems(Constraints,
+        [
+            .. file.ItemsOf(Constraints).OfType<YamlMapping>()
+                .Where(each => SubjectsOf(each).Any(words => ids.Contains(words[^1]) || IsChoiceOf(words, ids))),
+        ]));
+
     /// <summary>Null if it is done, else what is wrong.</summary>
     public static EditFault? Add(ref YamlMapping file, IReadOnlyList<string> words)
     {
@@ -129,7 +137,7 @@ internal static class ConstraintTree
 
     private static bool IsKind(YamlEntry entry) => Kinds.Contains(entry.Key.Value);
 
-    private static string Name(YamlMapping constraint) =>
+    public static string Name(YamlMapping constraint) =>
         constraint.Entries.FirstOrDefault(IsKind) is { Key: var kind, Value: YamlScalar text }
             ? $"{kind.Value} {string.Join(' ', text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries))}"
             : "";

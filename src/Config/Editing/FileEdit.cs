@@ -15,7 +15,7 @@ public abstract record FileEdit
         if (YamlTree.Read(source, new Diagnostics(source)) is not YamlMapping file) return null;
         var changed = file;
         fault = Change(ref changed);
-        return fault is null ? KeptText.Write(text, file, changed) : null;
+        return fault is not null ? null : ReferenceEquals(changed, file) ? text : KeptText.Write(text, file, changed);
     }
 
     /// <summary>Null if it is done.</summary>

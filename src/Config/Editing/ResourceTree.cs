@@ -7,10 +7,17 @@ internal static class ResourceTree
     private const string Members = "group";
 
     /// <summary>The ids of all resources and groups.</summary>
-    public static IEnumerable<string> IdsOf(YamlMapping file) =>
-        from resource in file.ItemsOf(Resources).OfType<YamlMapping>()
-        from each in resource.ItemsOf(Members).OfType<YamlMapping>().Prepend(resource)
-        select each.TextOf("id");
+    public static IEnumerable<string> IdsOf(YamlMapping file) => AllOf(file).Select(each => each.TextOf("id"));
+
+    public static YamlMapping? Find(YamlMapping file, string id) =>
+        AllOf(file).FirstOrDefault(each => each.TextOf("id") == id);
+
+    /// <summary>The id of the group with that member; null if there is none.</summary>
+    public static string? GroupOf(YamlMapping file, string id) =>
+        AllOf(file).FirstOrDefault(each => MembersOf(each).Contains(id))?.TextOf("id");
+
+    public static IEnumerable<string> MembersOf(YamlMapping group) =>
+        group.ItemsOf(Members).OfType<YamlMapping>().Select(each => each.TextOf("id"));
 
     /// <summary>"there is no resource 'vpi'. Did you mean 'vip'?"</summary>
     public static EditFault Unknown(YamlMapping file, string id) => new(
@@ -28,6 +35,9 @@ internal static class ResourceTree
     /// <param name="change">Gives null for what is to go; a group goes with its last member.</param>
     public static YamlMapping? Replace(YamlMapping file, string id, Func<YamlMapping, YamlMapping?> change) =>
         ReplaceIn(file.ItemsOf(Resources), id, change) is { } items ? file.PutItems(Resources, items) : null;
+
+    private static IEnumerable<YamlMapping> AllOf(YamlMapping file) => file.ItemsOf(Resources).OfType<YamlMapping>()
+        .SelectMany(resource => resource.ItemsOf(Members).OfType<YamlMapping>().Prepend(resource));
 
     private static YamlNode[]? ReplaceIn(
         IReadOnlyList<YamlNode> items, string id, Func<YamlMapping, YamlMapping?> change)

@@ -14,7 +14,8 @@ namespace Ocf.Changes;
 /// <param name="IsDryRun">The change is only validated.</param>
 /// <param name="SkipsAgents">No agent is asked whether the parameters are valid.</param>
 /// <param name="By">For the history, such as <c>root@alice</c>. The audit trail names the real user.</param>
-[Wire(40, 0), Since(3)]
+/// <param name="Command">For the audit trail: the command line that has made the file, without secrets.</param>
+[Wire(40, 0), Since(3), ReleasedAt(3)]
 public sealed partial record ChangeConfiguration(
     [Max(ChangeConfiguration.MaxFile)] Payload File,
     ulong? Expected,
@@ -22,7 +23,8 @@ public sealed partial record ChangeConfiguration(
     bool IsForced = false,
     bool IsDryRun = false,
     bool SkipsAgents = false,
-    [Max(255)] string By = "") : ClientRequest
+    [Max(255)] string By = "",
+    [Since(FeatureLevel.AuditedEdits), Max(1000)] string Command = "") : ClientRequest
 {
     /// <summary>In bytes.</summary>
     public const int MaxFile = 4 << 20;
@@ -34,7 +36,10 @@ public sealed partial record ChangeConfiguration(
     /// <inheritdoc cref="ChangeState.Author"/>
     internal StateAuthor? Author { get; init; }
 
-    internal override string? Audited => IsDryRun ? null : $"config apply{(IsForced ? " --force" : "")}";
+    internal override string? Audited => IsDryRun
+        ? null
+        : (Command == "" ? "config apply" : string.Concat(Command.Select(each => char.IsControl(each) ? ' ' : each)))
+            + (IsForced ? " --force" : "");
 }
 
 /// <summary>What became of a change of the configuration.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Which changes of a running cluster could lose its data or its quorum. What cannot be forced could give quorum to two
-/// halves at once, or exceeds a limit.
+/// halves at once, exceeds a limit, or can never be obeyed.
 /// </summary>
 internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration next)
 {
@@ -31,11 +31,14 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             ? next.KeyFiles.Contains(key) ? 0 : 1
             : null;
 
+    /// <summary>The one objection to a removal that a leave ends.</summary>
+    public static Objection StillMember(string node) => new($"'{node}' is a member; first run: ocf node leave {node}");
+
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
             .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(),
-            .. TicketChangeRules.Judge(_now, next, context.Level)];
+            .. JudgeConstraints(), .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
@@ -93,6 +96,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             yield return new Objection($"alerts need protocol level {FeatureLevel.Alerts}; first upgrade all nodes");
     }
 
+    private IEnumerable<Objection> JudgeConstraints() =>
+        ConstraintConflict.AddedBy(_now, next).Take(ChangeDecided.MaxListed)
+            .Select(each => new Objection(each.Explain(), CanBeForced: !each.IsCertain));
+
     private IEnumerable<Objection> JudgeNumbers()
     {
         foreach (var node in next.AllNodes)
@@ -118,7 +125,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             var name = _now.NameOf(node);
             if (next.FindNode(name) is not null) continue;
             if (context.Present.Contains(node))
-                yield return new Objection($"'{name}' is a member; first run: ocf node leave {name}");
+                yield return StillMember(name);
             else if (!context.KnownOff.Contains(node))
                 yield return new Objection(
                     $"'{name}' is not known to be off and may still run resources, which would then run twice; " +

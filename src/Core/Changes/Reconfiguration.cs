@@ -22,6 +22,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
     private readonly Recovery _recovery;
     private readonly Allegiance _allegiance;
     private readonly BackupSource _backups;
+    private readonly KeyRelay _keys;
     private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
@@ -38,6 +39,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _recovery = new Recovery(context, _follower);
         _allegiance = new Allegiance(context);
         _backups = new BackupSource(context);
+        _keys = new KeyRelay(context, _follower);
     }
 
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
@@ -51,6 +53,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         Create = node => new Reconfiguration(new ChangeContext(node, restarts)),
         Messages =
         [
+            RunKeyStep.Wire, KeyStepEnded.Wire, KeyStepWanted.Wire, KeyStepDone.Wire,
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
             PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
             RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire,
@@ -68,7 +71,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         Commands =
         [
             typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
-            typeof(GetBackup),
+            typeof(GetBackup), typeof(RunKeyStep),
         ],
     };
 
@@ -79,6 +82,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         if (_allegiance.IsRestarting) return;
         _recovery.Step(input, effects);
         if (_recovery.IsRestarting) return;
+        _keys.Step(input, effects);
         switch (input.Event)
         {
             case ComponentCommandDone done:

@@ -63,6 +63,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <inheritdoc cref="ClientRequest.Caller"/>
     public string Caller { get; init; } = "";
 
+    /// <summary>Names the person behind the caller, from its first command on.</summary>
+    internal string Login { get; set; } = "";
+
     /// <summary>The client runs as the monitor's user; see <see cref="ClientRequest.TrustsMonitor"/>.</summary>
     internal bool IsMonitor { get; set; }
 
@@ -109,7 +112,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (request.HasOwnRoom) _ownRooms[call] = new Room();
         _hasUsed |= request.Needs >= ClientAccess.Use;
         var isRestricted = access < ClientAccess.Administer && !(IsMonitor && request.TrustsMonitor);
-        return request with { Call = new ClientCall(session, call), IsRestricted = isRestricted, Caller = Caller };
+        return request with { Call = new(session, call), IsRestricted = isRestricted, Caller = Caller + Login };
     }
 
     /// <returns>What the client is to be told; null if it does not wait for that any more.</returns>

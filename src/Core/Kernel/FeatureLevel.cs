@@ -59,6 +59,8 @@ internal static class FeatureLevel
     public const int WitnessAddress = 4; // A view can claim the vote of a witness that the file no longer names
     public const int Provenance = 4; // Witnesses tell a cluster from its copies
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
+    public const int KeyRotation = 4; // `ocf cluster rotate-key` takes a new key to all nodes
+    public const int AuditedEdits = 4; // The audit trail names the command that has changed the configuration
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed

@@ -45,6 +45,11 @@ internal static unsafe partial class Accounts
     public static Account? FindUser(string name) => Ask($"user {name}", () => Read(
         (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(name, entry, buffer, length, out found)));
 
+    /// <summary>The name of a user, or else its number.</summary>
+    public static string NameOf(uint user) => Ask($"uid {user}", () => Read(
+        (byte* entry, byte* buffer, nuint length, out byte* found) => GetUser(user, entry, buffer, length, out found)))
+        is { Name: not "" and var name } ? name : $"{user}";
+
     /// <summary>A question has one thread at most, and is waited for only in the first moments of that.</summary>
     /// <param name="lookUp">Returns null if it has failed.</param>
     internal static Account? Ask(string key, Func<Account?> lookUp)
@@ -69,7 +74,8 @@ internal static unsafe partial class Accounts
             fixed (byte* buffer = new byte[length])
             {
                 var error = query(entry, buffer, (nuint)length, out var found);
-                if (error == 0) return new Account(found is null ? null : *(uint*)(found + NumberAt));
+                if (error == 0 && found is null) return new Account();
+                if (error == 0) return new(*(uint*)(found + NumberAt), Marshal.PtrToStringUTF8(*(nint*)found) ?? "");
                 if (error != TooSmall) break;
             }
         }
@@ -82,6 +88,9 @@ internal static unsafe partial class Accounts
 
     [LibraryImport("libc", EntryPoint = "getpwnam_r", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int GetUser(string name, byte* entry, byte* buffer, nuint length, out byte* found);
+
+    [LibraryImport("libc", EntryPoint = "getpwuid_r")]
+    private static partial int GetUser(uint user, byte* entry, byte* buffer, nuint length, out byte* found);
 
     private sealed class Question
     {

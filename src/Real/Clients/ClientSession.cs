@@ -39,6 +39,7 @@ internal sealed class ClientSession(
     private bool _hasLongAnswers;
     private bool _isEnlarged;
     private ProgramProcess? _process;
+    private LoginUser? _user;
 
     /// <summary>A client that may at most read gets little of the node's thread and of memory.</summary>
     public bool MayUse { get; init; }
@@ -76,13 +77,16 @@ internal sealed class ClientSession(
                     && Delegation.Of(socket) is null)
                     calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeerOf(socket), stopping)
                         .ConfigureAwait(false);
+                if (_user is null && MayUse && ask?.Request
+                    is ClientRequest { Audited: not null } or ChangeState { Needs: ClientAccess.Administer })
+                    calls.Login = (_user = await LoginUser.OfAsync(socket, MayAdminister).ConfigureAwait(false)).Suffix;
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 // Else a client could fill the queue by asking a little on each of ever new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (ask?.Request is ChangeState change) ask = ask with { Request = change with { Author = Sign() } };
                 if (ask?.Request is ChangeConfiguration file)
-                    ask = ask with { Request = file with { Author = Sign() } };
+                    ask = ask with { Request = file with { Author = Sign(), By = _user?.AddTo(file.By) ?? file.By } };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
@@ -138,7 +142,8 @@ internal sealed class ClientSession(
         }
     }
 
-    private StateAuthor Sign() => new(calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+    private StateAuthor Sign() =>
+        new(_user?.Abridge(calls.Caller) ?? calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
     private void Gather(ClientTold told)
     {

@@ -18,7 +18,7 @@ internal sealed class PeerAccess
     private const int MostGroups = 1024;
 
     /// <summary>The limit of <see cref="StateAuthor.User"/>.</summary>
-    private const int MaxCaller = 32;
+    public const int MaxCaller = 32;
 
     private readonly uint _self = Libc.EffectiveUser();
     private readonly List<(ClientAccess Access, uint Group)> _allowed = [];

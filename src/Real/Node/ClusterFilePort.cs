@@ -18,6 +18,7 @@ internal sealed class ClusterFilePort(
     private static readonly TimeSpan LookupInterval = TimeSpan.FromSeconds(5);
 
     private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly KeyFolder _keys = new(options.ConfigPath, node.Configuration.Name);
 
     // The node that commits a file applies it next.
     private Parsed? _lastParsed;
@@ -154,6 +155,8 @@ internal sealed class ClusterFilePort(
     {
         switch (call)
         {
+            case KeyCall rotation:
+                return new KeyReply(call.Id, Run(rotation.Step));
             case KeepEvidence evidence:
                 Keep(evidence);
                 if (!evidence.DropsRevision) return new EvidenceKept(call.Id);
@@ -188,6 +191,14 @@ internal sealed class ClusterFilePort(
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
     }
 
+    private KeyResult Run(KeyStep step)
+    {
+        string[] used = step.Action == KeyAction.Delete && read(Running.File, options.ConfigPath) is var settings
+            ? [.. new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""])]
+            : [];
+        return _keys.Run(step, used) with { Arbiters = [.. node.Witnesses.WithPresentKey.Take(KeyResult.MaxArbiters)] };
+    }
+
     private void Install(Parsed file, ClusterConfiguration next)
     {
         Invariant.That(_preparedKey is not null);
@@ -219,6 +230,7 @@ internal sealed class ClusterFilePort(
         {
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
             KeepEvidence => new EvidenceKept(call.Id, why),
+            KeyCall => new KeyReply(call.Id, new KeyResult(why, [])),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),
             _ => new FileParsed(call.Id, null, [why]),

@@ -38,6 +38,10 @@ internal sealed class ArbiterClient(
 
     // The last handshake has failed, so another machine may have the proven address by now.
     private bool _isDoubted;
+    private volatile ClusterKey? _introduced;
+
+    /// <summary>The arbiter has stored the present key, and whether there is a former one.</summary>
+    public bool HasPresentKey => ReferenceEquals(_introduced, key());
 
     /// <returns>The answer, or why there is none.</returns>
     public async Task<(Message? Message, string Fault)> AskAsync(Message request)
@@ -120,7 +124,7 @@ internal sealed class ArbiterClient(
         }
 
         if (connection is null) throw new IOException(refusal);
-        _accepted = own;
+        (_accepted, _introduced) = (own, present);
         if ((_proven = _connected) is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
         return connection;
     }

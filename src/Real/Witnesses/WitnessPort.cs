@@ -19,7 +19,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     /// </summary>
     private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskTurns = new();
 
-    private readonly Dictionary<ArbiterAddress, ArbiterClient> _clients = [];
+    private readonly ConcurrentDictionary<ArbiterAddress, ArbiterClient> _clients = [];
     private readonly ConcurrentDictionary<string, ISharedDisk?> _disks = [];
     private readonly CancellationTokenSource _ended = new();
     private volatile ClusterKey _key = key;
@@ -30,6 +30,10 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
 
     /// <summary>Null if this process opens a quorum disk for each request.</summary>
     public SharedDisks? Disks { get; init; }
+
+    /// <inheritdoc cref="KeyResult.Arbiters"/>
+    public IEnumerable<string> WithPresentKey =>
+        _clients.Where(each => each.Value.HasPresentKey).Select(each => $"{each.Key.Host}:{each.Key.Port}");
 
     public void Ask(int component, WitnessCall call) => _ = call switch
     {

@@ -123,6 +123,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         ReadStartFile =>
             Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? world.Drafts.Add(node.Program.File)),
         InspectChange => new ChangeInspected(call.Id, [], NodeSet.Empty),
+        KeyCall => new KeyReply(call.Id, new KeyResult("a simulated machine has no key files", [])),
         _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
     };
 

@@ -210,6 +210,74 @@ public sealed class FileEditTests
         Assert.False(Read(Changed(new RemoveWitness("disk"), unfenced)).Cluster.Quorum.TwoNode);
     }
 
+    [Theory]
+    [InlineData("b=2 a=1 op monitor interval=60 group site", null)]
+    [InlineData("a=1 b=3 op monitor interval=1m group site", "params.b")]
+    [InlineData("a=1 op monitor interval=1m group site", "params.b")]
+    [InlineData("a=1 b=2 group site", "monitor")]
+    [InlineData("a=1 b=2 op monitor interval=1m", "already")]
+    public void A_resource_may_exist_only_alike(string words, string? difference)
+    {
+        var text = Changed(new MayExist(Create("web", "a=1 b=2 op monitor interval=1m group site")));
+        var again = new MayExist(Create("web", words)).Change(text, out var fault);
+        Assert.Equal(difference is null ? text : null, again);
+        Assert.Contains(difference ?? "", fault?.Text ?? "");
+    }
+
+    [Fact]
+    public void Constraints_and_devices_may_exist_only_alike()
+    {
+        var text = Changed(new AddConstraint(["location", "vip", "prefers", "bob=5"]));
+        FileEdit[] alike =
+        [
+            new CreateResource("vip", "ocf:heartbeat:IPaddr2", ["ip=10.0.0.9"]), new AddDevice("pdu", "fence_apc", []),
+            new PcsConstraint("colocation", "add vip with Promoted db-clone INFINITY".Split(' ')),
+        ];
+        Assert.All(alike, edit => Assert.Equal(text, Changed(new MayExist(edit), text)));
+        FileEdit[] others =
+        [
+            new AddDevice("pdu", "fence_apc", ["password=x"]),
+            new AddConstraint("colocation vip with promoted db score=5".Split(' ')),
+            new AddConstraint("order promote db then start vip kind=Optional".Split(' ')),
+        ];
+        Assert.All(others, edit => Assert.Null(new MayExist(edit).Change(text, out _)));
+    }
+
+    [Fact]
+    public void An_edited_resource_keeps_its_comments_and_undoes_no_other_change()
+    {
+        var shown = ResourceText.Of(File, "db", out _) ?? "";
+        Assert.EndsWith("# colocation vip with promoted db\n# order promote db then start vip\n", shown);
+        var edit = new ReplaceResource("db", shown, shown + "monitor: 5s\n", "draft");
+        Assert.Equal(File.Replace("# really\n", "# really\n    monitor: 5s\n"), Changed(edit));
+        Assert.Contains("ip: 10.0.0.8", Changed(edit, Changed(Update("vip", "ip=10.0.0.8"))));
+        Assert.Null(edit.Change(Changed(Update("db", "port=1")), out _));
+        Assert.All(["", "id: other", "id: [db"], bad => Assert.Null((edit with { Edited = bad }).Change(File, out _)));
+    }
+
+    [Fact]
+    public void A_node_goes_with_all_that_is_about_it_alone()
+    {
+        const string trio = """
+            name: web
+            key-file: key
+            nodes: {a: {address: 10.0.0.1}, b: {address: 10.0.0.2}, c: {address: 10.0.0.3}}
+            fencing:
+              - {id: own, agent: fence_ipmilan, targets: b}
+              - {id: pdu, agent: fence_apc, targets: [a, b, c], delay: {b: 5s}}
+            fencing-topology: {b: [own, pdu]}
+            resources: [{id: vip, agent: "ocf:t:A", prefer: {b: 5, c: 7}}]
+            constraints: [{location: vip on b, score: 1}, {location: vip on c, score: 1}]
+            """;
+        var pair = Changed(new RemoveNode("B"), trio);
+        var cluster = Read(pair).Cluster;
+        Assert.DoesNotMatch(@"\bb\b", pair);
+        Assert.Equal(("pdu", true), (Assert.Single(cluster.Fencing).Id, cluster.Quorum.TwoNode));
+        Assert.Equal(("c", 7), (cluster.Nodes[2].Name, cluster.Groups[0].Scores[2]));
+        Assert.Single(cluster.Locations);
+        Assert.False(Read(Changed(new RemoveNode("a"), pair)).Cluster.Quorum.TwoNode);
+    }
+
     private static CreateResource Create(string id, string words) =>
         new(id, "ocf:heartbeat:apache", words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 

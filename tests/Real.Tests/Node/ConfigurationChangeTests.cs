@@ -91,6 +91,27 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     }
 
     [Fact]
+    public async Task Daily_tasks_take_one_command_each_and_stop_no_service()
+    {
+        await StartAsync("a b c", Text("a b c", "web"));
+        await UntilStartedAsync("web");
+        Assert.Contains("done: the key of a, b, c is ../changing.0.", await RunAsync("cluster", "rotate-key"));
+        Assert.False(File.Exists(Folder.At("key")));
+        using var removal = new OcfProgram(
+            "env", new DirectoryInfo(Folder.At("a")),
+            ["SUDO_USER=carol", OcfProgram.Tested, "node", "remove", "b", "--socket", Socket]);
+        Assert.True(await removal.EndAsync(90) == 0, $"{removal}");
+        await Nodes["a"].UntilLoggedAsync("=carol: node remove b: committed");
+        await UntilMembersAsync("a c");
+        await File.WriteAllTextAsync(Folder.At("next"), (await RunAsync("config", "show")).Replace(
+            "resources:\n", "constraints: [{order: y then x}]\nresources:\n"
+            + "  - {id: g, group: [{id: x, agent: \"ocf:test:still\"}, {id: y, agent: \"ocf:test:still\"}]}\n"));
+        Assert.Contains("refused: the order 'y then x' forms a cycle", await FailToApplyAsync("--force"));
+        Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+        Assert.False(File.Exists(Folder.At("fenced")));
+    }
+
+    [Fact]
     public async Task A_group_loses_no_message_while_the_key_is_replaced()
     {
         var text = Text("a b c", "web");

@@ -39,7 +39,7 @@ public sealed class EvidenceTests : ChangingCluster
         await AssertMonitorServesNoSecretAsync();
         var report = await ReportAsync();
         Assert.All(report.Values, content => Assert.DoesNotContain("sesame", content));
-        Assert.Matches("user=\"uid=\\d+ pid=\\d+\" command=\"disable web\" outcome=\"done\"", report["audit.txt"]);
+        Assert.Matches("user=\"uid=\\d+ pid=\\d+.*\" command=\"disable web\" outcome=\"done\"", report["audit.txt"]);
         Assert.Matches(@"\(1 failure\) at .* UTC", report["status.txt"]);
         Assert.Contains("web has failed", report["node.log"]);
         Assert.Contains("ocf:test:still", report["cluster.yaml"]);

@@ -38,7 +38,7 @@ internal static class DestroyCommand
             foreach (var path in paths[1..]) DurableFile.Delete(path);
             terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
                 ? "destroyed"
-                : $"destroyed here; repeat it on the others, or remove {node.Name} with 'ocf config apply' there");
+                : $"destroyed here; if the others go on without it, they need 'ocf node remove {node.Name}' once");
         });
     }
 

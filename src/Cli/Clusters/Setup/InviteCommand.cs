@@ -6,12 +6,12 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf cluster invite</c>: the counterpart of <c>pcs cluster node add</c>.</summary>
+/// <summary><c>ocf node add</c> and <c>ocf cluster invite</c>, as <c>pcs cluster node add</c>.</summary>
 internal static class InviteCommand
 {
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromMinutes(2);
 
-    public static Command Create(Terminal terminal)
+    public static Command Create(string name, Terminal terminal)
     {
         var words = NodeWords.Argument();
         var timeout = Installation.TimeoutOption("Seconds for which the nodes can join");
@@ -22,9 +22,9 @@ internal static class InviteCommand
             Description = "Of a new node, in a cluster with zones", HelpName = "ZONE",
         };
         var force = new Option<bool>("--force") { Description = "Add a node although no device can fence it yet" };
-        var command = new Command("invite", "Add a node to the running cluster, or let configured nodes join")
+        var command = new Command(name, "Add a node to the running cluster, or let configured nodes join")
         {
-            words, timeout, number, zone, force, Installation.NodeOption(),
+            words, timeout, number, zone, force, new MayExistOption(), Installation.NodeOption(),
         };
         return Installation.Complete(command, terminal, async (parsed, here) =>
         {
@@ -40,6 +40,13 @@ internal static class InviteCommand
                     text = await TryAsync(cluster, edit, isForced);
                     admit = () => RunAsync(socket, later => AddAsync(later, edit, isForced, terminal));
                 });
+            }
+
+            if (MayExistOption.IsGiven(parsed) && await here.StatusOfAsync(now.NameOf(self)) is { } status
+                && (nodes = Array.FindAll(nodes, node => !status.HasMember(node.Name))) is [])
+            {
+                terminal.Output.WriteLine("no difference");
+                return;
             }
 
             var file = ConfigurationApplier.Read(text, here.Config);

@@ -1,0 +1,78 @@
+using System.CommandLine;
+using System.Text;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf resource show</c> and <c>edit</c>: one resource as the cluster file has it.</summary>
+internal static class ResourceTextCommands
+{
+    public static Command Show(Terminal terminal)
+    {
+        var id = new Argument<string?>("RESOURCE")
+        {
+            Description = "Its id or group (default: all)", Arity = ArgumentArity.ZeroOrOne,
+        };
+        id.CompleteResources();
+        var format = FormatOption.Create("yaml", "json");
+        var command = new Command("show", "Print the settings and constraints of a resource")
+        {
+            id, LocalNode.SocketOption(), format,
+        };
+        command.Aliases.Add("config");
+        command.SetAction(async (parsed, stop) =>
+        {
+            var text = await ReadAsync(parsed, parsed.GetValue(id), stop);
+            terminal.Output.Write(parsed.GetValue(format) == "json" ? ClusterList.AsJson(text) + "\n" : text);
+        });
+        return command;
+    }
+
+    public static Command Edit(Terminal terminal)
+    {
+        var id = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
+        id.CompleteResources();
+        var (shown, edited, path) = ("", "", "");
+        var command = EditCommand.Create(
+            "edit", "Change a resource in $VISUAL, $EDITOR or vi", [id], terminal, parsed =>
+                new((new ReplaceResource(parsed.GetRequiredValue(id), shown, edited, path), parsed.GetValue(id))));
+        return command.Within(async (parsed, apply, stop) =>
+        {
+            edited = shown = await ReadAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
+            var editor = FindEditor();
+            // Parameters may be passwords, and only its owner can enter this folder.
+            var (folder, isApplied) = (Directory.CreateTempSubdirectory("ocf-"), false);
+            path = Path.Combine(folder.FullName, "resource.yaml");
+            try
+            {
+                await File.WriteAllTextAsync(path, shown, stop);
+                if (ChildProcess.Run("/bin/sh", "-c", $"{editor} \"$1\"", "sh", path) is not 0 and var code)
+                    throw new CommandFailure(ExitCode.Usage, $"nothing was changed: '{editor}' has exited with {code}");
+                edited = Encoding.UTF8.GetString(InputFiles.ReadBytes(path));
+                var result = await apply();
+                isApplied = result == ExitCode.Success;
+                return result;
+            }
+            finally
+            {
+                if (isApplied || edited == shown) folder.Delete(recursive: true);
+                else terminal.Error.WriteLine($"ocf: your text is kept in {path}");
+            }
+        });
+    }
+
+    private static string FindEditor() =>
+        new[] { "VISUAL", "EDITOR" }.Select(Environment.GetEnvironmentVariable)
+            .FirstOrDefault(each => !string.IsNullOrWhiteSpace(each))
+        ?? (Console.IsInputRedirected
+            ? throw new CommandFailure(ExitCode.Usage, "there is no terminal; set EDITOR, or use 'ocf resource update'")
+            : "vi");
+
+    private static async Task<string> ReadAsync(ParseResult parsed, string? id, CancellationToken stop)
+    {
+        var cluster = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop);
+        return ResourceText.Of(Encoding.UTF8.GetString((await cluster.ReadAsync()).File), id, out var fault)
+            ?? throw new CommandFailure(ExitCode.NoSuchObject, $"{fault?.Text}");
+    }
+}

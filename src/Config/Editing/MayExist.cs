@@ -1,0 +1,52 @@
+using System.Text;
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// An edit that creates something, and changes nothing if that exists alike. Settings are compared as a node reads
+/// them, so their order, their units and defaults that are written out make no difference.
+/// </summary>
+internal sealed record MayExist(FileEdit Creation) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        var fault = Creation.Change(ref file);
+        if (fault?.Kind != EditFaultKind.Exists || SettingsOf(Recreate(file)) is not { } differing) return fault;
+        differing.SymmetricExceptWith(SettingsOf(file) ?? []);
+        var paths = string.Join(", ", differing.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
+        return paths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {paths}" };
+    }
+
+    private static HashSet<Setting>? SettingsOf(YamlMapping? file) =>
+        file is not null && ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), "").Value is { } read
+            ? [.. SettingList.Of(read.Cluster).All]
+            : null;
+
+    /// <summary>The file with what the edit would create in the place of what exists; null if there is none.</summary>
+    private YamlMapping? Recreate(YamlMapping file) => Creation switch
+    {
+        CreateResource resource => Recreate(file, resource.Id),
+        AddDevice => Recreate(file, DeviceTree.Key, device => device.TextOf("id")),
+        AddConstraint or PcsConstraint => Recreate(file, "constraints", ConstraintTree.Name),
+        AddWitness witness => CreateIn(file.Put("quorum", witness.Key, "")),
+        _ => null,
+    };
+
+    private YamlMapping? Recreate(YamlMapping file, string list, Func<YamlMapping, string> nameOf) =>
+        CreateIn(file.Put(list, null))?.ItemsOf(list) is [YamlMapping made]
+            ? file.PutItems(
+                list,
+                [.. file.ItemsOf(list).OfType<YamlMapping>().Select(it => nameOf(it) == nameOf(made) ? made : it)])
+            : null;
+
+    /// <summary>What a resource prefers or avoids comes from other commands, as location constraints.</summary>
+    private YamlMapping? Recreate(YamlMapping file, string id) =>
+        CreateIn(file.Put("resources", null)) is { } alone && ResourceTree.Find(alone, id) is { } made
+        && ResourceTree.GroupOf(alone, id) == ResourceTree.GroupOf(file, id)
+            ? ResourceTree.Replace(
+                file, id, old => made.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")))
+            : null;
+
+    private YamlMapping? CreateIn(YamlMapping file) => Creation.Change(ref file) is null ? file : null;
+}

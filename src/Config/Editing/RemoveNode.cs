@@ -1,0 +1,53 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Takes a node out of a cluster file, with the fence devices, levels and locations that are about it alone. The other
+/// nodes keep their numbers, and <c>two-node</c> follows the new size.
+/// </summary>
+internal sealed record RemoveNode(string Name) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(Name) is not { } key)
+            return new EditFault(EditFaultKind.Unknown, $"there is no node '{Name}'; see 'ocf status'");
+        var isMember = (nodes.Find(key) as YamlMapping)?.FlagOf("remote") != true;
+        foreach (var (position, later) in nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key))
+            if ((later.Value as YamlMapping)?.Find("number") is null)
+                nodes = nodes.Put(later.Key.Value, "number", $"{position}");
+        file = WithoutKey(file.Put("nodes", nodes.Put(key, null)), "fencing-topology");
+        file = Map(Map(file, "resources", WithoutScores), "templates", WithoutScores);
+        file = Map(Map(file, DeviceTree.Key, WithoutTarget), "constraints", each => IsAboutNode(each) ? null : each);
+        var isPair = TwoNodeOption.Fits(file)
+            && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
+        if (isMember) file = file.Put("quorum", "two-node", isPair ? "true" : "");
+        return null;
+    }
+
+    /// <param name="change">Gives null for an item that is to go.</param>
+    private static YamlMapping Map(YamlMapping mapping, string list, Func<YamlMapping, YamlMapping?> change) =>
+        mapping.ItemsOf(list) is [_, ..] items
+            ? mapping.PutItems(list, [.. items.OfType<YamlMapping>().Select(change).OfType<YamlNode>()])
+            : mapping;
+
+    private bool IsAboutNode(YamlMapping constraint) =>
+        ConstraintTree.Name(constraint).Split(' ') is ["location", .. var subject, "on", var node]
+        && !subject.Contains("if") && NodeName.Same(node, Name);
+
+    private YamlMapping WithoutKey(YamlMapping mapping, string byNode) =>
+        (mapping.Find(byNode) as YamlMapping)?.KeyOfNode(Name) is { } key ? mapping.Put(byNode, key, "") : mapping;
+
+    private YamlMapping WithoutScores(YamlMapping resource) =>
+        Map(WithoutKey(WithoutKey(resource, "prefer"), "avoid"), "group", WithoutScores);
+
+    private YamlMapping? WithoutTarget(YamlMapping device)
+    {
+        var targets = device.Find("targets") is YamlScalar only ? [only] : device.ItemsOf("targets");
+        YamlNode[] others = [.. targets.OfType<YamlScalar>().Where(each => !NodeName.Same(each.Value, Name))];
+        // Without its list a device would claim to fence all nodes.
+        if (others.Length == 0 && targets.Count > 0) return null;
+        if (others.Length < targets.Count) device = device.PutItems("targets", others);
+        return WithoutKey(WithoutKey(device, "delay"), "target-delay");
+    }
+}

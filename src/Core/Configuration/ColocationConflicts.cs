@@ -1,0 +1,84 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// Finds resources that must keep apart, while mandatory colocations or a group put them together. An edge says "where
+/// this runs, that runs too", so whatever leads to both can never run. If all resources are to run, an edge to one with
+/// a single instance also holds backwards.
+/// </summary>
+/// <param name="groups">By the ids of groups and of their members.</param>
+internal sealed class ColocationConflicts(
+    ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groups)
+{
+    private const string SameNode = "#uname";
+
+    private readonly SortedDictionary<string, ConstraintGraph> _graphs = new(StringComparer.Ordinal);
+
+    public IEnumerable<ConstraintConflict> Find()
+    {
+        foreach (var each in cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+            if (Find(EdgeOf(each), each.NodeAttribute ?? SameNode) is { } found)
+                yield return found;
+        // An instance has one role, and a node has one instance.
+        foreach (var each in cluster.Colocations.Where(each => Joins(each, SameNode)))
+            foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
+                if (role == Role.Unpromoted && groups.GetValueOrDefault(id) is { Instance: null }
+                    && Find(new(PlaceOf(id, role), PlaceOf(id, Role.Promoted), EdgeOf(each).Cause), SameNode) is { } it)
+                    yield return it;
+    }
+
+    /// <summary>Resources on one node have every attribute in common.</summary>
+    private static bool Joins(ColocationConstraint colocation, string attribute) => colocation.Score >= Score.Infinity
+        && (colocation.NodeAttribute is null or SameNode || colocation.NodeAttribute == attribute);
+
+    private ConstraintConflict? Find(ConstraintEdge apart, string attribute) =>
+        Find(apart, attribute, isCertain: false) is { } found ? Find(apart, attribute, isCertain: true) ?? found : null;
+
+    private ConstraintConflict? Find(ConstraintEdge apart, string attribute, bool isCertain)
+    {
+        var key = $"{isCertain} {attribute}";
+        if (!_graphs.TryGetValue(key, out var graph)) _graphs[key] = graph = new(EdgesOf(attribute, isCertain));
+        if (graph.FindCommonSource(apart.From, apart.To) is not { } source) return null;
+        var causes = apart.From == apart.To
+            ? [$"the group '{source}'"]
+            : graph.CausesBetween(source, apart.From).Concat(graph.CausesBetween(source, apart.To));
+        return new(apart.Cause, isCertain, () =>
+            $"{apart.Cause} contradicts {ConstraintConflict.List(causes, apart.Cause)}: resources would have to run "
+            + $"both together and apart, so {(isCertain ? "one of them could never" : "they could not all")} run; "
+            + "remove one colocation, or give it a finite score");
+    }
+
+    private IEnumerable<ConstraintEdge> EdgesOf(string attribute, bool isCertain)
+    {
+        foreach (var group in cluster.Groups.Where(group => group is { IsPromotable: true, Instance: null }))
+        {
+            yield return new(PlaceOf(group.Id, Role.Promoted), group.Id);
+            yield return new(PlaceOf(group.Id, Role.Unpromoted), group.Id);
+        }
+
+        foreach (var each in cluster.Colocations.Where(each => Joins(each, attribute)))
+        {
+            var edge = EdgeOf(each);
+            yield return edge;
+            if (!isCertain && IsSingle(each.Primary, each.PrimaryRole))
+                yield return new(edge.To, edge.From, edge.Cause);
+        }
+    }
+
+    private ConstraintEdge EdgeOf(ColocationConstraint colocation) => new(
+        PlaceOf(colocation.Dependent, colocation.DependentRole), PlaceOf(colocation.Primary, colocation.PrimaryRole),
+        ConstraintConflict.NameOf(colocation));
+
+    private string PlaceOf(string id, Role role) =>
+        (role is Role.Promoted or Role.Unpromoted ? $"{role} " : "") + (groups.GetValueOrDefault(id)?.Id ?? id);
+
+    /// <summary>With a role, one instance of a globally unique clone stands for all.</summary>
+    private bool IsSingle(string id, Role role) => groups.GetValueOrDefault(id) switch
+    {
+        { Instance: not null } => role is not (Role.Promoted or Role.Unpromoted),
+        { CloneOptions: { } clone } => (role == Role.Promoted ? clone.PromotedMax : clone.Max) == 1,
+        _ => true,
+    };
+}

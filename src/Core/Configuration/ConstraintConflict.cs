@@ -1,0 +1,51 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Configuration;
+
+/// <summary>A constraint that cannot hold together with the groups and the other constraints.</summary>
+/// <param name="Constraint">Such as "the order 'a then b'".</param>
+/// <param name="IsCertain">Otherwise it harms only if all its resources are to run or act at the same time.</param>
+/// <param name="Explain">Returns a sentence with the remedy. It searches the graph, so call it for few.</param>
+internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Func<string> Explain)
+{
+    private const int MaxCauses = 4;
+
+    /// <summary>The certain ones come first.</summary>
+    public static IReadOnlyList<ConstraintConflict> In(ClusterConfiguration cluster)
+    {
+        if (cluster.Orders.Count + cluster.Colocations.Count == 0) return [];
+        var groups = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
+        foreach (var group in cluster.Groups)
+            foreach (var id in group.Members.Select(member => member.Id).Append(group.Id))
+                groups[id] = group;
+        return
+        [
+            .. new OrderConflicts(cluster, groups).Find()
+                .Concat(new ColocationConflicts(cluster, groups).Find()).OrderBy(each => !each.IsCertain),
+        ];
+    }
+
+    /// <summary>Those that a change adds, or makes certain. A cluster that has some must stay changeable.</summary>
+    public static IEnumerable<ConstraintConflict> AddedBy(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        if (In(next) is not { Count: > 0 } found) return [];
+        var known = new SortedDictionary<string, bool>(StringComparer.Ordinal);
+        foreach (var each in In(now)) known.TryAdd(each.Constraint, each.IsCertain);
+        return found.Where(
+            each => !known.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
+    }
+
+    public static string NameOf(OrderConstraint order) => $"the order '{order.Id}'";
+
+    public static string NameOf(ColocationConstraint colocation) =>
+        $"the colocation '{colocation.Id}'{(colocation.Score < 0 ? " at -INFINITY" : "")}";
+
+    /// <summary>Names the other parts of a contradiction.</summary>
+    public static string List(IEnumerable<string> causes, string own)
+    {
+        var others = new SortedSet<string>(causes.Where(each => each != "" && each != own), StringComparer.Ordinal);
+        var rest = others.Count > MaxCauses ? $" and {others.Count - MaxCauses} more" : "";
+        return others.Count == 0 ? "itself" : string.Join(" and ", others.Take(MaxCauses)) + rest;
+    }
+}

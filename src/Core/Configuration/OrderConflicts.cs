@@ -1,0 +1,81 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// Finds the orders that are part of a cycle of actions. No action of a cycle begins, so its resources neither stop nor
+/// fail over. A cycle through an optional order, or through a restart, closes only when all its actions are due.
+/// </summary>
+/// <param name="groups">By the ids of groups and of their members.</param>
+internal sealed class OrderConflicts(ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groups)
+{
+    public IEnumerable<ConstraintConflict> Find()
+    {
+        if (cluster.Orders.Count == 0) yield break;
+        var (possible, certain) = (GraphOf(isCertain: false), default(ConstraintGraph));
+        foreach (var order in cluster.Orders)
+        {
+            if (Find(order, possible, isCertain: false) is not { } found) continue;
+            yield return order.Kind == OrderKind.Mandatory
+                ? Find(order, certain ??= GraphOf(isCertain: true), isCertain: true) ?? found
+                : found;
+        }
+    }
+
+    private static IEnumerable<ConstraintEdge> EdgesOf(ResourceGroup group, bool isCertain)
+    {
+        var cause = $"the order of the group '{group.Id}'";
+        foreach (var (earlier, later) in group.Members.Zip(group.Members.Skip(1)))
+        {
+            yield return new($"start {earlier.Id}", $"start {later.Id}", cause);
+            yield return new($"stop {later.Id}", $"stop {earlier.Id}", cause);
+            if (!group.IsPromotable) continue;
+            yield return new($"promote {earlier.Id}", $"promote {later.Id}", cause);
+            yield return new($"demote {later.Id}", $"demote {earlier.Id}", cause);
+        }
+
+        foreach (var id in group.Members.Select(member => member.Id))
+        {
+            if (!isCertain) yield return new($"stop {id}", $"start {id}", $"a move or restart of '{id}'");
+            if (!group.IsPromotable) continue;
+            yield return new($"start {id}", $"promote {id}");
+            yield return new($"demote {id}", $"stop {id}");
+        }
+    }
+
+    private ConstraintConflict? Find(OrderConstraint order, ConstraintGraph graph, bool isCertain)
+    {
+        if (EdgesOf(order).FirstOrDefault(each => graph.AreConnected(each.From, each.To)) is not { } edge) return null;
+        var (others, when) = (graph.CausesBetween(edge.To, edge.From), isCertain ? "" : " whenever they act together");
+        return new(edge.Cause, isCertain, () =>
+            $"{edge.Cause} forms a cycle with {ConstraintConflict.List(others, edge.Cause)}, so its resources would "
+            + $"wait for each other{when}, and could not stop or fail over; remove or reverse one order");
+    }
+
+    private ConstraintGraph GraphOf(bool isCertain) => new(
+        cluster.Groups.SelectMany(group => EdgesOf(group, isCertain)).Concat(
+            cluster.Orders.Where(order => !isCertain || order.Kind == OrderKind.Mandatory).SelectMany(EdgesOf)));
+
+    private IEnumerable<ConstraintEdge> EdgesOf(OrderConstraint order)
+    {
+        var cause = ConstraintConflict.NameOf(order);
+        // The planner ignores an order of a resource with itself, as a tag on both sides has it.
+        foreach (var first in order.Firsts.Where(first => first != order.Then))
+        {
+            yield return new(
+                StepOf(order.FirstAction, first, isEnd: true), StepOf(order.ThenAction, order.Then, isEnd: false),
+                cause);
+            if (order.Symmetrical)
+                yield return new(
+                    StepOf(OrderConstraint.Inverse(order.ThenAction), order.Then, isEnd: true),
+                    StepOf(OrderConstraint.Inverse(order.FirstAction), first, isEnd: false), cause);
+        }
+    }
+
+    /// <summary>The action of a group begins with that of one member, and ends with that of another.</summary>
+    private string StepOf(string action, string id, bool isEnd) =>
+        groups.TryGetValue(id, out var group) && group.Id == id && group.Members is [_, ..] members
+            ? $"{action} {members[(action is "start" or "promote") == isEnd ? ^1 : 0].Id}"
+            : $"{action} {id}";
+}

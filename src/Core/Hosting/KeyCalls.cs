@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>What a machine does for a rotation of the cluster key. Each can be repeated.</summary>
+internal enum KeyAction
+{
+    /// <summary>It only reports.</summary>
+    Inspect,
+
+    /// <summary>It makes a key file durable, and replaces none.</summary>
+    Store,
+
+    /// <summary>It deletes a key file that it does not use, and those of rotations that were given up.</summary>
+    Delete,
+}
+
+/// <summary>One step of a key rotation on one machine.</summary>
+/// <param name="Revision">The node must run this revision or a later one.</param>
+/// <param name="File">As <c>key-file</c> would name it.</param>
+/// <param name="Envelope">The key to store, encrypted to the node's <see cref="KeyResult.PublicKey"/>.</param>
+[Wire, Since(FeatureLevel.KeyRotation)]
+internal sealed partial record KeyStep(
+    KeyAction Action, ulong Revision, [Max(4096)] string File = "", [Max(256)] Payload Envelope = default);
+
+/// <summary>What a machine reports after a <see cref="KeyStep"/>.</summary>
+/// <param name="Error">Empty if it is done.</param>
+/// <param name="Arbiters">Those that have accepted the node's present keys, as <c>HOST:PORT</c>.</param>
+/// <param name="PublicKey">Its private key is only in the node's memory, until the rotation ends.</param>
+/// <param name="IsTransient">The error may end by itself.</param>
+[Wire, Since(FeatureLevel.KeyRotation)]
+internal sealed partial record KeyResult(
+    [Max(2000)] string Error, [Max(KeyResult.MaxArbiters, 300)] IReadOnlyList<string> Arbiters,
+    [Max(256)] Payload PublicKey = default, bool IsTransient = false)
+{
+    public const int MaxArbiters = 64;
+}
+
+internal sealed record KeyCall(long Id, KeyStep Step) : ConfigurationCall(Id);
+
+internal sealed record KeyReply(long Id, KeyResult Result) : Reply(Id);

@@ -1,0 +1,50 @@
+using System.Security.Cryptography;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Encrypts a new cluster key to one node, by ECDH with key pairs that are never stored. Otherwise the old key and a
+/// recording of the traffic would give away the new one. An envelope is the sender's public key, a tag and the secret.
+/// </summary>
+internal static class KeyEnvelope
+{
+    private const int TagLength = 16;
+
+    /// <summary>Each envelope has a key of its own, so one nonce serves all.</summary>
+    private static readonly byte[] Nonce = new byte[12];
+
+    public static ECDiffieHellman CreatePair() => ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
+
+    public static byte[] Seal(byte[] secret, ReadOnlySpan<byte> publicKey)
+    {
+        using var own = CreatePair();
+        using var cipher = CipherOf(own, publicKey, out _);
+        var (tag, encrypted) = (new byte[TagLength], new byte[secret.Length]);
+        cipher.Encrypt(Nonce, secret, encrypted, tag);
+        return [.. own.ExportSubjectPublicKeyInfo(), .. tag, .. encrypted];
+    }
+
+    /// <summary>Null if it is damaged, or for another key pair.</summary>
+    public static byte[]? TryOpen(ReadOnlySpan<byte> envelope, ECDiffieHellman own)
+    {
+        try
+        {
+            using var cipher = CipherOf(own, envelope, out var used);
+            var secret = new byte[ClusterKey.MinBytes];
+            cipher.Decrypt(Nonce, envelope[(used + TagLength)..], envelope.Slice(used, TagLength), secret);
+            return secret;
+        }
+        catch (Exception fault) when (fault is CryptographicException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    private static AesGcm CipherOf(ECDiffieHellman own, ReadOnlySpan<byte> publicKey, out int used)
+    {
+        using var peer = ECDiffieHellman.Create();
+        peer.ImportSubjectPublicKeyInfo(publicKey, out used);
+        using var theirs = peer.PublicKey;
+        return new AesGcm(own.DeriveKeyFromHash(theirs, HashAlgorithmName.SHA256), TagLength);
+    }
+}

@@ -1,0 +1,56 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>The key files of this machine, as a rotation adds and deletes them. One call at a time.</summary>
+internal sealed class KeyFolder(string clusterFile, string cluster)
+{
+    private readonly string _folder = Path.GetDirectoryName(Path.GetFullPath(clusterFile)) ?? "/";
+    private ECDiffieHellman? _pair;
+
+    /// <summary>
+    /// A name for a key beside the present one. The random part keeps concurrent rotations apart. Only the change that
+    /// follows that revision can bring the key in, so a later revision that lacks it proves it to be left over.
+    /// </summary>
+    public static string NameOfNext(string present, string cluster, ulong revision) => Path.Combine(
+        Path.GetDirectoryName(present) ?? "",
+        $"{cluster}.{revision}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.key");
+
+    /// <param name="used">The key files that the node runs with, the present one first.</param>
+    public KeyResult Run(KeyStep step, string[] used)
+    {
+        if (step.Action == KeyAction.Inspect)
+            return new("", [], new Payload((_pair ??= KeyEnvelope.CreatePair()).ExportSubjectPublicKeyInfo()));
+        return new(step.Action == KeyAction.Store ? Store(step) : Delete(step, [.. used.Select(PathOf)]), []);
+    }
+
+    private string PathOf(string file) => Path.GetFullPath(file, _folder);
+
+    private string Store(KeyStep step)
+    {
+        if (_pair is null || KeyEnvelope.TryOpen(step.Envelope.Bytes.Span, _pair) is not { } secret)
+            return "it has restarted, or finished another rotation";
+        var path = PathOf(step.File);
+        if (File.Exists(path) && !File.ReadAllBytes(path).SequenceEqual(secret)) return $"{path} holds another key";
+        DurableFile.Replace(path, secret);
+        return "";
+    }
+
+    private string Delete(KeyStep step, string[] used)
+    {
+        _pair?.Dispose();
+        _pair = null;
+        var kept = Array.ConvertAll(used, File.ReadAllBytes);
+        var leftOver = Directory.GetFiles(Path.GetDirectoryName(used[0]) ?? "/", $"{cluster}.*.key").Where(path =>
+            Path.GetFileName(path)[cluster.Length..].Split('.') is ["", var digits, { Length: 8 }, "key"]
+            && ulong.TryParse(digits, CultureInfo.InvariantCulture, out var revision) && revision < step.Revision);
+        // By content, because links can give a key that is in use any number of names.
+        foreach (var path in leftOver.Append(PathOf(step.File)).Where(File.Exists))
+            if (File.ReadAllBytes(path) is var content && !kept.Any(key => key.SequenceEqual(content)))
+                DurableFile.Delete(path);
+        return "";
+    }
+}
