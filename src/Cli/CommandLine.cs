@@ -86,7 +86,7 @@ internal static class CommandLine
         _ = Environment.ProcessPath;
         if (args is [CommandGuard.Word, ..]) return CommandGuard.Run(args, terminal);
         var tree = Tree(terminal, args.FirstOrDefault());
-        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, PcsWait.Translate(tree, args)));
+        var parsed = tree.Parse(VerbatimArguments.EndOptions(tree, PcsWords.Translate(tree, args)));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         var asked = parsed.Action is HelpAction or VersionAction;
         if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))

@@ -59,7 +59,7 @@ internal static class ConfiguredResource
     {
         var words = new Argument<string[]>("NAME=VALUE")
         {
-            Description = "Such as target-role=Stopped; or as for crm: set NAME VALUE | delete NAME",
+            Description = "Such as migration-threshold=3; or as for crm: set NAME VALUE | delete NAME",
             Arity = ArgumentArity.OneOrMore,
         };
         return EditCommand.Create("meta", "Set meta attributes of a resource", [id, words], terminal, parsed =>

@@ -53,8 +53,10 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
         }
 
         await AwaitKeysAsync(file.Cluster, running.Revision, "It may still accept the old key");
+        // The last rotation may have been interrupted before this step.
         var earlier = history.Values.Select(each => ClusterFileReader.Read(each?.File, "").Value?.FormerKeyFile ?? "");
-        await DeleteAsync(earlier.Append(former).Except(["", key]), running.Revision);
+        string[] old = [earlier.LastOrDefault(each => each != "", ""), former];
+        await DeleteAsync(old.Except(["", key]), running.Revision);
         terminal.Output.WriteLine($"done: the key of {string.Join(", ", _nodes)} is {key}");
     }
 

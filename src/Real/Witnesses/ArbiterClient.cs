@@ -31,6 +31,10 @@ internal sealed class ArbiterClient(
     private bool _isRunning;
     private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
 
+    // The connection was closed for a new key, and no pending request was sent on it. To fail them would report a lost
+    // arbiter at each rotation.
+    private bool _reconnects;
+
     // These belong to the one running task.
     private IPAddress? _proven = memory.LastOf(arbiter);
     private IPAddress? _connected;
@@ -54,8 +58,12 @@ internal sealed class ArbiterClient(
             _pending.Enqueue((frame, answer));
             _open?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
             if (_open is { } open && !ReferenceEquals(open.Key, key()))
+            {
+                (_open, _reconnects) = (null, _pending.Count == 1);
                 open.Connection.Close("the cluster key has changed");
-            else _open?.Connection.Send(frame);
+            }
+
+            _open?.Connection.Send(frame);
             if (!_isRunning) _ = Task.Run(RunAsync);
             _isRunning = true;
         }
@@ -80,8 +88,10 @@ internal sealed class ArbiterClient(
 
         lock (_lock)
         {
-            (_open, _isRunning) = (null, false);
-            while (_pending.TryDequeue(out var lost)) lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
+            (_open, _isRunning, _reconnects) = (null, _reconnects, false);
+            if (_isRunning) _ = Task.Run(RunAsync);
+            while (!_isRunning && _pending.TryDequeue(out var lost))
+                lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
         }
     }
 

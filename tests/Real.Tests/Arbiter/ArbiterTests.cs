@@ -106,7 +106,6 @@ public sealed class ArbiterTests : IAsyncLifetime
         using var client = ClientOf(() => key);
         var identity = await IdentityAsync(client);
         key = NewKey("web");
-        Assert.Equal("the cluster key has changed", (await client.AskAsync(Poll)).Fault);
         Assert.Equal(identity, await IdentityAsync(client));
         Assert.Contains("not admitted", await FaultAsync(_web));
     }

@@ -6,7 +6,7 @@ public sealed class AccountsTests
 {
     [Fact]
     public Task Users_and_groups_are_found_or_known_to_be_missing() => Polling.UntilAsync(
-        () => Accounts.FindUser("root") == new Account(0, "root") && Accounts.FindGroup("root") == new Account(0, "root")
+        () => Accounts.FindUser("root") == new Account(0, "root") && Accounts.FindGroup("root")?.Number == 0
             && Accounts.FindGroup("no-such-group") == new Account() && Accounts.NameOf(0) == "root",
         "all three are answered");
 

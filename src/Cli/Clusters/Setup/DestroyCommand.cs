@@ -38,7 +38,7 @@ internal static class DestroyCommand
             foreach (var path in paths[1..]) DurableFile.Delete(path);
             terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
                 ? "destroyed"
-                : $"destroyed here; if the others go on without it, they need 'ocf node remove {node.Name}' once");
+                : $"destroyed here; if other nodes still list {node.Name}, use 'ocf node add' or 'remove' there");
         });
     }
 

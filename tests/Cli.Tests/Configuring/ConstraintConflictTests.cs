@@ -1,4 +1,5 @@
 using System.Text;
+using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
 
@@ -6,8 +7,8 @@ namespace Ocf.Tests;
 
 public sealed class ConstraintConflictTests
 {
-    private const string Certain = Codes.Unsatisfiable;
-    private const string Possible = Codes.Conflicting;
+    private const string Certain = "OCF055";
+    private const string Possible = "OCF056";
 
     private const string File = """
         name: web
@@ -58,6 +59,8 @@ public sealed class ConstraintConflictTests
         var read = Read(constraints);
         Assert.NotNull(read.Value);
         Assert.Equal(code, read.Diagnostics.Select(each => each.Code).Distinct().SingleOrDefault());
+        var check = FileCheck.SizeOf(read, _ => "good", new Terminal(TextWriter.Null, TextWriter.Null));
+        Assert.Equal(code == Certain ? null : "good", check);
     }
 
     [Fact]
