@@ -1,6 +1,5 @@
 using System.Text;
 using Ocf.Cli;
-using Ocf.Configuration;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -67,18 +66,6 @@ public sealed class ConstraintConflictTests
     public void The_warning_has_the_place_the_other_side_and_the_remedy() => Assert.Matches(
         "^f:12:13: .*'b then a' forms a cycle with the order of the group 'g'.*; remove or reverse",
         $"{Assert.Single(Read("x then y; b then a").Diagnostics)}");
-
-    [Theory]
-    [InlineData("x then y", "b then a", 1)]
-    [InlineData("b then a", "b then a; x then y", 0)]
-    [InlineData("b then a", "b then a; b with a!", 1)]
-    [InlineData("b then a, kind: Optional", "b then a", 1)]
-    [InlineData("b then a; b with a!", "b with a!", 0)]
-    public void A_change_answers_only_for_what_it_adds(string now, string next, int added) =>
-        Assert.Equal(added, ConstraintConflict.AddedBy(ClusterOf(now), ClusterOf(next)).Count());
-
-    private static ClusterConfiguration ClusterOf(string constraints) =>
-        Assert.IsType<ClusterFile>(Read(constraints).Value).Cluster;
 
     /// <summary>An exclamation mark keeps resources apart.</summary>
     private static ReadResult<ClusterFile> Read(string constraints)

@@ -3,6 +3,8 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
 using static Ocf.Tests.ChangingCluster;
 
 namespace Ocf.Tests;
@@ -60,6 +62,22 @@ public sealed class ChangeRulesTests
         var nodes = new ChangingCluster(WithVotes([.. votes.Split(' ').Select(int.Parse)]));
         if (isLastOff) Lose(nodes, ^1);
         AssertJudged(nodes, WithVotes([.. next.Split(' ').Select(int.Parse)]), says);
+    }
+
+    [Fact]
+    public void A_change_answers_for_the_cycles_that_it_adds()
+    {
+        var plain = WithVotes(1, 1, 1);
+        var starts = OrderConstraint.AfterAny(["a"], "start", "b", "start", symmetrical: true);
+        var stops = OrderConstraint.AfterAny(["a"], "stop", "b", "stop", symmetrical: true);
+        var certain = plain with { Orders = [starts, stops] };
+        var possible = plain with { Orders = [starts, stops with { Kind = OrderKind.Optional }] };
+        var nodes = new ChangingCluster(plain);
+        Assert.Equal(ChangeOutcome.Refused, nodes.Decide(nodes.Request(certain) with { IsForced = true }).Outcome);
+        Assert.Equal([true, true], nodes.Decide(nodes.Request(possible)).Objections.Select(each => each.CanBeForced));
+        Assert.Empty(ConstraintConflict.AddedBy(certain, certain));
+        Assert.Empty(ConstraintConflict.AddedBy(certain, possible));
+        Assert.NotEmpty(ConstraintConflict.AddedBy(possible, certain));
     }
 
     [Fact]
