@@ -31,6 +31,10 @@ internal sealed class ArbiterClient(
     private bool _isRunning;
     private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
 
+    // The connection was closed for a new key, and no pending request was sent on it. To fail them would report a lost
+    // arbiter at each rotation.
+    private bool _reconnects;
+
     // These belong to the one running task.
     private IPAddress? _proven = memory.LastOf(arbiter);
     private IPAddress? _connected;
@@ -38,6 +42,10 @@ internal sealed class ArbiterClient(
 
     // The last handshake has failed, so another machine may have the proven address by now.
     private bool _isDoubted;
+    private volatile ClusterKey? _introduced;
+
+    /// <summary>The arbiter has stored the present key, and whether there is a former one.</summary>
+    public bool HasPresentKey => ReferenceEquals(_introduced, key());
 
     /// <returns>The answer, or why there is none.</returns>
     public async Task<(Message? Message, string Fault)> AskAsync(Message request)
@@ -50,8 +58,12 @@ internal sealed class ArbiterClient(
             _pending.Enqueue((frame, answer));
             _open?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
             if (_open is { } open && !ReferenceEquals(open.Key, key()))
+            {
+                (_open, _reconnects) = (null, _pending.Count == 1);
                 open.Connection.Close("the cluster key has changed");
-            else _open?.Connection.Send(frame);
+            }
+
+            _open?.Connection.Send(frame);
             if (!_isRunning) _ = Task.Run(RunAsync);
             _isRunning = true;
         }
@@ -76,8 +88,10 @@ internal sealed class ArbiterClient(
 
         lock (_lock)
         {
-            (_open, _isRunning) = (null, false);
-            while (_pending.TryDequeue(out var lost)) lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
+            (_open, _isRunning, _reconnects) = (null, _reconnects, false);
+            if (_isRunning) _ = Task.Run(RunAsync);
+            while (!_isRunning && _pending.TryDequeue(out var lost))
+                lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
         }
     }
 
@@ -120,7 +134,7 @@ internal sealed class ArbiterClient(
         }
 
         if (connection is null) throw new IOException(refusal);
-        _accepted = own;
+        (_accepted, _introduced) = (own, present);
         if ((_proven = _connected) is { } address) _ = Task.Run(() => memory.Remember(arbiter, address));
         return connection;
     }
