@@ -9,6 +9,7 @@ nodes:
 quorum:
   device:
     host: 10.0.3.1
+    timeout: 3s  # a watchdog must outlast the wait for the vote
     fingerprint: "0000000000000000000000000000000000000000000000000000000000000000"  # from 'ocf arbiter status'
 fencing:
   - id: pdu-east

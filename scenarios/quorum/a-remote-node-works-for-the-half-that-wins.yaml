@@ -8,7 +8,7 @@ seeds: 1..50
 cluster:
   nodes: {n1: {}, n2: {}, edge: {remote: true}}
   quorum:
-    device: {host: arbiter}
+    device: {host: arbiter, timeout: 3s}
   fencing:
     - {id: watchdog, agent: fence_watchdog, timeout: 12s}
   resources:

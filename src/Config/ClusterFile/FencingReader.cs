@@ -126,7 +126,10 @@ internal sealed class FencingReader(
             values.Diagnostics.Warning(
                 place, Codes.OutOfBounds,
                 "this watchdog may reset both sides of a split before one has the vote; raise its 'timeout' to "
-                + TimeText.Write(needed));
+                + TimeText.Write(needed) + (needed == WatchdogTimes.LeastToOutlast(witness, timing)
+                    ? $", or lower that of the quorum '{(quorum.Disk is null ? "device" : "disk")}', which is "
+                        + TimeText.Write(witness.Timeout)
+                    : ""));
     }
 
     private string ReadId(MappingReader device)

@@ -100,6 +100,8 @@ internal sealed class OptionsReader(ValueReader values)
             Routers = ReadRouters(properties.Take("routers")),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
+            FenceLoopWindow = values.Time(
+                properties.Take("fence-loop-window"), "'fence-loop-window'", usual.FenceLoopWindow, zeroAllowed: true),
             BatchLimit = Limit("batch-limit", 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", 0, least: 0),

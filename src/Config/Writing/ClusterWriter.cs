@@ -131,6 +131,7 @@ internal sealed class ClusterWriter(
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
             .AddTime("sick-node-handover", given.SickNodeHandover)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
+            .AddTime("fence-loop-window", given.FenceLoopWindow, usual.FenceLoopWindow)
             .AddUnless(given.ClientSessions == usual.ClientSessions, "client-sessions", $"{given.ClientSessions}")
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
             .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")

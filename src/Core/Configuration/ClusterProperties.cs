@@ -55,6 +55,9 @@ public sealed record ClusterProperties(
     /// <summary>How long the half of a split with the less important resources waits before it fences.</summary>
     public TimeSpan PriorityFencingDelay { get; init; }
 
+    /// <summary>A node that is fenced again so soon after its return is not rebooted; zero to always reboot.</summary>
+    internal TimeSpan FenceLoopWindow { get; init; } = TimeSpan.FromMinutes(10);
+
     /// <summary>How long a node has a slow disk or bad links before resources avoid it; zero for never.</summary>
     public TimeSpan SickNodeHandover { get; init; }
 

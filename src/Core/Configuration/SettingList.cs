@@ -153,6 +153,8 @@ public sealed class SettingList
             Lesser("properties.sick-node-handover", Text(properties.SickNodeHandover));
         if (properties.PriorityFencingDelay > TimeSpan.Zero)
             Lesser("properties.priority-fencing-delay", Text(properties.PriorityFencingDelay));
+        if (properties.FenceLoopWindow != ClusterProperties.Default.FenceLoopWindow)
+            Lesser("properties.fence-loop-window", Text(properties.FenceLoopWindow));
         if (properties.Routers.Count > 0) Lesser("properties.routers", string.Join(' ', properties.Routers));
         if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));
         if (properties.MigrationLimit > 0) Lesser("properties.migration-limit", Text(properties.MigrationLimit));

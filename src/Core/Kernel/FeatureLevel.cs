@@ -57,11 +57,14 @@ internal static class FeatureLevel
     public const int FoundingZones = 4; // Zones bind a cluster from its first view
     public const int PairProofs = 4; // A former pair can prove that neither half counts by `two-node` any more
     public const int WitnessAddress = 4; // A view can claim the vote of a witness that the file no longer names
+    public const int Handovers = 4; // A node that leaves passes the deciding vote on
+    public const int ServiceWeights = 4; // A witness prefers the half that runs the services
     public const int Provenance = 4; // Witnesses tell a cluster from its copies
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
+    public const int RebootLimits = 4; // A node that is fenced again within the `fence-loop-window` stays off
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
 }

@@ -47,6 +47,8 @@ internal sealed class DueWinners(ITruth truth)
     /// <summary>The cluster files by which some member may still count.</summary>
     public IReadOnlyList<ClusterConfiguration> Files => _files;
 
+    public Handovers Handovers { get; } = new();
+
     private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
 
     private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
@@ -113,6 +115,8 @@ internal sealed class DueWinners(ITruth truth)
         foreach (var member in calm.View.Members)
             _settledDisks[member.Node.Index] = truth.DiskOf(member.Node, member.Incarnation);
 
+        Handovers.OnSettled(calm.View, _files[^1]);
+
         // Members that would lose by a new file keep the old electorate.
         if (!MostVotes.Have(calm.View.Nodes, _files[^1])) return;
         _files.RemoveRange(0, _files.Count - 1);
@@ -175,6 +179,7 @@ internal sealed class DueWinners(ITruth truth)
         Math.Min(MostVotes.PlugInLead(nodes, voters, file), _settled is null ? 0 : 1);
 
     private bool BreakTie(NodeSet nodes, ClusterConfiguration file) => _settled is not null
+        && Handovers.Allow(nodes, file)
         && _views.TrueForAll(view => (nodes - ReplacedSince(view)).Overlaps(MostVotes.TieBreaker(view.Nodes, file)));
 
     private bool GetVote(NodeSet nodes, ClusterConfiguration file)
@@ -182,6 +187,7 @@ internal sealed class DueWinners(ITruth truth)
         if (_settled is not var (settled, since) || Witness is not { } witness) return false;
         var keepers = Keepers(nodes).Those(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         return witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness
+            && Handovers.Allow(keepers, file)
             && nodes.Those(witness.Serves) == nodes && _views.TrueForAll(view => view.Nodes.Overlaps(keepers))
             && witness.Grants.Skip(_formerGrants ?? 0).Except(witness.StolenGrants).All(
                 grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(keepers));

@@ -91,7 +91,12 @@ internal sealed class QuorumHistory(StateCopies copies)
 
     public void Check(ITruth truth, Aspect changed)
     {
-        if (truth is IExactTruth exact) _witnesses.Check(exact, _rolledBack);
+        if (truth is IExactTruth exact)
+        {
+            _witnesses.Check(exact, _rolledBack);
+            Winners?.Handovers.Check(exact);
+        }
+
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
         if (truth.Cluster.Quorum.HasRules || MostVotes.HasZones(truth.Cluster)) Winners ??= new DueWinners(truth);
         Winners?.Check();

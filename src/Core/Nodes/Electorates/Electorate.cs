@@ -17,6 +17,7 @@ namespace Ocf.Nodes;
 /// <param name="Address">
 /// Where that store is. A view may need its vote when the cluster file already names another witness.
 /// </param>
+/// <param name="HandedOverIn">The view whose leaving members have passed their say on by it; else zero.</param>
 [Wire, Since(FeatureLevel.Electorates), ReleasedAt(3)]
 public sealed partial record Electorate(
     NodeSet Voters,
@@ -27,7 +28,8 @@ public sealed partial record Electorate(
     bool Shrinks = false,
     WitnessScope Witness = WitnessScope.None,
     ulong Identity = 0,
-    [Since(FeatureLevel.WitnessAddress), Max(WitnessAddress.MaxBytes)] string Address = "")
+    [Since(FeatureLevel.WitnessAddress), Max(WitnessAddress.MaxBytes)] string Address = "",
+    [Since(FeatureLevel.Handovers)] ulong HandedOverIn = 0)
 {
     internal const int MaxNameBytes = 64;
 
@@ -103,6 +105,22 @@ public sealed partial record Electorate(
     /// <summary>Two voters without a tie-breaker survive no loss, so a third stays: it can only help.</summary>
     internal Electorate ShrunkTo(NodeSet members) =>
         Shrinks && (BreaksTies || (Voters & members).Count > 2) ? this with { Voters = Voters & members } : this;
+
+    /// <summary>
+    /// This one with the deciding vote at the members that stay. Its write quorums are the same: a tie-breaker changes
+    /// no majority, and under <c>lms</c> all members write, whoever votes.
+    /// </summary>
+    /// <returns>Null if it has no such vote, or if that is not enough for them.</returns>
+    internal Electorate? HandedTo(NodeSet heirs, ClusterConfiguration cluster)
+    {
+        var voters = heirs & Voters;
+        if (voters.IsEmpty || (TieBreaker.IsEmpty && Witness == WitnessScope.None)) return null;
+        var heir = cluster.Quorum.AutoTieBreaker?.Among(voters, cluster) ?? voters.Lowest;
+        var next = Witness == WitnessScope.All
+            ? this with { Voters = voters }
+            : this with { TieBreaker = NodeSet.Of(heir) };
+        return next.Decide(heirs, cluster).Outcome == QuorumOutcome.Won ? next : null;
+    }
 
     private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
         cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);

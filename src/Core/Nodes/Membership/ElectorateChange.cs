@@ -80,6 +80,12 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
             case VoterReady ready when ready.View == _view?.Id:
                 _proposer?.OnReady(input.From, ready, effects);
                 break;
+            case HandoverWanted wanted when wanted.View == _view?.Id:
+                _proposer?.OnHandoverWanted(wanted.Heirs);
+                break;
+            case HandoverStored stored when stored.View == _view?.Id:
+                _proposer?.OnHandoverStored(input.From, stored, effects);
+                break;
             case ShrinkDue due when due.View == _view?.Id:
                 _proposer?.OnShrinkDue();
                 break;
@@ -91,6 +97,8 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
                 Quorum = Quorum?.After(History.Newest);
                 _proposer?.OnEstablished();
                 effects.Raise(new ElectorateEstablished(done.View, History.Newest));
+                if (History.Newest.HandedOverIn == done.View.Packed)
+                    effects.Send(_view.Coordinator, new HandoverStored(done.View, done.Attempt));
                 break;
         }
 

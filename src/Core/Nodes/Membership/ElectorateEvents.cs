@@ -26,6 +26,16 @@ internal sealed partial record ElectorateProposed(ViewId View, uint Attempt, Ele
 [Wire(3, 8), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : ElectorateMessage;
 
+/// <summary>To the coordinator: the sender has stored that this attempt, a handover, is established.</summary>
+[Wire(3, 9), Since(FeatureLevel.Handovers)]
+internal sealed partial record HandoverStored(ViewId View, uint Attempt) : ElectorateMessage;
+
+/// <summary>Sent by the layer above on the coordinator: only these members stay, and need the deciding vote.</summary>
+internal sealed record HandoverWanted(ViewId View, NodeSet Heirs) : Event;
+
+/// <summary>On the coordinator: the heirs win the next view by what is on their own disks.</summary>
+internal sealed record HandoverDone(ViewId View) : Event;
+
 /// <summary>Absent in a cluster that has never had a quorum rule beyond the majority or <c>two-node</c>.</summary>
 /// <param name="Generation">The one in which it was written. It is void in any other.</param>
 /// <param name="Known">The newest view in which the log of this node has caught up.</param>

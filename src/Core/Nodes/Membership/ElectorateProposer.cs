@@ -9,6 +9,13 @@ internal sealed class ElectorateProposer(View view)
     private readonly VoterReady?[] _reports = new VoterReady?[view.Nodes.IndexLimit];
     private NodeSet _awaited = view.Nodes;
     private NodeSet _reaching;
+    private NodeSet _heirs;
+
+    // The heirs that may not know yet that the handover is established.
+    private NodeSet _unaware;
+
+    // A handover that only the heirs have got so far, and the members that get it next.
+    private (ElectorateProposed Attempt, NodeSet To)? _withheld;
     private uint _attempt;
     private bool _isUnderWay;
     private bool _mayShrink;
@@ -19,10 +26,20 @@ internal sealed class ElectorateProposer(View view)
         _reports[from.Index] = ready;
         if (ready.Attempt != _attempt || !_awaited.Contains(from)) return;
         _awaited -= from;
+        if (_withheld is var (attempt, leaving) && _awaited == leaving) effects.Send(leaving, attempt);
         if (_awaited.IsEmpty && _isUnderWay) effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attempt));
     }
 
     public void OnShrinkDue() => _mayShrink = true;
+
+    public void OnHandoverWanted(NodeSet heirs) => _heirs = heirs;
+
+    public void OnHandoverStored(NodeId from, HandoverStored stored, Effects effects)
+    {
+        if (stored.Attempt != _attempt || !_unaware.Contains(from)) return;
+        _unaware -= from;
+        if (_unaware.IsEmpty) effects.Raise(new HandoverDone(view.Id));
+    }
 
     public void OnEstablished() => _isUnderWay = false;
 
@@ -38,9 +55,16 @@ internal sealed class ElectorateProposer(View view)
         if (_isUnderWay || !_awaited.IsEmpty || quorum.Target is not { } wanted) return;
         if (_mayShrink) wanted = wanted.ShrunkTo(view.Nodes);
         if (wanted.Witness != WitnessScope.None) wanted = Enrol(wanted, history.Newest);
+        if (wanted.HandedTo(_heirs, cluster) is { } handed) wanted = handed with { HandedOverIn = view.Id.Packed };
         if (wanted.Decide(view.Nodes, cluster).IsLost || history.NextTowards(wanted) is not { } next) return;
         (_isUnderWay, _awaited) = (true, view.Nodes);
-        effects.Send(view.Nodes, new ElectorateProposed(view.Id, ++_attempt, next));
+        var attempt = new ElectorateProposed(view.Id, ++_attempt, next);
+
+        // A node that has stored a handover never wins without its heirs, so they show first that they are alive
+        // (no-vote-is-handed-to-a-node-that-has-just-died).
+        _unaware = next.HandedOverIn == view.Id.Packed ? _heirs : NodeSet.Empty;
+        _withheld = _unaware.IsEmpty ? null : (attempt, view.Nodes - _heirs);
+        effects.Send(_unaware.IsEmpty ? view.Nodes : _heirs, attempt);
     }
 
     /// <summary>Release 0.2.0 does not name the quorum disks that a degraded node reaches.</summary>

@@ -22,7 +22,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Messages =
         [
             Propose.Wire, Accept.Wire, Reject.Wire, Install.Wire, Renew.Wire, Withdraw.Wire, VoterReady.Wire,
-            ElectorateProposed.Wire, ElectorateCommitted.Wire, PeerAccused.Wire,
+            ElectorateProposed.Wire, ElectorateCommitted.Wire, PeerAccused.Wire, HandoverStored.Wire,
         ],
         Records = [PromiseRecord.Wire, LevelRecord.Wire, PairRecord.Wire, ElectorateRecord.Wire],
         Hears =
@@ -30,13 +30,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
             typeof(NodesDismissed), typeof(LogCaughtUp), typeof(TakeoverBegun), typeof(WitnessSeen),
-            typeof(VoteGranted), typeof(PeerDiffers), typeof(PeerMisbehaved),
+            typeof(VoteGranted), typeof(PeerDiffers), typeof(PeerMisbehaved), typeof(HandoverWanted),
         ],
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(LevelAdopted), typeof(IncarnationsKnown),
+            typeof(HandoverDone),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -147,6 +148,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case LookDue:
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
+            case HandoverWanted:
                 var needsView = StepQuorum(input, effects);
                 return _state.CountByElectorates() || needsView;
             case Message or HeldTooLong:

@@ -55,6 +55,16 @@ internal sealed class ViewQuorum
             ViewId.FromPacked(_given.Known), _given.Keepers) { InForce = InForce }
         : null;
 
+    /// <summary>
+    /// The claim of a view that has won by a handover in place of the witness. The grant bars a node that has left and
+    /// forgotten the handover (a-reverted-node-gets-no-vote-after-its-handover).
+    /// </summary>
+    public VoteWanted? ClaimForRecord => InForce[0].HandedOverIn != 0 && Ruling.Outcome == QuorumOutcome.Won
+        && Target is { } target && NeedsWitness(target, Members)
+        ? new VoteWanted(_view.Id, [target.Identity], ViewId.FromPacked(_given.Known), _given.Keepers)
+            { IsForRecord = true }
+        : null;
+
     /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
     public bool MeetsAllLaterQuorums => InForce.Append(Electorate.Of(_cluster, Members))
         .All(each => Members.Contains(each.Voters & _given.Configured) || MeetsEveryWinner(each, Members));
@@ -79,7 +89,9 @@ internal sealed class ViewQuorum
         var enrolled = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
-        var target = established == enrolled || established == enrolled?.ShrunkTo(Members) ? established : Target;
+        var isReached = established == enrolled || established == enrolled?.ShrunkTo(Members)
+            || established.HandedOverIn == _view.Id.Packed;
+        var target = isReached ? established : Target;
         return Of(_view, _given with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
     }
 
@@ -93,6 +105,10 @@ internal sealed class ViewQuorum
         var now = Decide(nodes);
         return ReachableTarget?.Decide(nodes, _cluster) is { } then && then.Outcome < now.Outcome ? then : now;
     }
+
+    /// <summary>Whether this view can establish an electorate by which these members win, and ask no witness.</summary>
+    public bool CanHandOverTo(NodeSet heirs) =>
+        _view.Level >= FeatureLevel.Handovers && Target?.HandedTo(heirs, _cluster) is not null;
 
     /// <summary>
     /// Whether no later view has quorum without what these members hold. The target counts from the start, because

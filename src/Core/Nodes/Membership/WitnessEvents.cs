@@ -14,6 +14,15 @@ internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, 
 {
     /// <summary>The electorates in force, which know where those stores are.</summary>
     public IReadOnlyList<Electorate> InForce { get; init; } = [];
+
+    /// <summary>The view has quorum without the vote; see <see cref="ViewQuorum.ClaimForRecord"/>.</summary>
+    public bool IsForRecord { get; init; }
+}
+
+/// <summary>Sent by the layer above, in a cluster with a witness: how much the services of this node weigh.</summary>
+internal sealed record ServicesWeighed(long Weight) : Event
+{
+    public const long MaxWeight = (1L << 49) - 1;
 }
 
 /// <summary>That store has given its vote to the present view. Raised once on every member.</summary>

@@ -213,6 +213,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         (Ruling, _unsentClaim) = (Quorum?.Ruling, Quorum?.Claim);
         _missingVotes.Clear();
         _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
+        _unsentClaim ??= Quorum?.ClaimForRecord;
 
         // A node that has had quorum until now has every write. Else the lost disks alone may have had the last ones.
         _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && view.Newcomers != view.Nodes

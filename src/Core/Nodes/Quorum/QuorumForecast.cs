@@ -18,4 +18,10 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
             ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
         return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);
     }
+
+    /// <summary>
+    /// The same if the other members leave cleanly, and so pass the tie-breaker or the witness's vote on.
+    /// </summary>
+    public bool WouldWinAfterLeave(ClusterConfiguration cluster, NodeSet staying) =>
+        WouldWin(cluster, staying) || Rules?.CanHandOverTo(staying) == true;
 }

@@ -4,8 +4,9 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Chooses among the eligible claims of one cluster, as corosync-qdevice(8) describes it: by the score of the
-/// heuristics, size, connected nodes and tie-breaker. A claim waits only while a live rival may still beat it. This
-/// state is volatile and timed, so it only ever defers what the <see cref="GrantLedger"/> allows.
+/// heuristics, size, connected nodes and tie-breaker. Unless that names a node, the weight of the services comes before
+/// it. A claim waits only while a live rival may still beat it. This state is volatile and timed, so it only ever
+/// defers what the <see cref="GrantLedger"/> allows.
 /// </summary>
 internal sealed class VoteContest
 {
@@ -57,7 +58,8 @@ internal sealed class VoteContest
             {
                 // Its next view may contain all the others, and runs the heuristics again.
                 var each = report.Heuristics == HeuristicsResult.Off ? 1 : 2;
-                yield return new Side((others | report.Members) - own.Members, others.Count, each * others.Count);
+                yield return new Side(
+                    (others | report.Members) - own.Members, others.Count, each * others.Count, WeightOf(others));
             }
             else if (ledger.Check(report, identity).Outcome == VoteOutcome.Granted)
             {
@@ -79,8 +81,10 @@ internal sealed class VoteContest
                 HeuristicsResult.Pending => pending,
                 _ => 1,
             };
-        return new Side(members, (members & connected).Count, score);
+        return new Side(members, (members & connected).Count, score, WeightOf(members & connected));
     }
+
+    private long WeightOf(NodeSet nodes) => nodes.Select(node => _reporters[node.Index].Report.Weight).Sum();
 
     private NodeSet Those(NodeSet nodes, Func<Reporter, bool> fits) =>
         nodes.Those(node => fits(_reporters[node.Index]));
@@ -88,12 +92,12 @@ internal sealed class VoteContest
     private readonly record struct Reporter(
         PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);
 
-    private readonly record struct Side(NodeSet Members, int Connected, int Score)
+    private readonly record struct Side(NodeSet Members, int Connected, int Score, long Weight)
     {
         public bool Beats(Side rival, VoteTerms terms) => RankBy(terms).CompareTo(rival.RankBy(terms)) > 0;
 
-        private (int, int, int, bool, int) RankBy(VoteTerms terms) => (
-            Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker),
+        private (int, int, int, bool, long, int) RankBy(VoteTerms terms) => (
+            Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker), Weight,
             terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index);
     }
 }

@@ -19,6 +19,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         [
             typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
             typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged), typeof(ClusterIdentified),
+            typeof(ServicesWeighed),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
@@ -44,6 +45,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private WitnessSeen _seen = new(0);
     private string _warning = "";
     private long _lastCall;
+    private long _weight;
     private bool _hasCarrier = true;
     private bool _isPollArmed;
     private bool _isRetryArmed;
@@ -105,6 +107,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
+                break;
+            case ServicesWeighed services:
+                _weight = services.Weight;
+                break;
+            case VoteWanted { IsForRecord: true } wanted:
+                _wanted = wanted;
                 break;
             case VoteWanted wanted:
                 (_wanted, _missedAt) = (wanted, input.Now + Timeout);
@@ -263,8 +271,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// <returns>What the view claims next; null for nothing.</returns>
     private VoteClaim? Aim()
     {
-        var claim = !_isQuorate && _wanted?.View == ViewId
+        var claim = _wanted?.View == ViewId
             && _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each)) is not 0 and var identity
+            && (_wanted.IsForRecord ? Link?.Serves(identity) == true : !_isQuorate)
                 ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers)
                 : null;
         var enrolled = claim is null ? null : _wanted?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
@@ -290,7 +299,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // An unplugged node still reaches a disk, and would serve no client (an-unplugged-node-loses-the-quorum-disk).
         var health = _hasCarrier ? Heuristics.Result : HeuristicsResult.Failed;
         var generation = _started.Generation?.Number ?? 0;
-        var report = new PartitionReport(generation, ViewId, Members, state, health, null, Provenance);
+        // A node of an earlier release reports no services, and on a disk would rank the sides differently.
+        var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _weight : 0;
+        var report = new PartitionReport(generation, ViewId, Members, state, health, null, Provenance, weight);
         var poll = new VotePoll(report, terms, (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
         if (Link != voter) Link?.Poll(now, poll, effects);
         voter.Poll(now, MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll, effects);
@@ -305,7 +316,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private string WarningOf(string witness) => _verdict?.Outcome switch
     {
-        VoteOutcome.Deferred => $"waits for the vote of {witness}, which other nodes may claim too",
+        VoteOutcome.Deferred when !_isQuorate => $"waits for the vote of {witness}, which other nodes may claim too",
         VoteOutcome.Behind when !_verdict.Needed.IsEmpty => $"gets no vote from {witness}, because "
             + string.Join(", ", _verdict.Needed.Select(node.Configuration.NameOf))
             + " had it and may have newer state; bring that side back, or go on without it by 'ocf cluster recover'",

@@ -7,10 +7,12 @@ namespace Ocf.Nodes;
 /// <param name="Members">Empty before the first view.</param>
 /// <param name="Claim">Null unless the view asks for the vote.</param>
 /// <param name="Provenance">Null from release 0.2.0. It is sent at every level, because a witness has none.</param>
+/// <param name="Weight">Of the services that the node runs. The heavier of two equal sides gets the vote.</param>
 [Wire, Since(3)]
 internal sealed partial record PartitionReport(
     ulong Generation, ViewId View, NodeSet Members, PartitionState State, HeuristicsResult Heuristics,
-    VoteClaim? Claim = null, [Since(FeatureLevel.Provenance)] Provenance? Provenance = null)
+    VoteClaim? Claim = null, [Since(FeatureLevel.Provenance)] Provenance? Provenance = null,
+    [Since(FeatureLevel.ServiceWeights), Max(ServicesWeighed.MaxWeight)] long Weight = 0)
 {
     /// <summary>Zero for a cluster without an identity.</summary>
     public ulong Cluster => Provenance?.Cluster ?? 0;

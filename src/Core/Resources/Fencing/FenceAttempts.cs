@@ -11,9 +11,6 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterConfiguration configuration)
 {
-    /// <summary>How the reason begins if an operator or an agent has asked for the fencing.</summary>
-    public const string OrderedBy = "ordered by ";
-
     private const int IdBits = 24;
     private const ulong MaxIds = (1UL << IdBits) - 1;
 
@@ -28,6 +25,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private ulong _nextId;
     private TimeSpan _delay;
     private NodeSet _barred;
+
+    // The nodes whose last order is their own. Only an agent gives that, and may give it again after each boot.
+    private NodeSet _terminating;
 
     /// <summary>The nodes that the resource manager wants gone.</summary>
     public NodeSet Wanted { get; private set; }
@@ -91,11 +91,12 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     }
 
     /// <summary>An operator wants a node gone; the order is for this view, and is said again in the next.</summary>
-    public void OnOrdered(Instant now, FenceOrdered ordered, Effects effects)
+    public void OnOrdered(Instant now, NodeId from, FenceOrdered ordered, Effects effects)
     {
         if (!off.IsInCharge || off.View?.Id != ordered.View || !configuration.AllNodes.Contains(ordered.Target)) return;
         Invariant.That(off.IsQuorate);
         _ordered[ordered.Target.Index] = ordered;
+        _terminating = from == ordered.Target ? _terminating + from : _terminating - ordered.Target;
         Reconcile(now, effects);
     }
 
@@ -187,7 +188,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         && !off.IsOver(target);
 
     private string ReasonFor(NodeId target) =>
-        OrderFor(target) is { } order ? OrderedBy + order.Operator : Reason;
+        OrderFor(target) is { } order ? $"ordered by {order.Operator}" : Reason;
+
+    private bool IsByOperator(NodeId target) => OrderFor(target) is not null && !_terminating.Contains(target);
 
     /// <summary>What has started since an operator wanted the node gone was not meant.</summary>
     private FenceOrdered? OrderFor(NodeId target) =>
@@ -247,7 +250,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
             level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
-            view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.Number, attempt.Reason);
+            view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.Number, attempt.Reason,
+            MayLeaveOff: view.Level >= FeatureLevel.RebootLimits && !IsByOperator(attempt.Target));
         effects.Send(executor, order, staleAfter: configuration.Timing.Heartbeat);
         var limit = level.AttemptTimeout + configuration.Timing.Token;
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));

@@ -198,6 +198,7 @@ internal sealed class FenceExecution(
         {
             if (view.Level >= FeatureLevel.WatchdogLeases)
                 effects.Send(order.Target, new ResetYourself(view.Id, view.IncarnationOf(order.Target)));
+            if (order.MayLeaveOff) reboots.OnResetOrdered(order.Target, view.IncarnationOf(order.Target));
             return Reply(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
 

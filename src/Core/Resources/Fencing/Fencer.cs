@@ -25,7 +25,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
             NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
-            TerminateNode.Wire,
+            TerminateNode.Wire, ReturnNotice.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
@@ -39,6 +39,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
             typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded), typeof(TakeoverBegun),
+            typeof(ReturnedFromReset),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
         Commands = [typeof(FenceNode), typeof(TerminateNode)],
@@ -53,7 +54,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly FenceCommands _orders;
     private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
-    private readonly RebootLimit _reboots = new();
+    private readonly RebootLimit _reboots;
     private ClusterConfiguration _configuration;
     private ulong _incarnation;
 
@@ -64,6 +65,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _rate = new FenceRate(configuration.Nodes.Count);
         _attempts = new FenceAttempts(_off, _rate, configuration);
         _absences = new Absences(self, configuration);
+        _reboots = new RebootLimit(_off);
         _execution = new FenceExecution(_absences, _off.Detachments, _reboots, configuration);
         _orders = new FenceCommands(_off, configuration);
         _access = new OwnAccess(self);
@@ -80,7 +82,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     public string Reason => _attempts.Reason;
 
     IEnumerable<string> IReported.Warnings =>
-        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.WarningsIn(_configuration));
+        _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.Warnings);
 
     public void Step(in Input input, Effects effects)
     {
@@ -93,11 +95,11 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _attempts.OnWanted(input.Now, wanted, effects);
                 break;
             case NodeDeparted departed:
-                Forgive(departed.Node);
+                _rate.Forgive(departed.Node);
                 _off.OnNodeDeparted(departed, effects);
                 break;
             case PeerLeft left:
-                Forgive(left.Node);
+                _rate.Forgive(left.Node);
                 _off.OnPeerLeft(left, effects);
                 break;
             case PowerReply reply:
@@ -149,6 +151,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             case PeerDiffers peer:
                 _off.Watchdogs.OnPeerDiffers(peer, effects);
                 break;
+            case ReturnNotice notice:
+                _reboots.OnNotice(input.Now, notice, _incarnation, effects);
+                break;
             case AbsenceReport absence:
                 _absences.OnReport(input.From, absence);
                 break;
@@ -158,7 +163,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 effects.Raise(new FenceEnded(report.Entry));
                 break;
             case FenceOrdered ordered:
-                _attempts.OnOrdered(input.Now, ordered, effects);
+                _attempts.OnOrdered(input.Now, input.From, ordered, effects);
                 break;
             case FenceNode { IsOff: true } request when _access.IsFull:
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, "too many confirmations wait here"));
@@ -205,7 +210,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
         }
 
-        if (_off is { IsQuorate: true, View: { } view }) _reboots.Check(input.Now, view, _off.Fenced);
+        _reboots.Check(input.Now, effects);
         _orders.Settle(effects);
         _attempts.ReportBarred(effects);
         _backlog.Offer(_configuration, effects);
@@ -267,12 +272,6 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _execution.Take(next);
         _orders.Take(next);
         _attempts.Report(effects);
-    }
-
-    private void Forgive(NodeId node)
-    {
-        _rate.Forgive(node);
-        _reboots.Forgive(node);
     }
 
     private void NoteRate(Instant now, NodeId node, Effects effects)

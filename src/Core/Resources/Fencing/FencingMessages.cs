@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 /// <param name="Life">The newest incarnation of the target that was known when the order was given.</param>
 /// <param name="Device">The id of the level whose devices are to be used.</param>
 /// <param name="Why">For the history: the coordinator may be the target.</param>
-[Wire(5, 0)]
+/// <param name="MayLeaveOff">No operator has ordered it, so the <c>fence-loop-window</c> applies.</param>
+[Wire(5, 0), ReleasedAt(3)]
 public sealed partial record FenceExecute(
     ViewId View,
     ulong Id,
@@ -15,7 +16,8 @@ public sealed partial record FenceExecute(
     ulong Life,
     [Max(FenceEntry.MaxDevice)] string Device,
     [Max(int.MaxValue)] int Attempt,
-    [Since(2), Max(FenceEntry.MaxText)] string Why = "") : Message
+    [Since(2), Max(FenceEntry.MaxText)] string Why = "",
+    [Since(FeatureLevel.RebootLimits)] bool MayLeaveOff = false) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

@@ -37,12 +37,12 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(LeavingWithQuorum), typeof(ScoresOverdue),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
-            typeof(LevelAdopted),
+            typeof(LevelAdopted), typeof(ReturnedFromReset),
         ],
         Raises =
         [
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
-            typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored),
+            typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored), typeof(ServicesWeighed),
         ],
         Tells = [typeof(FailureNoticed), typeof(InstanceChanged)],
         Commands =
@@ -124,6 +124,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case LeavingWithQuorum:
                 _resources.IsQuorumEnding = true;
+                break;
+            case ReturnedFromReset:
+                _resources.WasReset = true;
                 break;
             case ScoresOverdue overdue:
                 _resources.OverdueScores = overdue.Resources;

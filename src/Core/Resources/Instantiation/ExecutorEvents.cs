@@ -103,3 +103,6 @@ internal sealed record DefinitionsStored : Event;
 
 /// <summary>This node begins to leave, because another's leave ends the quorum that feeds its watchdog.</summary>
 internal sealed record LeavingWithQuorum : Event;
+
+/// <summary>Sent by fencing: the members have had this node's watchdog end the incarnation before this one.</summary>
+internal sealed record ReturnedFromReset : Event;

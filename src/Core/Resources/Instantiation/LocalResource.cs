@@ -21,6 +21,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     // Something may have run with the applied definition since the last stop.
     private bool _mayHaveRun;
 
+    // It has been healthy at some time in this incarnation.
+    private bool _hasWorked;
+
     // The last call ended because the agent cannot work with the applied definition.
     private bool _isRejected;
 
@@ -225,6 +228,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     /// <param name="isDue">See <see cref="MonitorSchedule.Begin"/>.</param>
     public void Become(ResourceState state, Effects effects, bool isDue = false)
     {
+        _hasWorked |= state.IsRunning();
         var before = State;
         State = state;
         Generation++;
@@ -346,6 +350,16 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void RequestRestart()
     {
         if (Demands == OnFail.Ignore && State.IsRunning()) Demands = OnFail.Restart;
+    }
+
+    /// <summary>
+    /// After a failed stop on a node that was reset. Another reset would find the same fault, and a watchdog cannot
+    /// leave its node off (a-hung-file-server-causes-no-loop-of-resets). Only a plain clone may stay blocked, because
+    /// its other instances do not wait for this one.
+    /// </summary>
+    public void BlockIfBrokenSinceBoot()
+    {
+        if (!_hasWorked && Definition.CloneOptions is { IsPromotable: false, Max: not 1 }) Demands = OnFail.Block;
     }
 
     /// <summary>An instance that starts later needs no reload.</summary>

@@ -20,6 +20,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private bool _isOutdated;
     private long _revokedUpTo;
     private bool _hasQuorum;
+    private long _weight;
 
     // The members that got a full report since the last change. One that was ahead waits for another.
     private NodeSet _reportedTo;
@@ -46,6 +47,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     /// <summary>The node leaves as soon as its clients let it, so a promotion here would be undone at once.</summary>
     public bool IsQuorumEnding { get; set; }
+
+    /// <inheritdoc cref="ReturnedFromReset"/>
+    public bool WasReset { get; set; }
 
     /// <inheritdoc cref="Groups.ScoresOverdue"/>
     public IReadOnlyList<string> OverdueScores { get; set; } = [];
@@ -91,6 +95,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Rearrange(next, effects);
         Tickets.OnReconfigured();
         (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
+        ReportWeight(effects);
     }
 
     /// <summary>Reports everything by the new configuration, once the probes that it calls for have begun.</summary>
@@ -218,7 +223,19 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));
         if (IsObserved)
             effects.Raise(new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.Reason));
+        ReportWeight(effects);
         Invariant.That(Stopping >= 0);
+    }
+
+    private void ReportWeight(Effects effects)
+    {
+        if (Configuration.Quorum.Witness is null) return;
+        var weight = 0L;
+        foreach (var group in Configuration.Groups)
+            if (this[group.Members[0].Index].State is var state && state.IsRunning())
+                weight += ServiceWeight.Of(group, state == ResourceState.Promoted);
+        weight = Math.Min(weight, ServicesWeighed.MaxWeight);
+        if (weight != _weight) effects.Raise(new ServicesWeighed(_weight = weight));
     }
 
     private ExpectedRecord Expected() => new(

@@ -42,12 +42,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
-            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured),
+            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(LeavingWithQuorum), typeof(DiskJudged),
+            typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(HandoverWanted),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
@@ -257,6 +257,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case DepartureKnown or DetachDue or DeparturesOverdue:
                 _coordinator.Grants.OnTimer(input.Event, effects);
+                break;
+            case HandoverDone or HandoverOverdue:
+                _coordinator.Grants.OnHandover(input.Event, effects);
                 break;
             case QuorumEnding ending:
                 _leaveCommands.OnQuorumEnding(input.From, ending, effects);

@@ -140,7 +140,8 @@ public static class FencingNeed
         foreach (var orphan in OrphanPlan.BeyondRepair(situation)) nodes += orphan.Node;
         foreach (var ticket in situation.Configuration.Tickets) nodes |= LeftWithout(ticket, situation);
         nodes &= situation.Members;
-        var rest = situation.Members - nodes;
+        // A member that has yet to report may share the fault (a-hung-file-server-causes-no-fence-loop).
+        var rest = (situation.Condemned.Contains(nodes) ? situation.Members : situation.Reported) - nodes;
         return nodes.IsEmpty || MayAct(situation.Configuration, situation.Quorum, rest) ? nodes : NodeSet.Empty;
     }
 

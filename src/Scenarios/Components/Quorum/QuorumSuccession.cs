@@ -127,9 +127,10 @@ internal sealed class QuorumSuccession(ITruth truth)
         if (rules.LastManStanding is null
             && MostVotes.PlugInLead(view.Nodes, file.MemberNodes, file) is not 0 and var answer)
             return answer > 0;
+        var isHeir = History.Winners?.Handovers.Favour(view, file) == true;
         if (rules.Witness is not null)
             return (lead == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms })
-                && ((place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(
+                && (isHeir || (place > 0 && view.Nodes.Contains(_views[place - 1].Nodes)) || witness.Grants.Exists(
                     grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed));
 
         // No electorate is more favourable than the members of an earlier view, with the present ones added.
@@ -137,7 +138,8 @@ internal sealed class QuorumSuccession(ITruth truth)
         if (rules.LastManStanding is not null)
             lead = earlier.Max(each => MostVotes.Lead(view.Nodes, each | view.Nodes, file)
                 + MostVotes.PlugInLead(view.Nodes, each | view.Nodes, file));
-        return lead > 0 || (lead == 0 && earlier.Exists(each => view.Nodes.Overlaps(MostVotes.TieBreaker(each, file))));
+        return lead > 0
+            || (lead == 0 && (isHeir || earlier.Exists(each => view.Nodes.Overlaps(MostVotes.TieBreaker(each, file)))));
     }
 
     private string Describe(View view) => $"view {view.Id} of {truth.Cluster.NamesOf(view.Nodes)}";

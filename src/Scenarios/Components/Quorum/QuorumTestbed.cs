@@ -1,3 +1,5 @@
+using Ocf.Nodes;
+
 namespace Ocf.Scenarios;
 
 /// <summary>Which partition may act.</summary>
@@ -25,6 +27,7 @@ public static class QuorumTestbed
     {
         Features = [.. QuorumFeatures.All, .. RuleFeatures.All],
         Promises = [OnePrimary],
+        Observes = [typeof(HandoverWanted)],
         Probes = QuorumProbes.All,
         Facts = LiveFacts.Quorum,
     };

@@ -45,6 +45,7 @@ internal static class RuleFeatures
         AtWitness("a change of witness after a loss", 3, AddChangeOfWitness),
         AtWitness("a reinstalled cluster", 5, AddReinstallation),
         AtWitness("a copy at the witness", 4, AddCopy, "an arbitrated ticket"),
+        Aimed("a planned reboot of each half", 4, AddReboots),
     ];
 
     public static bool HasRule(Draft draft) => All.Take(Rules.Length).Any(draft.Has);
@@ -117,6 +118,14 @@ internal static class RuleFeatures
         draft.AddStep("at: 16s..26s, for: 3s..12s, " + draft.OneOf(
             $"power-off: {ListOf(second)}", $"unplug: {ListOf(second)}", Split(draft, Halves(draft).First)));
         draft.AddStep("at: 38s, power-on: all");
+    }
+
+    /// <summary>Each half passes the deciding vote on, amid the faults of the swarm.</summary>
+    private static void AddReboots(Draft draft)
+    {
+        var (first, second) = Halves(draft);
+        draft.AddStep($"at: 4s..12s, restart: {{node: {ListOf(first)}, down-for: 1s..8s}}");
+        draft.AddStep($"at: 14s..28s, restart: {{node: {ListOf(second)}, down-for: 1s..8s}}");
     }
 
     /// <summary>After the swarm the cluster has settled, so L1 knows which half must go on.</summary>

@@ -22,6 +22,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private readonly NodeId _self;
     private readonly FencingDevice? _watchdog;
     private readonly OwnWatchdog _device;
+    private readonly SpareLease _spare;
     private readonly SharedPoisonPill? _pill;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
@@ -44,6 +45,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _votes = VotesOf(configuration);
         _watchdog = configuration.WatchdogOf(self);
         _device = new OwnWatchdog(self, _watchdog);
+        _spare = new SpareLease(self);
         if (_watchdog is { IsPoisonPill: true }) _pill = new SharedPoisonPill(self, _watchdog);
     }
 
@@ -104,6 +106,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case LeaseGranted granted when granted.View == _decided?.View.Id && granted.Number == _number:
                 OnGranted(input.From, effects);
                 break;
+            case LeaseGranted granted when granted.View == _decided?.View.Id && _spare.IsAnsweredBy(granted):
+                if (_quorum is not null) _spare.OnGranted(input.From, _quorum);
+                break;
+            case SpareLeaseDue due when _spare.IsHeldAt(due) && _decided is { IsPending: true }:
+                UseSpare(effects);
+                break;
             case LeaseDue when !_isArmed:
                 Register(effects);
                 break;
@@ -117,6 +125,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 break;
             case PowerReply reply when _device.IsAnsweredBy(reply):
                 Hold(_device.OnReply(reply, _decided?.View.Level ?? 0, effects) && _isFed && _wasOpen, effects);
+                AskForSpare(effects);
                 break;
             case PowerReply reply when _pill?.OnReply(reply) is { } mayGoOn && _isArmed:
                 if (mayGoOn) Feed(effects);
@@ -253,7 +262,24 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         if (_isFed) return;
         Invariant.That(_isArmed);
+        _spare.Void();
         _isFed = true;
+        _device.Feed(effects);
+    }
+
+    /// <summary>A node with a poison pill needs none, because its disk feeds its watchdog.</summary>
+    private void AskForSpare(Effects effects)
+    {
+        if (_isHeld && _watchdog is { IsPoisonPill: false } && _configuration.Quorum.Witness is not null
+            && _decided is { Quorate: true, View: var view } && _quorum is not null && !view.Remotes.Contains(_self))
+            _spare.Ask(view, WatchdogTimes.Of(_watchdog), effects);
+    }
+
+    /// <summary>It keeps the node alive, and lets nothing begin.</summary>
+    private void UseSpare(Effects effects)
+    {
+        _spare.Void();
+        _isFed = false;
         _device.Feed(effects);
     }
 

@@ -22,16 +22,33 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// <summary>When the watchdog resets a node that was granted nothing since.</summary>
     public TimeSpan Fires => Wait / 4;
 
+    /// <summary>When a <see cref="SpareLease"/> is used. A driver counts whole seconds, and at least one.</summary>
+    internal TimeSpan LastMoment =>
+        TimeSpan.FromSeconds(Math.Max(1, Fires.Ticks / TimeSpan.TicksPerSecond)) - Period / 2;
+
     /// <summary>
     /// The shortest wait whose lease outlasts the way to a witness's vote. That includes the heuristics, and with
-    /// <c>lms</c>, where all members grant a lease, the time that a broken link has to heal.
+    /// <c>lms</c>, where all members grant a lease, the time that a broken link has to heal. With the spare
+    /// lease it also outlasts the timeout of the witness.
     /// </summary>
     internal static TimeSpan LeastWith(WitnessOptions witness, TimingOptions timing)
     {
         var delay = witness.Heuristics.Mode == HeuristicsMode.Off ? TimeSpan.Zero : witness.Heuristics.Timeout;
         if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
         // A lease lasts for at least 3/16 of the wait.
-        return new TimeSpan(timing.Token.Ticks * LeastTokens + delay.Ticks * 6);
+        return new TimeSpan(
+            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6, LeastToOutlast(witness, timing).Ticks));
+    }
+
+    /// <summary>
+    /// The shortest wait with which a node lives until a witness's timeout, which begins a token after the fault. Two
+    /// leases last for twice the driver's whole seconds less one and a half periods: 13/8 of those seconds, less 3/8 s.
+    /// </summary>
+    internal static TimeSpan LeastToOutlast(WitnessOptions witness, TimingOptions timing)
+    {
+        const long Second = TimeSpan.TicksPerSecond;
+        var eighths = 8 * (witness.Timeout + timing.Token).Ticks + 3 * Second;
+        return TimeSpan.FromSeconds(4 * ((eighths + 13 * Second - 1) / (13 * Second)));
     }
 
     public static WatchdogTimes Of(FencingDevice device) => new(device.Timeout);

@@ -14,6 +14,7 @@ internal sealed class DepartureGrants(
     /// <summary>For a member on which nothing is under way. Its clients may delay it by 30 s.</summary>
     private static readonly TimeSpan StuckTimeout = TimeSpan.FromSeconds(40);
 
+    private VoteHandover _handover = new(view);
     private Stages _drained;
     private Stages _detached;
     private NodeSet _warned;
@@ -31,7 +32,7 @@ internal sealed class DepartureGrants(
     public void Forget()
     {
         (_drained, _detached, _warned, Awaited) = (default, default, NodeSet.Empty, NodeSet.Empty);
-        (_isTimerSet, _isOverdue) = (false, false);
+        (_isTimerSet, _isOverdue, _handover) = (false, false, new VoteHandover(view));
         locked.Forget();
     }
 
@@ -71,6 +72,11 @@ internal sealed class DepartureGrants(
         Grant(effects);
     }
 
+    public void OnHandover(Event happened, Effects effects)
+    {
+        if (_handover.TryEnd(happened)) Grant(effects);
+    }
+
     private void Grant(Effects effects)
     {
         Awaited = NodeSet.Empty;
@@ -92,6 +98,7 @@ internal sealed class DepartureGrants(
         // Drained members go together. The first ones could else be back before the last have gone, and would have to
         // leave again for their watchdogs (a-restart-of-most-watchdog-nodes-ends).
         var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
+        if (_handover.HoldsBack(staying, staying - reports.Leaving - _warned, effects)) return true;
         if (view.Decided is { Quorate: true } && !view.Quorum.WouldWin(view.Configuration, staying))
         {
             Warn(rest - reports.Leaving - _warned, effects);

@@ -1,0 +1,45 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Holds leaving members back, in one view, until those that stay have the deciding vote (paper 4.2.4). Else they would
+/// lose their quorum with the tie-breaking node, or with a witness that fails just then
+/// (a-planned-reboot-of-the-tie-breaker-stops-no-service).
+/// </summary>
+internal sealed class VoteHandover(ManagerView view)
+{
+    /// <summary>A handover needs the disk of each member, and one that stalls must not prevent a shutdown.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+
+    private NodeSet _heirs;
+    private bool _isUnderWay;
+    private bool _isOverdue;
+
+    /// <summary>Begins the handover if it is needed and possible.</summary>
+    /// <param name="rest">The members of the next view.</param>
+    /// <param name="heirs">Those of them that are not leaving too.</param>
+    public bool HoldsBack(NodeSet rest, NodeSet heirs, Effects effects)
+    {
+        if (_isOverdue || view is not { Decided.Quorate: true, Quorum.Rules: { } rules }) return false;
+        if (_isUnderWay) return true;
+        if (rest.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
+        if (heirs == _heirs || rules.Foresee(rest).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(heirs))
+            return false;
+        if (_heirs.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
+        effects.Raise(new HandoverWanted(view.Id, _heirs = heirs));
+        return _isUnderWay = true;
+    }
+
+    /// <summary>True if the event ends the wait.</summary>
+    public bool TryEnd(Event happened)
+    {
+        if (happened is HandoverDone done && done.View == view.Id) _isUnderWay = false;
+        else if (happened is HandoverOverdue overdue && overdue.View == view.Id) _isOverdue = true;
+        else return false;
+        return true;
+    }
+}
+
+internal sealed record HandoverOverdue(ViewId View) : Alarm;

@@ -1,0 +1,17 @@
+namespace Ocf.Resources;
+
+/// <summary>
+/// What a running group adds to the claim of its side at a witness (paper 4.2.4). Priorities count first, then the
+/// services that would have to fail over, and last the instances of clones, which may run on the other side too.
+/// </summary>
+internal static class ServiceWeight
+{
+    private const long Instance = 1;
+    private const long Service = 1 << 12;
+    private const long Priority = 1 << 24;
+
+    public static long Of(ResourceGroup group, bool isPromoted) =>
+        group.CloneOptions is { Max: not 1 } && !isPromoted
+            ? Instance
+            : Service + Priority * Math.Max(0, group.Priority);
+}
