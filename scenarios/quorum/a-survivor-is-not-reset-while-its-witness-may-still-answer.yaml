@@ -16,7 +16,7 @@ cluster:
     - {id: vip, agent: "ocf:heartbeat:Dummy", prefer: {n1: 10}}
 
 steps:
-  - {at: 10s..12s, id: lost, power-off: n2}
+  - {at: 10s..11500ms, id: lost, power-off: n2}
   - {after: 0s, for: 8s..9s, fail-witness: {how: hang}}
 
 expect:

@@ -59,6 +59,16 @@ public sealed class QuorumReaderTests
         Assert.Equal(FencingDevice.WatchdogAgent, Assert.Single(Sample.Read(text).Cluster.Fencing).Agent);
     }
 
+    [Theory]
+    [InlineData("10s", "27s", "raise its 'timeout' to 28s, or lower that of the quorum 'device', which is 10s")]
+    [InlineData("20s", "30s", "raise its 'timeout' to 56s")]
+    public void A_watchdog_that_would_not_outlast_the_witness_gets_a_warning(string witness, string dog, string remedy)
+    {
+        var text = Text($"device: {{host: a, timeout: {witness}}}")
+            .Replace("\"sim:power-switch\"", $"fence_watchdog, timeout: {dog}");
+        Assert.Contains(remedy, Assert.Single(ScenarioReader.Read(text, "dog.yaml").Diagnostics).Message);
+    }
+
     private static ClusterConfiguration Read(string options) => Sample.Read(Text(options)).Cluster;
 
     private static string Text(string options) => Sample.Text(cluster: $"quorum: {{{options}}}");

@@ -26,7 +26,8 @@ internal sealed class ElectorateProposer(View view)
         _reports[from.Index] = ready;
         if (ready.Attempt != _attempt || !_awaited.Contains(from)) return;
         _awaited -= from;
-        if (_withheld is var (attempt, leaving) && _awaited == leaving) effects.Send(leaving, attempt);
+        if (_withheld is var (attempt, leaving) && !leaving.IsEmpty && _awaited == leaving)
+            effects.Send(leaving, attempt);
         if (_awaited.IsEmpty && _isUnderWay) effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attempt));
     }
 

@@ -6,6 +6,8 @@ namespace Ocf.Nodes;
 /// <summary>One device of <see cref="QuorumDisks"/>, with at most one call under way.</summary>
 internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
 {
+    private const int HangFactor = 16;
+
     private readonly WireWriter _writer = new();
     private DiskTenancy _tenancy = new(self);
     private ulong _identity;
@@ -14,6 +16,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
     private Instant _askedAt;
     private Instant _readAt;
     private ulong _readAs;
+    private TimeSpan? _lastTook;
 
     public string Path => path;
 
@@ -33,7 +36,10 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
 
     public bool IsReached => _identity != 0 && Fault == "";
 
-    /// <summary>How long the last successful call took.</summary>
+    /// <summary>
+    /// How long a call takes: as long as the last successful one, unless that was far slower than the one before. A
+    /// disk that has hung once is not slow, and a claim would wait for its rivals for twice the time of the hang.
+    /// </summary>
     public TimeSpan RoundTrip { get; private set; }
 
     /// <summary>By node index, as they were last read.</summary>
@@ -90,7 +96,9 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         if (reply.Identity != _identity) (_identity, _tenancy, _isWriting) = (reply.Identity, new(self), false);
         _tenancy.OnRead(now, sectors, poll);
         _readAs = poll.Report.Cluster;
-        (Sectors, RoundTrip, _readAt) = (Tag == 0 ? [] : sectors, now - _askedAt, now);
+        var took = now - _askedAt;
+        RoundTrip = _lastTook is { } last && took.Ticks > HangFactor * last.Ticks ? last : took;
+        (Sectors, _lastTook, _readAt) = (Tag == 0 ? [] : sectors, took, now);
         Fault = _tenancy.Tenant switch
         {
             Tenant.Foreign => "another cluster of this name, or another generation, has written it; this cluster takes "

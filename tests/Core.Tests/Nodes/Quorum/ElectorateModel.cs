@@ -53,8 +53,9 @@ internal sealed class ElectorateModel
     }
 
     /// <summary>These nodes restart and form a view, which ends after so many events.</summary>
+    /// <param name="heirs">The other members leave cleanly, unless it is empty.</param>
     /// <returns>Whether it had quorum.</returns>
-    public bool Form(NodeSet members, int events = int.MaxValue)
+    public bool Form(NodeSet members, int events = int.MaxValue, NodeSet heirs = default)
     {
         var view = ViewOf(members);
         if (!Wins(view, ref _ledger)) return false;
@@ -69,6 +70,7 @@ internal sealed class ElectorateModel
             _inFlight.Add((node, node, new WitnessSeen(_identity)));
         }
 
+        if (!heirs.IsEmpty) _inFlight.Add((view.Coordinator, view.Coordinator, new HandoverWanted(view.Id, heirs)));
         Run(view, events);
         _inFlight.Clear();
         return true;

@@ -58,6 +58,25 @@ public sealed class ElectorateTests
         Assert.True(model.SmallWinners > 0 || rule == "shrink");
     }
 
+    [Theory, MemberData(nameof(Rules))]
+    [Slow]
+    public void Nor_has_any_after_interrupted_handovers(string rule) =>
+        Assert.True(Enumerable.Range(0, 20).Sum(seed => Walk(seed, [rule], handsOver: true)) > 0);
+
+    [Theory]
+    [InlineData("lowest")]
+    [InlineData("list")]
+    [InlineData("ffsplit")]
+    [InlineData("lms")]
+    public void After_a_handover_only_the_heirs_win_and_need_no_witness(string rule)
+    {
+        var model = new ElectorateModel(ClusterOf(4, rule), 0);
+        model.Form(Set(0, 1, 2, 3), heirs: Set(2, 3));
+        Assert.False(model.Form(Set(0, 1)));
+        model.WipeWitness();
+        Assert.True(model.Form(Set(2, 3)));
+    }
+
     [Theory]
     [InlineData("lowest", 4, "+01 -23")]
     [InlineData("highest", 4, "-01 +23")]
@@ -124,7 +143,7 @@ public sealed class ElectorateTests
         Assert.Equal([null], cluster.Views.Select(each => each.View.Electorates).Distinct());
     }
 
-    private static int Walk(int seed, string[] rules)
+    private static int Walk(int seed, string[] rules, bool handsOver = false)
     {
         var (random, count) = (new Random(seed), 2 + seed % 5);
         var all = NodeSet.FirstNodes(count);
@@ -132,7 +151,9 @@ public sealed class ElectorateTests
         for (var i = 0; i < 25; i++)
         {
             var members = random.Next(5) switch { 0 => all, 1 => AnySet(), 2 => last + Any(), _ => last - Any() };
-            if (!members.IsEmpty && model.Form(members, random.Next(15 * members.Count))) last = members;
+            var heirs = handsOver && !members.IsEmpty ? members & AnySet() : NodeSet.Empty;
+            if (!members.IsEmpty && model.Form(members, random.Next(15 * members.Count), heirs))
+                last = heirs.IsEmpty ? members : heirs;
             if (random.Next(4) == 0) model.GiveFile(random.Next(3) == 0 ? AnySet() : last, AnyFile());
             if (random.Next(12) == 0) model.WipeDisk(Any());
             if (random.Next(12) == 0) model.WipeWitness();

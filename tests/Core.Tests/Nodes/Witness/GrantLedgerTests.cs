@@ -66,7 +66,7 @@ public sealed class GrantLedgerTests
         var report = Claims.Of(most >> 8, most, most >> 8, most) with
         {
             Generation = most, State = PartitionState.Changing, Heuristics = HeuristicsResult.Failed,
-            Provenance = new Provenance(most, true, true, most, most),
+            Provenance = new Provenance(most, true, true, most, most), Weight = ServicesWeighed.MaxWeight,
         };
         var grants = Enumerable.Repeat(new WitnessGrant(report.View, report.Members), GrantLedger.MaxGrants);
         var writer = new WireWriter();

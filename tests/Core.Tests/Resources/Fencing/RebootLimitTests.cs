@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -8,23 +9,10 @@ namespace Ocf.Tests.Resources;
 /// <summary>With <c>action: reboot</c>, a node that is fenced soon after its return stays off.</summary>
 public sealed class RebootLimitTests
 {
-    private readonly MiniCluster _cluster;
+    private MiniCluster _cluster;
     private int _reboots;
 
-    public RebootLimitTests()
-    {
-        var usual = TestConfiguration.Of(3, new QuorumOptions(), TimeSpan.Zero);
-        _cluster = new MiniCluster(
-            usual with { Fencing = [.. usual.Fencing.Select(device => device with { Reboots = true })] }).BootAll();
-        _cluster.Nodes[0].Switch = call =>
-        {
-            if (call.Action == PowerAction.On) _reboots++;
-            return call.Action == PowerAction.Check ? PowerOutcome.On : PowerOutcome.Off;
-        };
-        _cluster.RunSeconds(10);
-        Fence();
-        BringBack();
-    }
+    public RebootLimitTests() => Begin(ClusterProperties.Default.FenceLoopWindow);
 
     private IEnumerable<string> Warnings => (_cluster.Nodes[0].Stack?.Fencer as IReported)?.Warnings ?? [];
 
@@ -54,6 +42,45 @@ public sealed class RebootLimitTests
         _cluster.Nodes[1].Raise(order with { Call = new ClientCall(1, 1) });
         _cluster.RunSeconds(5);
         Assert.Equal(2, _reboots);
+    }
+
+    [Fact]
+    public void A_node_that_its_own_agent_terminates_stays_off()
+    {
+        _cluster.Nodes[2].Raise(new TerminateNode("an agent", Life: 2) { Call = new ClientCall(1, 1) });
+        _cluster.RunSeconds(5);
+        Assert.StartsWith("has left n2 off", Assert.Single(Warnings));
+    }
+
+    [Theory]
+    [InlineData(0, 2)]
+    [InlineData(5, 2)]
+    [InlineData(30, 1)]
+    public void The_window_is_a_setting(int seconds, int reboots)
+    {
+        Begin(TimeSpan.FromSeconds(seconds));
+        Fence();
+        Assert.Equal(reboots, _reboots);
+    }
+
+    [MemberNotNull(nameof(_cluster))]
+    private void Begin(TimeSpan window)
+    {
+        var usual = TestConfiguration.Of(3, new QuorumOptions(), TimeSpan.Zero);
+        _reboots = 0;
+        _cluster = new MiniCluster(usual with
+        {
+            Fencing = [.. usual.Fencing.Select(device => device with { Reboots = true })],
+            Properties = usual.Properties with { FenceLoopWindow = window },
+        }).BootAll();
+        _cluster.Nodes[0].Switch = call =>
+        {
+            if (call.Action == PowerAction.On) _reboots++;
+            return call.Action == PowerAction.Check ? PowerOutcome.On : PowerOutcome.Off;
+        };
+        _cluster.RunSeconds(10);
+        Fence();
+        BringBack();
     }
 
     private void Fence()
