@@ -9,7 +9,6 @@ nodes:
 quorum:
   device:
     host: 10.0.3.1
-    timeout: 3s  # a watchdog must outlast the wait for the vote
     fingerprint: "0000000000000000000000000000000000000000000000000000000000000000"  # from 'ocf arbiter status'
 fencing:
   - id: pdu-east
@@ -22,6 +21,6 @@ fencing:
     targets: [west1, west2]
     timeout: 10s
     params: {ip: 10.0.2.9, pcmk_host_map: "west1:1;west2:2"}
-  - {id: watchdog, agent: fence_watchdog, targets: all, timeout: 15s}
+  - {id: watchdog, agent: fence_watchdog, targets: all, timeout: 30s}
 resources:
   - {id: web, agent: "ocf:heartbeat:nginx", monitor: 10s}

@@ -31,4 +31,4 @@ expect:
     - {id: stopped, that: "not up(any) and active(db) == 0 and active(web) == 0", after: both, within: 3s}
     - {id: back, that: "done(last) and running(db) and running(web)", after: last, within: 30s, hold: 5s}
   sometimes:
-    - {id: waits-unarmed, that: "not up(n1) and up(n2) and active(web) == 0", from: 82s, until: 85s}
+    - {id: serves-without-arbiter, that: "not up(n1) and running(db) and running(web)", from: 82s, until: 85s}

@@ -92,9 +92,10 @@ internal sealed class SbdImport(
             ? WatchdogTimes.LeastWith(witness, cluster.Timing)
             : cluster.Timing.Token * WatchdogTimes.LeastTokens;
         if (wait >= least) return wait;
-        report(
-            $"became {TimeText.Write(least)}: a watchdog needs at least {WatchdogTimes.LeastTokens} tokens here; a "
-            + "shorter 'token' allows a faster failover");
+        var need = least > cluster.Timing.Token * WatchdogTimes.LeastTokens
+            ? "must outlast the wait for the quorum device; a shorter 'timeout' there or a"
+            : $"needs at least {WatchdogTimes.LeastTokens} tokens here; a";
+        report($"became {TimeText.Write(least)}: a watchdog {need} shorter 'token' allows a faster failover");
         return least;
     }
 

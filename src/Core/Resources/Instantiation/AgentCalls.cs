@@ -250,8 +250,7 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.Fail(reply, AgentVerdict.BanFor(reply), effects);
-        if (resources.WasReset && resources.Configuration.Properties.FenceLoopWindow > TimeSpan.Zero)
-            resource.BlockIfBrokenSinceBoot();
+        if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.Enter(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
     }

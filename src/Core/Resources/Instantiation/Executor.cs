@@ -70,6 +70,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly StandAlone _alone;
     private readonly DetachCheck _detach;
     private readonly TicketExpiry _expiry;
+    private Instant? _returnedAt;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
     {
@@ -126,7 +127,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.IsQuorumEnding = true;
                 break;
             case ReturnedFromReset:
-                _resources.WasReset = true;
+                _returnedAt = input.Now;
                 break;
             case ScoresOverdue overdue:
                 _resources.OverdueScores = overdue.Resources;
@@ -254,6 +255,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
+        _resources.WasJustReset = now - _returnedAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
         _watch.Trace(now, resource, reply, effects);
         _calls.OnReply(resource, reply, effects);

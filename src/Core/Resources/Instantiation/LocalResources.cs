@@ -48,8 +48,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>The node leaves as soon as its clients let it, so a promotion here would be undone at once.</summary>
     public bool IsQuorumEnding { get; set; }
 
-    /// <inheritdoc cref="ReturnedFromReset"/>
-    public bool WasReset { get; set; }
+    /// <summary>The <c>fence-loop-window</c> since <see cref="ReturnedFromReset"/> is not over.</summary>
+    public bool WasJustReset { get; set; }
 
     /// <inheritdoc cref="Groups.ScoresOverdue"/>
     public IReadOnlyList<string> OverdueScores { get; set; } = [];

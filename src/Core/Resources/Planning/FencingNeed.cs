@@ -138,10 +138,14 @@ public static class FencingNeed
         }
 
         foreach (var orphan in OrphanPlan.BeyondRepair(situation)) nodes += orphan.Node;
-        foreach (var ticket in situation.Configuration.Tickets) nodes |= LeftWithout(ticket, situation);
-        nodes &= situation.Members;
-        // A member that has yet to report may share the fault (a-hung-file-server-causes-no-fence-loop).
-        var rest = (situation.Condemned.Contains(nodes) ? situation.Members : situation.Reported) - nodes;
+        var ticketless = NodeSet.Empty;
+        foreach (var ticket in situation.Configuration.Tickets) ticketless |= LeftWithout(ticket, situation);
+        nodes = (nodes | ticketless) & situation.Members;
+        var rest = situation.Members - nodes;
+
+        // A member that has yet to report may share the fault (a-hung-file-server-causes-no-fence-loop). Another site
+        // does not wait for that report.
+        if (ticketless.IsEmpty && !situation.Condemned.Contains(nodes)) rest &= situation.Reported;
         return nodes.IsEmpty || MayAct(situation.Configuration, situation.Quorum, rest) ? nodes : NodeSet.Empty;
     }
 

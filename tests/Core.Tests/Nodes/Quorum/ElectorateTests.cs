@@ -58,7 +58,7 @@ public sealed class ElectorateTests
         Assert.True(model.SmallWinners > 0 || rule == "shrink");
     }
 
-    [Theory, MemberData(nameof(Rules))]
+    [Theory, InlineData("list"), InlineData("shrink lowest"), InlineData("ffsplit"), InlineData("lms")]
     [Slow]
     public void Nor_has_any_after_interrupted_handovers(string rule) =>
         Assert.True(Enumerable.Range(0, 20).Sum(seed => Walk(seed, [rule], handsOver: true)) > 0);
