@@ -95,12 +95,21 @@ public sealed partial record Electorate(
     }
 
     /// <summary>This one as the successor of another: members vote at once, and the witness stays enrolled.</summary>
-    internal Electorate Succeeding(Electorate last, NodeSet members) => this with
+    internal Electorate Succeeding(Electorate last, NodeSet members)
     {
-        Voters = Shrinks ? Voters & (last.Voters | members) : Voters,
-        Identity = Witness == WitnessScope.None ? 0 : last.Identity,
-        Address = Witness == WitnessScope.None ? "" : last.Address,
-    };
+        var next = this with
+        {
+            Voters = Shrinks ? Voters & (last.Voters | members) : Voters,
+            Identity = Witness == WitnessScope.None ? 0 : last.Identity,
+            Address = Witness == WitnessScope.None ? "" : last.Address,
+        };
+
+        // The file names only nodes that have left. Their heirs would lose by it, and so be refused every change.
+        var kept = next with { TieBreaker = last.TieBreaker, HandedOverIn = last.HandedOverIn };
+        return last.HandedOverIn != 0 && kept == last && !members.Contains(TieBreaker) && next.Weigh(members) == 0
+            ? kept
+            : next;
+    }
 
     /// <summary>Two voters without a tie-breaker survive no loss, so a third stays: it can only help.</summary>
     internal Electorate ShrunkTo(NodeSet members) =>
