@@ -21,6 +21,6 @@ fencing:
     targets: [west1, west2]
     timeout: 10s
     params: {ip: 10.0.2.9, pcmk_host_map: "west1:1;west2:2"}
-  - {id: watchdog, agent: fence_watchdog, targets: all, timeout: 15s}
+  - {id: watchdog, agent: fence_watchdog, targets: all, timeout: 30s}
 resources:
   - {id: web, agent: "ocf:heartbeat:nginx", monitor: 10s}

@@ -250,6 +250,7 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.Fail(reply, AgentVerdict.BanFor(reply), effects);
+        if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.Enter(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
     }

@@ -37,12 +37,12 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(LeavingWithQuorum), typeof(ScoresOverdue),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(TicketLeasesChanged),
-            typeof(LevelAdopted),
+            typeof(LevelAdopted), typeof(ReturnedFromReset),
         ],
         Raises =
         [
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
-            typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored),
+            typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored), typeof(ServicesWeighed),
         ],
         Tells = [typeof(FailureNoticed), typeof(InstanceChanged)],
         Commands =
@@ -70,6 +70,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly StandAlone _alone;
     private readonly DetachCheck _detach;
     private readonly TicketExpiry _expiry;
+    private Instant? _returnedAt;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
     {
@@ -124,6 +125,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case LeavingWithQuorum:
                 _resources.IsQuorumEnding = true;
+                break;
+            case ReturnedFromReset:
+                _returnedAt = input.Now;
                 break;
             case ScoresOverdue overdue:
                 _resources.OverdueScores = overdue.Resources;
@@ -251,6 +255,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
+        _resources.WasJustReset = now - _returnedAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
         _watch.Trace(now, resource, reply, effects);
         _calls.OnReply(resource, reply, effects);
