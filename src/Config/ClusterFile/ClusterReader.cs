@@ -75,7 +75,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);
         var reader = new ComponentsReader(values, configuration, added, mayLoad);
-        var arbitrated = new TicketsText(values, configuration, addressesNeeded).Read(tickets);
+        var arbitrated = new TicketsText(values, configuration, addressesNeeded)
+            .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
         configuration = configuration with { Components = reader.Read(components), ArbitratedTickets = arbitrated };
         return new ClusterParts(
             configuration,

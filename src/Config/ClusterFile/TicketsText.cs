@@ -20,7 +20,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             .AddTime("renewal-freq", each.RenewalFreq, each.Expire / 2)
             .Mapping)]);
 
-    public IReadOnlyList<ArbitratedTicket> Read(YamlNode? node)
+    public IReadOnlyList<ArbitratedTicket> Read(YamlNode? node, params IEnumerable<YamlNode> constraints)
     {
         var tickets = new List<ArbitratedTicket>();
         foreach (var item in values.List(node, "'tickets'"))
@@ -35,7 +35,19 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             if (!values.Diagnostics.HasErrors) CheckResources(ticket, given.Mapping);
         }
 
+        foreach (var each in constraints.OfType<YamlMapping>().Select(each => each.Find("ticket")).OfType<YamlScalar>())
+            CheckName(each, tickets);
         return tickets;
+    }
+
+    /// <summary>Any other name means a manual ticket, which two sites can be granted at once.</summary>
+    private void CheckName(YamlScalar constraint, List<ArbitratedTicket> tickets)
+    {
+        var name = constraint.Value.TrimEnd().Split()[^1];
+        if (tickets.Exists(each => each.Id == name)) return;
+        if (Suggestion.For(name, tickets.Select(each => each.Id)) is not "" and var hint)
+            values.Diagnostics.Warning(constraint.Place, Codes.ManualTicket,
+                $"'{name}' is not under 'tickets', so it is a manual ticket, which no arbiter guards.{hint}");
     }
 
     private ArbitratedTicket? ReadTicket(MappingReader given)

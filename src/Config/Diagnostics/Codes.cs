@@ -35,6 +35,7 @@ internal static class Codes
     public const string UnknownStep = "OCF033";
     public const string UnknownMetric = "OCF034";
     public const string UnknownWorkload = "OCF035";
+    public const string ManualTicket = "OCF036";
 
     public const string ConditionSyntax = "OCF040";
     public const string UnknownFunction = "OCF041";

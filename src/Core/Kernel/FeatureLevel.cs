@@ -59,6 +59,8 @@ internal static class FeatureLevel
     public const int WitnessAddress = 4; // A view can claim the vote of a witness that the file no longer names
     public const int Provenance = 4; // Witnesses tell a cluster from its copies
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
+    public const int TicketHandovers = 4; // A site that cannot use a ticket, or shuts down, hands it over
+    public const int TicketRelays = 4; // A member reaches the arbiters of a ticket through another one
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed

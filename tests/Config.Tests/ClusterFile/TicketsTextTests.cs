@@ -22,6 +22,15 @@ public sealed class TicketsTextTests
         each => each is { Path: "tickets.geo.renewal-freq", Value: "10s" });
 
     [Theory]
+    [InlineData("goe", 1), InlineData("Geo", 1), InlineData("geo", 0), InlineData("backup", 0)]
+    public void A_name_that_is_one_typo_from_an_arbitrated_ticket_gets_a_warning(string name, int count)
+    {
+        var text = Text.Replace("needs geo}", $"needs geo}}, {{ticket: web needs {name}}}");
+        var found = Scenarios.ScenarioReader.Read(text, "sample.yaml").Diagnostics;
+        Assert.Equal(count, found.Count(each => each.Line == 8 && each.Message.EndsWith("Did you mean 'geo'?")));
+    }
+
+    [Theory]
     [InlineData("north, south", "west, south", "lacks this cluster")]
     [InlineData("north, south", "north, north", "each once")]
     [InlineData("{host: a}", "{host: a}, {host: b}", "list 1, 3 or 5")]

@@ -4,10 +4,16 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>Two real clusters of one node share a ticket through a real arbiter.</summary>
+/// <summary>Two real clusters share a ticket through a real arbiter.</summary>
 [Slow]
 public sealed class SiteTests : ChangingCluster
 {
+    private const string Service = """
+        constraints: [{ticket: vip needs geo}]
+        resources:
+          - {id: vip, agent: "ocf:test:still", start-timeout: 4s, stop-timeout: 4s, monitor-timeout: 4s}
+        """;
+
     private static readonly string[] Sites = ["north", "south"];
     private static readonly int Port = 24500 + Environment.ProcessId % 500;
 
@@ -23,13 +29,8 @@ public sealed class SiteTests : ChangingCluster
         var tickets = await StartArbiterAsync();
         foreach (var site in Sites)
         {
-            await Polling.UntilAsync(() => File.Exists(SocketOf(site)), $"{site} runs");
-            await new Cluster(SocketOf(site)).WatchMembershipAsync().FirstAsync(each => each.IsQuorate);
-            await ApplyAsync(site, tickets + """
-                constraints: [{ticket: vip needs geo}]
-                resources:
-                  - {id: vip, agent: "ocf:test:still", start-timeout: 4s, stop-timeout: 4s, monitor-timeout: 4s}
-                """);
+            await UntilQuorateAsync(site);
+            await ApplyAsync(site, tickets + Service);
         }
 
         // The first grant is refused until the other site has asked the arbiter.
@@ -59,6 +60,61 @@ public sealed class SiteTests : ChangingCluster
         await ApplyAsync("north", tickets);
         await ApplyAsync("north", "");
         Assert.Equal("", await AtAsync("north", "ticket list"));
+    }
+
+    [Fact, ReleaseOnly]
+    public async Task A_ticket_leaves_a_site_that_cannot_start_its_service_and_one_that_shuts_down()
+    {
+        foreach (var site in Sites)
+        {
+            ClusterKey.Create(Folder.At($"{site}.key"));
+            Directory.CreateDirectory(Folder.At(site));
+            await File.WriteAllTextAsync(Folder.At($"{site}/cluster.yaml"), FileOf(site));
+        }
+
+        var service = await StartArbiterAsync() + Service;
+        var pair = FileOf("north").Replace("nodes: {", $"nodes: {{ peer: {{address: 127.43.9.3, port: {Port}}},");
+        await StartNodeAsync("south", FileOf("south") + service);
+        await StartNodeAsync("north", pair + service);
+        await StartNodeAsync("peer", pair + service);
+        foreach (var site in Sites) await UntilQuorateAsync(site);
+        await AtAsync("south", "ticket grant geo --force --no-wait");
+        await UntilRunsAsync("south");
+
+        const string Agent = "south/ocf/resource.d/test/still";
+        var healthy = await File.ReadAllTextAsync(Folder.At(Agent));
+        await File.WriteAllTextAsync(Folder.At(Agent), healthy.Replace("start) touch", "start) exit 1; touch"));
+        File.Delete(Folder.At("south/running-"));
+        await Polling.UntilAsync(RunsAtNorth, "north runs the resource", 120);
+        await UntilSouthWarnsAsync(true);
+
+        await File.WriteAllTextAsync(Folder.At(Agent), healthy);
+        await AtAsync("south", "resource cleanup vip --no-wait");
+        await UntilSouthWarnsAsync(false);
+
+        // The news takes a poll of each site, and nothing shows that north has it.
+        await Task.Delay(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        await AtAsync("north", "cluster stop");
+        Assert.Equal(0, await Nodes["north"].EndAsync(90));
+        Assert.False(RunsAtNorth());
+        Assert.DoesNotContain(
+            "reserved for north", await Shell.OutputAsync($"ocf arbiter status --data {Folder.At("arbiter")}"));
+        await UntilRunsAsync("south");
+
+        bool RunsAtNorth() => File.Exists(Folder.At("north/running-")) || File.Exists(Folder.At("peer/running-"));
+    }
+
+    private async Task UntilSouthWarnsAsync(bool warns)
+    {
+        using var limit = new CancellationTokenSource(Polling.Limit);
+        while ((await AtAsync("south", "status")).Contains("would not take the ticket geo") != warns)
+            await Task.Delay(500, limit.Token);
+    }
+
+    private async Task UntilQuorateAsync(string site)
+    {
+        await Polling.UntilAsync(() => File.Exists(SocketOf(site)), $"{site} runs");
+        await new Cluster(SocketOf(site)).WatchMembershipAsync().FirstAsync(each => each.IsQuorate);
     }
 
     private static string FileOf(string site) => $$$"""

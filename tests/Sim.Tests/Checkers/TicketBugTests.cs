@@ -32,6 +32,10 @@ public sealed class TicketBugTests
     public void A_site_that_never_releases_is_caught() => PlantedBugTests.AssertCaught(
         Text("{at: 10s, other-site: take}"), Planting.Hears<TicketsIdle>("tickets", _ => null), "L7");
 
+    [Fact]
+    public void A_site_that_keeps_a_ticket_in_standby_is_caught() => PlantedBugTests.AssertCaught(
+        Text("{at: 10s, standby: n1}"), Planting.Hears<TicketUsesChanged>("tickets", _ => null), "L7");
+
     [Fact, Slow]
     public void The_swarm_finds_a_reservation_that_is_shorter_than_the_lease()
     {

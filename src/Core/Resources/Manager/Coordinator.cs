@@ -38,6 +38,8 @@ internal sealed class Coordinator
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, decisions, SendReport);
         Grants = new DepartureGrants(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
+        Tickets = new TicketSurvey(view, this);
+        Grants.MayEndQuorum = Tickets.TryClose;
         Requests = new OperatorRequests(view, Reports, decisions, Spread);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
@@ -65,6 +67,8 @@ internal sealed class Coordinator
     public NodeSet Detached => _fencing.Detached.Nodes & Configuration.AllNodes;
 
     public OperatorRequests Requests { get; }
+
+    public TicketSurvey Tickets { get; }
 
     public PeerRounds Peers { get; }
 
@@ -261,6 +265,7 @@ internal sealed class Coordinator
 
     public void Replan(Effects effects)
     {
+        Tickets.OnChanged(effects);
         if (_view.Decided is { Quorate: true } && _fencing.View == _view.Id) _offWithQuorum = _fencing.KnownOff;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {

@@ -42,12 +42,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
-            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured),
+            typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(SiteClosed),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(LeavingWithQuorum), typeof(DiskJudged),
+            typeof(LeavingWithQuorum), typeof(DiskJudged), typeof(TicketUsesChanged), typeof(SiteClosing),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells =
@@ -223,6 +223,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case TicketLeasesChanged leases:
                 if (_coordinator.TakeLeases(leases)) _coordinator.Replan(effects);
+                break;
+            case TicketSurveyDue:
+                _coordinator.Tickets.OnDue(effects);
+                break;
+            case SiteClosed closed:
+                _coordinator.Tickets.OnClosed(closed, effects);
                 break;
             case DateDue due:
                 if (_coordinator.Dates.OnDue(due, effects)) _coordinator.Replan(effects);

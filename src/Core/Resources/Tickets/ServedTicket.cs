@@ -10,6 +10,11 @@ namespace Ocf.Resources;
 /// <param name="since">When this incarnation of the arbiter learnt of the ticket.</param>
 internal sealed class ServedTicket(Instant since, TicketRecord stored)
 {
+    /// <summary>For a site that has handed the ticket to itself, because it may only be restarting.</summary>
+    private static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(10);
+
+    private readonly CandidateSites _candidates = new();
+
     // By site: the reservation time in its last request.
     private readonly SortedDictionary<string, TimeSpan> _asked = new(StringComparer.Ordinal);
     private readonly Instant _since = since;
@@ -39,12 +44,13 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     {
         var before = Record;
         _asked[site] = request.Reservation;
+        _candidates.Note(now, site, request);
         var quarantine = _since + _asked.Values.Max() - now;
         if (Record.IsQuarantined && quarantine <= TimeSpan.Zero)
             (Record, _openedAt) = (Record with { IsQuarantined = false }, now);
         if (Record.Term.Precedes(request.Newest)) (Record, _openedAt) = (Record with { Term = request.Newest }, now);
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
-            _reservedUntil = now;
+            ReleaseAt(request.Term.IsHandover && request.Term.Site == site ? now + RestartTime : now);
         Record = RecordAt(now);
         if (Record.Holder == site) NoteLessee(now, request);
 
@@ -64,7 +70,12 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
             Record.IsQuarantined ? quarantine : TimeSpan.Zero,
             Record.Sites.FirstOrDefault(each => !_asked.ContainsKey(each), ""),
             _asked.Keys.FirstOrDefault(each => _asked[each] != request.Reservation, ""),
-            Record.Lessee, HasCopyAt(now));
+            Record.Lessee, HasCopyAt(now), Record.IsQuarantined ? [] : _candidates.Beside(site, now));
+    }
+
+    private void ReleaseAt(Instant time)
+    {
+        if (time < _reservedUntil) _reservedUntil = time;
     }
 
     private bool IsHeldBy(string site, TicketRequest request) =>
@@ -89,7 +100,7 @@ internal sealed class ServedTicket(Instant since, TicketRecord stored)
     /// <summary>The site that an operator chose has one reservation time to take it, before any other may.</summary>
     private bool MayAcquire(Instant now, string site, TicketRequest request) =>
         Record is { IsQuarantined: false, Term.IsGrant: true } && IsFreeFor(now, site, request)
-        && (Record.Term.Site == site || Record.HeldIn == Record.Term
+        && (Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover
             || (now >= _openedAt + _asked[site] && now >= _reservedUntil + _asked[site]));
 
     /// <summary>A late request, or one with shorter times, takes back nothing.</summary>

@@ -19,6 +19,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     public TicketClient Client { get; } = new(site, ticket, lessee);
 
+    public ArbiterRoutes Routes => field ??= new ArbiterRoutes(Client);
+
+    public TicketHandover Handover => field ??= new TicketHandover(site, Client);
+
     /// <summary>This node has just restarted, and has found resources of the ticket running.</summary>
     public bool Inherits { get; private set; }
 
@@ -32,7 +36,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     {
         get
         {
-            foreach (var fault in Client.Faults.Order(StringComparer.Ordinal))
+            foreach (var fault in Client.Faults.Union(Routes.Faults).Order(StringComparer.Ordinal))
                 yield return $"gets no answer for the ticket {Id} from the arbiter {fault}";
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var other })
                 yield return $"has another 'expire' or 'acquire-after' for the ticket {Id} than the site {other}";
@@ -45,6 +49,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public void OnViewChanged()
     {
         _idleIn.Clear();
+        Routes.OnViewChanged();
         _heirs = NodeSet.Empty;
         Client.PollSoon();
     }
@@ -52,10 +57,15 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public void OnShared(NodeId from, SharedTicket shared, Instant? askedAt)
     {
         Client.Adopt(shared, askedAt);
+        Routes.OnShared(from, shared);
+        Handover.OnShared(shared);
         _heirs = shared.Inherits ? _heirs + from : _heirs - from;
         if (shared.IsIdle) _idleIn[from.Index] = shared.Term;
         else _idleIn.Remove(from.Index);
     }
+
+    public SharedTicket Share(Instant now, bool isIdle) =>
+        Client.Share(now, isIdle, Inherits) with { HasServed = Handover.HasServed, Unreached = Routes.Unreached };
 
     public bool TryBegin(ChangeTicket request)
     {
@@ -73,6 +83,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// <param name="isRunning">Whether this node runs resources of the ticket.</param>
     public void Advance(Instant now, bool isRunning, Effects effects)
     {
+        Routes.Advance(now);
         if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
         Inherits = isRunning && now < _graceUntil;
         var isHeir = now >= Client.Lease.Until && (Inherits || !_heirs.IsEmpty);
@@ -102,6 +113,6 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         var wait = Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         return new(Id, "vacant", "", wait > 0
             ? $"it is new to the arbiters, which lease it in {wait / TimeSpan.TicksPerSecond + 1} s"
-            : "a site with quorum is to take it");
+            : "a site with quorum is to take it, if it can run the resources");
     }
 }

@@ -42,6 +42,12 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>See <see cref="TicketStance.Inherits"/>.</summary>
     public bool Inherits { get; set; }
 
+    /// <summary>See <see cref="TicketUse"/>.</summary>
+    public int Shortfall { get; set; }
+
+    /// <summary>The term in which this node has last completed a release.</summary>
+    public TicketTerm ReleasedIn { get; private set; } = TicketTerm.None;
+
     public ArbitratedTicket Ticket { get; set; } = ticket;
 
     /// <summary>The greatest term that this node has seen or proposed.</summary>
@@ -71,10 +77,29 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>It is reserved under the name of this site, for a copy of it or for daemons that have ended.</summary>
     public bool IsHeldByNamesake => IsMajority(each => each.Holder == site && !IsOurs(each));
 
+    /// <summary>Of the sites that could run more of the resources than this one, the best; null for none.</summary>
+    public string? Successor => Candidates.Where(each => each.Shortfall < Shortfall).OrderBy(each => each.Shortfall)
+        .Select(each => each.Site).FirstOrDefault();
+
+    /// <summary>Those that a majority has named, in the order of the file.</summary>
+    private IEnumerable<CandidateSite> Candidates =>
+        from name in Ticket.Sites
+        let named = Answers.SelectMany(each => each.Candidates).Where(each => each.Site == name).ToList()
+        where named.Count >= Ticket.Majority
+        select named.MaxBy(each => each.Shortfall);
+
     public LeaseState StateAt(Instant now) =>
         now >= Lease.Until ? LeaseState.None : Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
 
-    public TicketTerm Propose(bool isGrant) => Newest = new TicketTerm(Newest.Number + 1, isGrant ? site : "");
+    public TicketTerm Propose(bool isGrant) => Newest = Newest.AfterCommand(isGrant ? site : "");
+
+    /// <summary>Does nothing while a later term than that of the lease is known, such as a revocation.</summary>
+    public void HandOver(string successor, int streak)
+    {
+        if (Newest != Lease.Term) return;
+        Newest = Newest.AfterHandover(successor, streak);
+        PollSoon();
+    }
 
     /// <summary>Gives the lease up, and returns its lessee, which this node never uses or shares again.</summary>
     public ulong EndLessee()
@@ -114,7 +139,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var request = new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.Reservation,
             Newest, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Present, stance,
-            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2), Lessees.Predecessor);
+            new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2), Lessees.Predecessor, Shortfall);
         _hasReserved |= action == TicketAction.Acquire;
 
         // A renewal that a quarantined arbiter accepts proves nothing once the lease has had a gap. And a longer
@@ -150,6 +175,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
         if (round.Answers.Count + round.Faults.Count < round.Asked.Count) return;
         (Answers, Faults, _round) = (round.Answers, round.Faults, null);
+        if (round.Request.Action == TicketAction.Release) ReleasedIn = round.Request.Term;
 
         // The lease was released, or a clock has stood still. In the second case this limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.FormerEnd) Lease = (Lease.Term, default);
@@ -186,10 +212,22 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
-        if (Term.IsGrant && _vacantRounds > 2 * rank) return TicketAction.Acquire;
+        if (Term.IsGrant && _vacantRounds > 2 * rank && IsWanted()) return TicketAction.Acquire;
         if (duty == TicketDuty.Release && Answers.Any(each => IsOurs(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
+    }
+
+    /// <summary>
+    /// A site leaves a ticket alone that it cannot use, or that another one can use better. An operator's grant is
+    /// obeyed all the same: the resources may be enabled only after it.
+    /// </summary>
+    private bool IsWanted()
+    {
+        if (Inherits || (Term.Site == site && !Term.IsHandover && !IsMajority(each => each.HeldIn == Term)))
+            return true;
+        return Shortfall < TicketUse.Unusable && Successor is null
+            && !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
     }
 
     private void Extend(TicketTerm term, Instant until, ulong holder)

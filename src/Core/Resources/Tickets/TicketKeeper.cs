@@ -17,13 +17,21 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     private FencingChanged? _fencing;
     private IReadOnlyList<string> _idle = [];
     private IReadOnlyList<string> _running = [];
+    private IReadOnlyList<string> _stopped = [];
+
+    // Null with a manager that does not judge them.
+    private IReadOnlyList<TicketUse>? _uses;
+
+    // In this view.
+    private (IReadOnlyList<string> Tickets, Instant Since)? _closing;
+    private bool _isClosed;
     private ulong _lessee;
     private TicketLease[] _raised = [];
 
     // The peers that have answered in this view; those that have since the last exchange began; and its state.
     private NodeSet _answered;
     private NodeSet _responsive;
-    private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits)[] _shared = [];
+    private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[] _shared = [];
     private Instant _now;
     private Instant _timerAt;
     private long _lastCall;
@@ -35,11 +43,15 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         Messages =
         [
             TicketRequest.Wire, TicketAnswer.Wire, TicketRefused.Wire, TicketsShared.Wire, ChangeTicket.Wire,
-            ListTickets.Wire, TicketsListed.Wire,
+            ListTickets.Wire, TicketsListed.Wire, TicketRelayWanted.Wire, TicketRelayed.Wire,
         ],
         Records = [TicketRecord.Wire, EndedLesseesRecord.Wire],
-        Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(TicketsIdle), typeof(Reconfigured)],
-        Raises = [typeof(TicketLeasesChanged)],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(FencingChanged), typeof(TicketsIdle), typeof(Reconfigured),
+            typeof(TicketUsesChanged), typeof(SiteClosing),
+        ],
+        Raises = [typeof(TicketLeasesChanged), typeof(SiteClosed)],
     };
 
     public IEnumerable<StatusValue> Status => _tickets.Select(each => each.StatusAt(_now)).SelectMany(each =>
@@ -53,7 +65,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         from each in _tickets
         where IsCoordinator && _decided is { Quorate: true } && each.Client.IsHeldByNamesake
             && each.LeaseAt(_now, awaitsPeers: false).State == LeaseState.None
-        select $"does not get the ticket {each.Id}, which is {SiteTicket.Namesake}");
+        select $"does not get the ticket {each.Id}, which is {SiteTicket.Namesake}").Concat(
+        _tickets.Select(each => each.Handover.WarningAt(_now)).OfType<string>());
 
     private bool IsCoordinator => _decided?.View.Coordinator == self;
 
@@ -62,6 +75,11 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     private NodeSet Peers => _decided?.View is not { Level: >= FeatureLevel.Tickets } view ? NodeSet.Empty
         : IsCoordinator ? view.Nodes - self
         : NodeSet.Of(view.Coordinator);
+
+    private NodeSet Relays =>
+        _decided is { View.Level: >= FeatureLevel.TicketRelays } ? Peers & cluster.MemberNodes : NodeSet.Empty;
+
+    private ViewId CurrentView => _decided?.View.Id ?? ViewId.None;
 
     /// <summary>Whether this node may start the resources of that ticket at that time.</summary>
     public bool Holds(string ticket, Instant now) => Find(ticket)?.Client.StateAt(now) == LeaseState.Held;
@@ -86,14 +104,26 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
                 _fencing = changed;
                 break;
             case TicketsIdle idle:
-                (_idle, _running) = (idle.Tickets, idle.Running);
-                if (_tickets.TrueForAll(each => idle.Stopped.Contains(each.Id))) EndLessees(effects);
+                (_idle, _running, _stopped) = (idle.Tickets, idle.Running, idle.Stopped);
+                if (_decided is { Quorate: false }) EndLessees(effects);
+                break;
+            case TicketUsesChanged changed:
+                _uses = changed.Uses;
+                break;
+            case SiteClosing closing when closing.View == CurrentView:
+                _closing = (closing.Tickets, _now);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
                 break;
             case ArbiterReply reply:
-                foreach (var each in _tickets) each.Client.OnReply(_now, reply);
+                foreach (var each in _tickets) each.Routes.OnReply(_now, reply, CurrentView, effects);
+                break;
+            case TicketRelayWanted wanted when wanted.View == CurrentView:
+                if (!IsRemote) Find(wanted.Request.Ticket)?.Routes.OnWanted(input.From, wanted, ++_lastCall, effects);
+                break;
+            case TicketRelayed relayed when relayed.View == CurrentView:
+                foreach (var each in _tickets) each.Routes.OnRelayed(_now, relayed);
                 break;
             case TicketsShared shared when shared.View == _decided?.View.Id:
                 OnShared(input.From, shared, effects);
@@ -109,7 +139,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
                 break;
         }
 
-        if (_tickets.Count + _raised.Length > 0) Advance(effects);
+        if (_tickets.Count + _raised.Length > 0 || _closing is not null) Advance(effects);
     }
 
     private SiteTicket? Find(string id) => _tickets.Find(each => each.Id == id);
@@ -127,6 +157,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
     private void EndLessees(Effects effects)
     {
         if (_decided?.View is not { Level: >= FeatureLevel.TicketLessees } view) return;
+        if (!_tickets.TrueForAll(each => _stopped.Contains(each.Id))) return;
         var others = cluster.AllNodes - self;
         var off = _fencing is { } fencing && fencing.View == view.Id ? fencing.KnownOff : NodeSet.Empty;
         if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
@@ -140,7 +171,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         var isNew = decided.View.Id != _decided?.View.Id;
         _decided = decided;
         if (!isNew) return;
-        (_answered, _shared) = (NodeSet.Empty, []);
+        (_answered, _shared, _closing, _isClosed) = (NodeSet.Empty, [], null, false);
         foreach (var each in _tickets) each.OnViewChanged();
     }
 
@@ -184,7 +215,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
 
     private TicketsShared Share(ViewId view, long? echo, bool isLast) => new(
         view, _now.Ticks, echo, isLast,
-        [.. _tickets.Select(each => each.Client.Share(_now, _idle.Contains(each.Id), each.Inherits))]);
+        [.. _tickets.Select(each => each.Share(_now, _idle.Contains(each.Id)))]);
 
     /// <returns>Why not; null if the command has begun.</returns>
     private string? TryBegin(ChangeTicket request) =>
@@ -196,17 +227,27 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
 
     private void Advance(Effects effects)
     {
+        var mayClose = true;
         foreach (var each in _tickets)
         {
             each.Client.Lessees.AreUsed = _decided is not { View.Level: < FeatureLevel.TicketLessees };
             each.Advance(_now, _running.Contains(each.Id), effects);
             if (IsRemote) continue;
-            foreach (var call in each.Client.Poll(_now, DutyOf(each), ref _lastCall)) effects.Ask(call);
+            mayClose &= AdvanceHandover(each);
+            foreach (var call in each.Client.Poll(_now, DutyOf(each), ref _lastCall))
+                each.Routes.Ask(_now, call, CurrentView, Relays, effects);
+        }
+
+        if (_closing is not null && mayClose && !_isClosed)
+        {
+            _isClosed = true;
+            EndLessees(effects);
+            effects.Raise(new SiteClosed(CurrentView));
         }
 
         var state = _tickets.Select(each => (
             each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idle.Contains(each.Id),
-            each.Client.Lessees.Present, each.Inherits));
+            each.Client.Lessees.Present, each.Inherits, Relays.IsEmpty ? 0 : each.Routes.Unreached));
         if (_decided is not null && !state.SequenceEqual(_shared))
         {
             (_shared, _responsive) = ([.. state], NodeSet.Empty);
@@ -216,9 +257,27 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster) : 
         var leases = _tickets.Select(each => each.LeaseAt(_now, IsCoordinator && !_answered.Contains(Peers)));
         if (!leases.SequenceEqual(_raised)) effects.Raise(new TicketLeasesChanged(_raised = [.. leases]));
         var next = _raised.Select(each => each.Until).Concat(_tickets.Select(each => each.Client.NextPoll))
+            .Concat(_tickets.SelectMany(each => each.Routes.Deadlines))
             .Where(time => time > _now).DefaultIfEmpty().Min();
         if (next > _now && (next < _timerAt || _timerAt <= _now))
             effects.After((_timerAt = next) - _now, new TicketTimer(next));
+    }
+
+    /// <returns>False while the members of a site that shuts down are to wait for the release of this ticket.</returns>
+    private bool AdvanceHandover(SiteTicket ticket)
+    {
+        var mayAct = IsCoordinator && _decided is { Quorate: true, View.Level: >= FeatureLevel.TicketHandovers };
+        if (mayAct && _decided is { View: var view } && _closing is var (ids, since) && ids.Contains(ticket.Id))
+        {
+            var absent = cluster.AllNodes - view.Nodes;
+            var mayRelease = !Undrained(ticket).Overlaps(absent) && !absent.Select(MayHaveLeaseWhileOff).Contains(true);
+            return _now - since >= ticket.Client.Ticket.AcquireAfter
+                || ticket.Handover.TryClose(_now, cluster.MemberNodes.Count == 1, mayRelease);
+        }
+
+        var use = _uses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
+        ticket.Handover.Advance(_now, use ?? new(ticket.Id, 0), mayAct);
+        return true;
     }
 
     /// <summary>A planned move needs the same evidence as a local recovery: stopped, or known off.</summary>

@@ -5,15 +5,29 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Each grant and each revocation by an operator begins a term. The greater term wins, and a failover stays within one.
+/// Each command of an operator begins a term, and so does a holder that hands the ticket over. The greater term wins,
+/// and a failover stays within one.
 /// </summary>
+/// <param name="Number">
+/// From the highest bits down: the commands, the handovers since the last one, the <see cref="Streak"/>, and the
+/// commands of release 0.2.0. So no handover overtakes a command that is given at the same time.
+/// </param>
 /// <param name="Site">Where the ticket was granted; empty if it was revoked.</param>
 [Wire]
 internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxName)] string Site)
 {
+    private const ulong CommandStep = 1UL << 40;
+    private const ulong HandoverStep = 1UL << 20;
+    private const ulong StreakStep = 1UL << 16;
+
     public static TicketTerm None => new(0, "");
 
     public bool IsGrant => Site != "";
+
+    public bool IsHandover => Number % CommandStep >= HandoverStep && Number % StreakStep == 0;
+
+    /// <summary>The handovers in a row by sites that could not use the ticket.</summary>
+    public int Streak => IsHandover ? (int)(Number % HandoverStep / StreakStep) : 0;
 
     /// <summary>It leaves room for later terms.</summary>
     public bool IsPlausible => Number < long.MaxValue;
@@ -22,6 +36,11 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
         Number < other.Number || (Number == other.Number && string.CompareOrdinal(Site, other.Site) < 0);
 
     public TicketTerm OrLater(TicketTerm other) => Precedes(other) ? other : this;
+
+    public TicketTerm AfterCommand(string site) => new((Number / CommandStep + 1) * CommandStep, site);
+
+    public TicketTerm AfterHandover(string site, int streak) =>
+        new((Number / HandoverStep + 1) * HandoverStep + (ulong)streak * StreakStep, site);
 }
 
 internal enum TicketAction
@@ -58,6 +77,7 @@ internal enum TicketStance
 /// <param name="Lessee">See <see cref="SiteLessees"/>; zero below protocol level 4.</param>
 /// <param name="Silence">After so long without a request, a lessee is taken to have ended.</param>
 /// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
+/// <param name="Shortfall">See <see cref="TicketUse"/>.</param>
 [Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -70,7 +90,9 @@ internal sealed partial record TicketRequest(
     [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
     [Since(FeatureLevel.TicketLessees)] TicketStance Stance = TicketStance.Watches,
     [Since(FeatureLevel.TicketLessees)] TimeSpan Silence = default,
-    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Predecessor = 0) : Message
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Predecessor = 0,
+    [Since(FeatureLevel.TicketHandovers), Max(TicketUse.Unusable)] int Shortfall = 0)
+    : Message, IWirePart<TicketRequest>
 {
     internal override bool IsPlausible => Newest.IsPlausible && Term.IsPlausible;
 }
@@ -85,6 +107,7 @@ internal sealed partial record TicketRequest(
 /// <param name="Differing">A site with another reservation time; empty for none.</param>
 /// <param name="Lessee">Of the reservation; zero from release 0.2.0.</param>
 /// <param name="HasCopy">Another lessee keeps asking under the name of the holder.</param>
+/// <param name="Candidates">The other sites that would take it now.</param>
 [Wire(42, 1), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketAnswer(
     TicketTerm Term,
@@ -95,12 +118,20 @@ internal sealed partial record TicketAnswer(
     TimeSpan Quarantine,
     [Max(ArbitratedTicket.MaxName)] string Unseen,
     [Max(ArbitratedTicket.MaxName)] string Differing,
-    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
-    [Since(FeatureLevel.TicketLessees)] bool HasCopy = false) : Message
+    [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee,
+    [Since(FeatureLevel.TicketLessees)] bool HasCopy,
+    [Since(FeatureLevel.TicketHandovers), Max(ArbitratedTicket.MaxSites)] IReadOnlyList<CandidateSite> Candidates)
+    : Message, IWirePart<TicketAnswer>
 {
     internal override bool IsPlausible =>
         Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxTime;
 }
+
+/// <summary>A site with quorum that asks for a ticket, and could use it.</summary>
+/// <param name="Shortfall">See <see cref="TicketUse"/>.</param>
+[Wire, Since(FeatureLevel.TicketHandovers)]
+internal readonly partial record struct CandidateSite(
+    [Max(ArbitratedTicket.MaxName)] string Site, [Max(TicketUse.Unusable)] int Shortfall);
 
 /// <summary>The arbiter does not serve that ticket to the sender.</summary>
 [Wire(42, 2), Since(FeatureLevel.Tickets)]
@@ -132,6 +163,8 @@ internal sealed partial record TicketsShared(
 /// <param name="IsIdle">None of its resources can be active on the sender.</param>
 /// <param name="Lessee">As which the sender asks the arbiters.</param>
 /// <param name="Inherits">The sender has just restarted, and has found its resources running.</param>
+/// <param name="HasServed">Its resources have run for long in that term.</param>
+/// <param name="Unreached">A bit for each arbiter, in the file's order, that does not answer the sender.</param>
 [Wire]
 internal readonly partial record struct SharedTicket(
     [Max(ArbitratedTicket.MaxName)] string Ticket,
@@ -140,7 +173,29 @@ internal readonly partial record struct SharedTicket(
     TimeSpan Remaining,
     bool IsIdle,
     [Since(FeatureLevel.TicketLessees), Fixed64] ulong Lessee = 0,
-    [Since(FeatureLevel.TicketLessees)] bool Inherits = false);
+    [Since(FeatureLevel.TicketLessees)] bool Inherits = false,
+    [Since(FeatureLevel.TicketHandovers)] bool HasServed = false,
+    [Since(FeatureLevel.TicketRelays), Max(31)] int Unreached = 0);
+
+/// <summary>Asks a member to pass a <see cref="TicketRequest"/> to an arbiter that the sender cannot reach.</summary>
+/// <param name="Arbiter">Its fingerprint, or its host if it has none.</param>
+[Wire(42, 7), Since(FeatureLevel.TicketRelays)]
+internal sealed partial record TicketRelayWanted(
+    ViewId View, long Call, [Max(WireBounds.Text)] string Arbiter, TicketRequest Request) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Request.IsPlausible;
+}
+
+/// <summary>The arbiter's answer to a <see cref="TicketRelayWanted"/>. Nothing is sent if it gives none.</summary>
+[Wire(42, 8), Since(FeatureLevel.TicketRelays)]
+internal sealed partial record TicketRelayed(ViewId View, long Call, TicketAnswer Answer) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+
+    internal override bool IsPlausible => Answer.IsPlausible;
+}
 
 /// <summary>What an arbiter stores of a ticket. A renewal changes nothing in it.</summary>
 /// <param name="Reservation">How long the holder keeps the ticket after a restart of the arbiter.</param>

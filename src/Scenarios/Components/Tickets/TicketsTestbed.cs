@@ -25,7 +25,7 @@ internal static class TicketsTestbed
         + "that it cannot use.",
         static truth => new VacantTickets(truth))
     {
-        Exemptions = [RecoveryExemptions.FailedStop, RecoveryExemptions.FencingUnavailable],
+        Exemptions = [.. SiteService.Exemptions],
     };
 
     public static TestbedSlice Slice { get; } = new("tickets")
@@ -44,6 +44,8 @@ internal static class TicketsTestbed
             new("an arbitrated ticket", 12, AddTicket) { Fits = draft => draft.ChoosesFaults },
             new("a whole cluster at the other site", 2, OtherClusterFeature.Add) { IsLate = true, Fits = HasTicket },
             new("a change of tickets", 2, AddChange) { IsLate = true, Fits = HasTicket },
+            new("a site that cannot serve", 2, AddOutage) { IsLate = true, Fits = HasTicket },
+            new("a member without arbiters", 3, AddCut) { IsLate = true, Fits = HasTicket },
 
             // A clone can take the vote from a node that is cut off from the witness.
             new("a cloned site", 2, draft => AddCopy(draft, "cloned"))
@@ -71,6 +73,27 @@ internal static class TicketsTestbed
 
     private static void AddCopy(Draft draft, string how) =>
         draft.AddStep($"at: 2s..20s, for: 5s..60s, copy-cluster: {how}");
+
+    private static void AddOutage(Draft draft)
+    {
+        var (at, later) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
+        var places = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
+        (string, string)[] faults = [($"at: {at}, for: 20s..70s", "action: start"), ($"at: {later}", "how: die")];
+        foreach (var (time, fault) in faults)
+        {
+            var verb = $"fail-resource: {{id: leased, {fault}}}";
+            if (places != "there") draft.AddStep($"{time}, {verb}");
+            if (places != "here") draft.AddStep($"{time}, other-site: {{{verb}}}");
+        }
+    }
+
+    private static void AddCut(Draft draft)
+    {
+        var member = draft.OneOf("dc", "dc", draft.OneOf(draft.Members));
+        var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
+        foreach (var host in ticket.ItemsOf("arbiters").OfType<YamlMapping>().Select(each => each.TextOf("host")))
+            draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {host}, from: {member}}}");
+    }
 
     /// <summary>The times of the ticket change while it is in use, and another ticket may come and go.</summary>
     private static void AddChange(Draft draft)

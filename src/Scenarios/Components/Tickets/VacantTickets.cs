@@ -1,10 +1,11 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
 /// <summary>
 /// L7: the service of a granted ticket is not down at all sites. A vacant ticket is taken, by this site or another, and
-/// a site on whose nodes the resources have failed does not keep it. L1 judges whether a holder runs what it can.
+/// a site none of whose nodes may run a resource does not keep it. L1 judges whether a holder runs what it can.
 /// </summary>
 internal sealed class VacantTickets(ITruth truth) : IChecker
 {
@@ -24,11 +25,17 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
             .Select(each => Judge(each, sites, exact)).FirstOrDefault(missing => missing is not null);
     }
 
-    /// <summary>The site has a view with quorum whose members are all healthy, and all reach the arbiters.</summary>
+    /// <summary>
+    /// The site can start the resources, and has a view with quorum whose members are all healthy. One of them reaches
+    /// the arbiters; before there are relays, the coordinator does.
+    /// </summary>
     public static bool IsCandidate(ArbitratedTicket ticket, IServiceTruth site) =>
         !site.Cluster.MemberNodes.Those(node => site.ViewOf(node) is { } view && site.HaveOneView(view.Nodes)
-            && view.Nodes.Those(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each)
-                && site.Tickets?.CanAcquire(ticket, each) == true) == view.Nodes).IsEmpty;
+            && (view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator)
+            && site.Tickets?.CanAcquire(ticket, node) == true
+            && view.Nodes.Those(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each))
+                == view.Nodes).IsEmpty
+        && new SiteService(ticket, site).CanStart;
 
     private string? Judge(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth exact)
     {
@@ -36,28 +43,31 @@ internal sealed class VacantTickets(ITruth truth) : IChecker
         var candidate = rivals.Find(each => each.IsCandidate);
         if ((candidate is null && !IsCandidate(ticket, exact)) || IsLeftAlone(ticket, exact)) return null;
         IsExercised = true;
-        if (rivals.Exists(each => each.IsActive)) return null;
-        if (!sites.HoldersOf(ticket.Id).IsEmpty)
-            return candidate is not null && FindFailed(ticket, exact) is { } failed
-                ? $"{truth.Cluster.Name} keeps the ticket {ticket.Id}, although {failed} has failed on all its nodes, "
-                    + $"and {candidate.Name} could take it"
+        if (rivals.Find(each => each.IsActive) is { } active)
+            return active.Cluster is { } holder && IsCandidate(ticket, exact)
+                ? JudgeHolder(ticket, holder, truth.Cluster.Name, exact)
                 : null;
+        if (!sites.HoldersOf(ticket.Id).IsEmpty)
+            return candidate is null ? null : JudgeHolder(ticket, exact, candidate.Name, candidate.Cluster);
         var mayHoldRevoked = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(exact)
             .Where(site => candidate is null || candidate.Awaited == site.Cluster.Name);
         return mayHoldRevoked.Any(site => truth.Exempts(FindExemption(site)))
+            || IsInDoubt(ticket, candidate is null ? exact : candidate.Cluster)
             ? null
             : $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
     }
 
-    /// <summary>A resource that needs the ticket, runs nowhere, and that failures ban from each running node.</summary>
-    private string? FindFailed(ArbitratedTicket ticket, IServiceTruth exact) => (
-        from needs in truth.Cluster.Tickets
-        where needs.Ticket == ticket.Id
-        let owner = truth.Cluster.Groups[truth.Cluster.FindGroupWith(needs.Resource)]
-        from member in owner.Members
-        where truth.IsWanted(owner.Index) && truth.ActiveOn(member.Index).IsEmpty
-        where truth.Nodes.Those(node => truth.Quorate(node) && !exact.IsBarred(member.Index, node)).IsEmpty
-        select member.Id).FirstOrDefault();
+    /// <param name="other">The site of that name, which could take the ticket; null for a model.</param>
+    private string? JudgeHolder(ArbitratedTicket ticket, IServiceTruth holder, string name, IServiceTruth? other) =>
+        new SiteService(ticket, holder) is { IsUnderMaintenance: false, Stranded: { } stranded }
+        && (other is null || new SiteService(ticket, other).Stranded is null)
+        && !IsInDoubt(ticket, holder) && !IsInDoubt(ticket, other)
+            ? $"{holder.Cluster.Name} keeps the ticket {ticket.Id}, although none of its nodes may run {stranded}, "
+                + $"and {name} could take it"
+            : null;
+
+    private bool IsInDoubt(ArbitratedTicket ticket, IServiceTruth? site) =>
+        site is not null && truth.Exempts(new SiteService(ticket, site).Doubt);
 
     /// <summary>Why a site may still run the resources of a revoked lease, and so cannot release it.</summary>
     private static Exemption? FindExemption(IServiceTruth site)

@@ -107,6 +107,61 @@ public sealed class TicketLeaseTests
         Assert.Contains(why, Change(site, isGrant: false).Why);
     }
 
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void No_handover_overtakes_a_revocation(bool isHandoverFirst)
+    {
+        GrantToNorth();
+        Site("north").HandOver("south", 1);
+        var revoked = Site("south").Propose(isGrant: false);
+        Run(60, isHandoverFirst ? ["north", "south"] : ["south", "north"]);
+        Assert.Equal((revoked, revoked), (Site("north").Term, Site("south").Term));
+    }
+
+    [Fact]
+    public void A_site_that_cannot_use_a_ticket_takes_it_only_by_a_grant()
+    {
+        Site("north").Shortfall = Site("south").Shortfall = TicketUse.Unusable;
+        GrantToNorth();
+        Assert.Null(Site("north").Successor);
+        Run(100, "south");
+        Assert.Equal(LeaseState.None, StateOf("south"));
+        Site("south").Shortfall = 1;
+        Run(3, "south");
+        Assert.Equal(LeaseState.Held, StateOf("south"));
+    }
+
+    [Theory]
+    [InlineData(100, "north"), InlineData(700, "south")]
+    public void A_streak_of_handovers_ends_when_the_service_has_run_for_long(int served, string next)
+    {
+        GrantToNorth();
+        Site("north").HandOver("north", 3);
+        var handover = new TicketHandover("north", Site("north"));
+        for (var i = 0; i < served + 30; i++)
+        {
+            Run(1, "north", "south");
+            handover.Advance(_now, i < served ? new("geo", 0, IsServing: true) : new("geo", 1, MayMove: true), true);
+        }
+
+        Assert.Equal(next, Site("north").Term.Site);
+    }
+
+    [Fact]
+    public void An_arbiter_that_answers_by_two_routes_counts_once()
+    {
+        var client = new TicketClient("north", Geo with { Arbiters = [new("a"), new("b"), new("c")] });
+        var (routes, term) = (new ArbiterRoutes(client), new TicketTerm(1, "north"));
+        var answer = new TicketAnswer(term, "north", term, true, true, default, "", "", 0, false, []);
+        foreach (var call in client.Poll(_now, TicketDuty.Keep, ref _lastCall))
+            routes.Ask(_now, call, default, NodeSet.Empty, new Effects());
+        routes.OnRelayed(_now, new TicketRelayed(default, 1, answer));
+        routes.OnReply(_now, new ArbiterReply(1, answer), default, new Effects());
+        Assert.Equal(TicketTerm.None, client.Term);
+        routes.OnRelayed(_now, new TicketRelayed(default, 2, answer));
+        Assert.Equal(term, client.Term);
+    }
+
     [Fact]
     public void A_grant_needs_sites_that_agree_and_no_other_holder()
     {

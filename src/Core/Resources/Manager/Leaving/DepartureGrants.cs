@@ -22,6 +22,9 @@ internal sealed class DepartureGrants(
 
     public LockedNodes Locked => locked;
 
+    /// <summary>Asked before a member goes whose vote quorum needs; <see cref="SiteClosed"/> follows a no.</summary>
+    public Func<Effects, bool> MayEndQuorum { get; set; } = _ => true;
+
     /// <summary>The members for which others that could go are waiting.</summary>
     public NodeSet Awaited { get; private set; }
 
@@ -66,7 +69,7 @@ internal sealed class DepartureGrants(
         if (timer is DepartureKnown known && known.View == view.Id) _drained.Due += known.Node;
         else if (timer is DetachDue due && due.View == view.Id) _detached.Due += due.Node;
         else if (timer is DeparturesOverdue overdue && overdue.View == view.Id) _isOverdue = true;
-        else return;
+        else if (timer is not SiteClosed closed || closed.View != view.Id) return;
         Invariant.That(view.IsHead && _drained.Found.Contains(_drained.Due));
         Grant(effects);
     }
@@ -96,6 +99,7 @@ internal sealed class DepartureGrants(
         {
             Warn(rest - reports.Leaving - _warned, effects);
             awaited = ((reports.Leaving | _warned) & rest) - Ready;
+            if (awaited.IsEmpty) return !MayEndQuorum(effects);
         }
 
         if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;

@@ -1,0 +1,105 @@
+using Ocf.Configuration;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>What the planner would make of one arbitrated ticket, whether this site holds it or not.</summary>
+/// <param name="plan">Made from that situation.</param>
+internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
+{
+    private readonly TicketBinding[] _bindings =
+        [.. TicketBinding.Of(now.Configuration).Where(each => each.Ticket == ticket)];
+
+    /// <summary>The sum of the fail counts of its resources.</summary>
+    public long Failures => _bindings.Sum(
+        each => now.Members.Select(node => (long)now.Table[node, each.Resource.Index].FailCount).Sum());
+
+    /// <summary>Whether a loss of quorum leaves none of its resources active.</summary>
+    public bool EndsWithQuorum => !Array.Exists(_bindings, each => Runs(each, now.Table))
+        || (!IsPinned && Cluster.Properties.NoQuorumPolicy is not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore));
+
+    private ClusterConfiguration Cluster => now.Configuration;
+
+    /// <summary>
+    /// An operator is at work, the file says that a resource is to wait for one, or the site could not release the
+    /// ticket. In the last case a handover would only stop what still runs.
+    /// </summary>
+    private bool IsPinned => Cluster.Properties.MaintenanceMode || Cluster.Properties.StopAllResources
+        || now.Maintenance.Overlaps(now.Members) || !(plan.Fence | plan.NotKnownOff).IsEmpty
+        || _bindings.Select(GroupOf).Any(group => !now.IsManaged[group.Index] || plan.Obstacles[group.Index].Kind
+            is ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.RunsTwice
+            or ObstacleKind.RanTwice or ObstacleKind.ShutdownLock);
+
+    /// <param name="keepsFailing">The planner's next attempt is not to be taken for a success.</param>
+    public TicketUse Judge(bool keepsFailing)
+    {
+        var down = MissingIn(now.Table);
+        var isServing = !down.Exists(IsEnabled);
+        var missing = isServing ? down : Foresee(now, Cluster.ArbitratedTickets.Select(each => each.Id));
+
+        // A resource may need two tickets, and the resources of two tickets may exclude each other.
+        if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1
+            && Foresee(now, [ticket]) is var alone && alone.Count < missing.Count) missing = alone;
+        if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
+            return new TicketUse(ticket, ShortfallOf(missing), IsServing: isServing);
+        var mayMove = !isServing && !IsPinned && now.Tickets.Any(each => each.Id == ticket);
+        if (!missing.Exists(IsEnabled) && keepsFailing && down.Find(IsEnabled) is { } failing)
+            return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
+        return new TicketUse(
+            ticket, ShortfallOf(missing), (missing.Find(IsEnabled) ?? missing.FirstOrDefault())?.Resource.Id ?? "",
+            isServing, mayMove && missing.Exists(IsEnabled) && FailsWithoutCommands());
+    }
+
+    private static string NameOf(TicketBinding binding) => binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
+
+    /// <summary>
+    /// The agent of an unpromoted instance may report a score only once its site has the ticket. So such a site stays
+    /// the last resort.
+    /// </summary>
+    private int ShortfallOf(List<TicketBinding> missing) =>
+        missing.Count > 0 && missing.Count == _bindings.DistinctBy(NameOf).Count()
+        && (IsPinned || !missing.Exists(each => IsEnabled(each) && !now.Table.RunningOn(each.Resource.Index).IsEmpty))
+            ? TicketUse.Unusable
+            : Math.Min(missing.Count, TicketUse.Unusable - 1);
+
+    /// <summary>An operator who stops what the service depends on does not want it at another site.</summary>
+    private bool FailsWithoutCommands()
+    {
+        var all = Cluster.Groups.Select(_ => true).ToArray();
+        var free = now with
+        {
+            IsWanted = all, IsManaged = all, EnabledMembers = [.. Cluster.Groups.Select(each => each.Members.Count)],
+        };
+        return Foresee(free, Cluster.Tickets.Select(each => each.Ticket)).Exists(IsEnabled);
+    }
+
+    private List<TicketBinding> Foresee(Situation start, IEnumerable<string> granted)
+    {
+        var next = start with
+        {
+            Table = Foresight.Settled(start), PendingTickets = [],
+            Tickets = [.. granted.Select(id => new TicketState(id, true, false)).UnionBy(now.Tickets, each => each.Id)],
+        };
+        return MissingIn(Foresight.Play(next, static (_, _) => { }).Table);
+    }
+
+    /// <summary>One for each resource that does not run. One instance of a clone is enough.</summary>
+    private List<TicketBinding> MissingIn(ResourceTable table) =>
+    [
+        .. from binding in _bindings
+           group binding by NameOf(binding) into instances
+           where !instances.Any(each => Runs(each, table))
+           select instances.First(),
+    ];
+
+    private bool Runs(TicketBinding binding, ResourceTable table) => now.Members.Overlaps(
+        binding.IsPromotedOnly || (binding.Resource.IsPromotable && !GroupOf(binding).StaysUnpromoted)
+            ? table.In(binding.Resource.Index, ResourceState.Promoted)
+            : table.RunningOn(binding.Resource.Index));
+
+    private bool IsEnabled(TicketBinding binding) => GroupOf(binding) is var group && now.IsWanted[group.Index]
+        && binding.Resource.Index - group.Members[0].Index < now.EnabledMembersOf(group)
+        && !(binding.IsPromotedOnly && group.StaysUnpromoted);
+
+    private ResourceGroup GroupOf(TicketBinding binding) => SchedulerModel.Of(Cluster).GroupOf(binding.Resource.Index);
+}

@@ -1,0 +1,75 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Reports to the keeper of the arbitrated tickets what this site could do with each, and when it shuts down.
+/// </summary>
+internal sealed class TicketSurvey(ManagerView view, Coordinator coordinator)
+{
+    /// <summary>Without a <c>migration-threshold</c> the planner would try for ever.</summary>
+    private const int AttemptsPerMember = 3;
+
+    // By ticket: the sum of its fail counts, and how often that has grown since its resources last ran.
+    private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
+    private TicketUse[]? _raised;
+    private ViewId _closingIn;
+    private ViewId _closedIn;
+    private bool _isArmed;
+
+    private IEnumerable<string> Tickets => view.Configuration.ArbitratedTickets.Select(each => each.Id);
+
+    /// <summary>A survey costs several plans, so the changes of some time share one.</summary>
+    public void OnChanged(Effects effects)
+    {
+        if (view.Configuration.ArbitratedTickets.Count == 0) return;
+        if (_raised is null || !view.IsCoordinator) Report([], effects);
+        if (_isArmed || !view.IsCoordinator) return;
+        _isArmed = true;
+        effects.After(TimeSpan.FromMilliseconds(250 + view.Configuration.Resources.Count), new TicketSurveyDue());
+    }
+
+    public void OnDue(Effects effects)
+    {
+        _isArmed = false;
+        var isKnown = view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
+        Report(isKnown ? [.. Tickets.Select(Judge)] : [], effects);
+    }
+
+    /// <summary>Whether members may go that take the quorum with them. Only a quorum can release a ticket.</summary>
+    public bool TryClose(Effects effects)
+    {
+        if (view.Configuration.ArbitratedTickets.Count == 0 || _closedIn == view.Id) return true;
+        if (_closingIn == view.Id || !coordinator.Reports.AreComplete) return false;
+        _closingIn = view.Id;
+        effects.Raise(new SiteClosing(view.Id, [.. Tickets.Where(each => OutlookOf(each).EndsWithQuorum)]));
+        return false;
+    }
+
+    public void OnClosed(SiteClosed closed, Effects effects)
+    {
+        _closedIn = closed.View;
+        coordinator.Grants.OnTimer(closed, effects);
+    }
+
+    private TicketOutlook OutlookOf(string ticket) =>
+        new(ticket, coordinator.Observe(coordinator.Reports), coordinator.Plan);
+
+    private TicketUse Judge(string ticket)
+    {
+        var outlook = OutlookOf(ticket);
+        var (sum, before) = (outlook.Failures, _failures.GetValueOrDefault(ticket));
+        var attempts = sum == 0 ? 0 : before.Attempts + (sum > before.Sum ? 1 : 0);
+        var use = outlook.Judge(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
+        _failures[ticket] = (sum, use.IsServing ? 0 : attempts);
+        return use;
+    }
+
+    private void Report(TicketUse[] uses, Effects effects)
+    {
+        if (_raised?.SequenceEqual(uses) != true) effects.Raise(new TicketUsesChanged(_raised = uses));
+    }
+}
+
+internal sealed record TicketSurveyDue : Alarm;

@@ -1,0 +1,27 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>At an arbiter: the sites that would take one ticket. It is advice, on which no safety rests.</summary>
+internal sealed class CandidateSites
+{
+    private readonly SortedDictionary<string, (int Shortfall, Instant Until)> _sites = new(StringComparer.Ordinal);
+
+    // A handover could overtake a command of release 0.2.0, so there are no candidates while such a node asks.
+    private Instant _hiddenUntil;
+
+    public void Note(Instant now, string site, TicketRequest request)
+    {
+        if (request.Silence == TimeSpan.Zero) _hiddenUntil = now + request.Reservation;
+        else if (request.Stance != TicketStance.Watches)
+            _sites[site] = (request.Shortfall, now + request.Silence + request.Silence);
+    }
+
+    public CandidateSite[] Beside(string site, Instant now) =>
+    [
+        .. from each in _sites
+           where now >= _hiddenUntil && each.Key != site
+           where now < each.Value.Until && each.Value.Shortfall < TicketUse.Unusable
+           select new CandidateSite(each.Key, each.Value.Shortfall),
+    ];
+}

@@ -1,0 +1,74 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// When the holder of a ticket passes it to another site. It only begins a term, as an operator's grant does, so the
+/// rules of a planned move keep the sites apart whatever is decided here.
+/// </summary>
+internal sealed class TicketHandover(string site, TicketClient client)
+{
+    /// <summary>Sites that forget their failures would else pass the ticket to and fro without end.</summary>
+    private const int MaxStreak = 3;
+
+    /// <summary>A service that has run for so long ends a streak.</summary>
+    private static readonly TimeSpan ProvingTime = TimeSpan.FromMinutes(10);
+
+    private TicketUse _use = new(client.Ticket.Id, 0);
+    private TicketTerm _servedIn = TicketTerm.None;
+    private Instant? _servingSince;
+
+    // When another site was first and last seen to be better. A failure that expires interrupts that for a moment.
+    private (Instant First, Instant Last)? _outdone;
+
+    public bool HasServed => _servedIn == client.Term && client.Term.Streak > 0;
+
+    private int Streak => HasServed ? 0 : client.Term.Streak;
+
+    public string? WarningAt(Instant now)
+    {
+        var (id, state) = (client.Ticket.Id, client.StateAt(now));
+        if (state == LeaseState.None && client.Term.IsGrant
+            && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
+            return $"would not take the ticket {id}, because this site could not run {_use.Missing}";
+        if (state != LeaseState.Held || !_use.MayMove) return null;
+        return $"holds the ticket {id}, but this site cannot run {_use.Missing}; " + (
+            Streak >= MaxStreak ? $"after {MaxStreak} handovers in vain it stays here until it is revoked and granted"
+            : client.Successor is { } successor ? $"if that lasts, it goes to {successor}"
+            : "no other site is known to do better");
+    }
+
+    public void OnShared(SharedTicket shared)
+    {
+        if (shared.HasServed) _servedIn = _servedIn.OrLater(shared.Term);
+    }
+
+    /// <param name="mayAct">This node coordinates a view with quorum, whose nodes all know handovers.</param>
+    public void Advance(Instant now, TicketUse use, bool mayAct)
+    {
+        (_use, client.Shortfall) = (use, use.Shortfall);
+        var isHeld = client.StateAt(now) == LeaseState.Held;
+        _servingSince = isHeld && use.IsServing ? _servingSince ?? now : null;
+        if (now - _servingSince >= ProvingTime) _servedIn = client.Term;
+        if (!isHeld || use.IsServing || now - _outdone?.Last > client.Ticket.Expire) _outdone = null;
+        if (!isHeld || !mayAct || !use.MayMove || Streak >= MaxStreak || client.Successor is not { } successor) return;
+
+        // A short standby, or the election of a primary, is not worth a change of sites.
+        var first = _outdone?.First ?? now;
+        _outdone = (first, now);
+        if (now - first >= client.Ticket.Expire) client.HandOver(successor, Streak + 1);
+    }
+
+    /// <summary>In place of <see cref="Advance"/> while the site shuts down. True if no wait would help.</summary>
+    /// <param name="mayBeRestart">The site has one member, so each restart of a daemon looks like this.</param>
+    /// <param name="mayRelease">No absent node stands in the way of a release.</param>
+    public bool TryClose(Instant now, bool mayBeRestart, bool mayRelease)
+    {
+        client.Shortfall = TicketUse.Unusable;
+        var state = client.StateAt(now);
+        if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
+        if (state == LeaseState.Draining) return client.ReleasedIn == client.Term || client.Holder == "";
+        if (client.Successor is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
+        return client.Newest == client.Term;
+    }
+}

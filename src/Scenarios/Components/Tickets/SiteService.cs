@@ -1,0 +1,68 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using static Ocf.Scenarios.RecoveryExemptions;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Whether a site can run the resources of a ticket: what L1 would demand of it if it held that.</summary>
+internal sealed class SiteService
+{
+    private readonly IServiceTruth _site;
+    private readonly NodeSet _core;
+    private readonly List<ResourceGroup> _groups;
+    private readonly RunnableNodes _runnable;
+    private readonly RecoveryDoubts _doubts;
+
+    public SiteService(ArbitratedTicket ticket, IServiceTruth site)
+    {
+        var cluster = site.Cluster;
+        (_site, _core) = (site, site.Nodes.Those(site.Quorate));
+        var member = HasQuorum ? (_core & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
+        var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
+        var rules = new AttributeRules(
+            cluster, [.. (site.AttributesOn(member) ?? []).Union([granted])], site.DateOn(member));
+        _groups =
+        [
+            .. from each in cluster.Tickets
+               where each.Ticket == ticket.Id
+               select cluster.Groups[cluster.FindGroupWith(each.Resource)],
+        ];
+        _runnable = new RunnableNodes(site, _core, rules);
+        _doubts = new RecoveryDoubts(site, _core, rules, _runnable, NodeSet.Empty);
+    }
+
+    /// <summary>Those of L1 that also keep a site from taking a ticket, or from handing it over.</summary>
+    public static IReadOnlyList<Exemption> Exemptions { get; } =
+        [FailedStop, FencingUnavailable, StateNotCurrent, AwaitsCleanup, CommandInDoubt];
+
+    public bool CanStart => HasQuorum && !_site.Cluster.Properties.MaintenanceMode
+        && (_groups.Count == 0 || _groups.Exists(each => !_runnable.For(each).IsEmpty));
+
+    /// <summary>An operator has told the cluster not to touch the resources, so the ticket stays too.</summary>
+    public bool IsUnderMaintenance =>
+        _site.Cluster.Properties.MaintenanceMode || !_core.Those(_site.IsInMaintenance).IsEmpty;
+
+    /// <summary>A wanted resource that runs nowhere, and that failures, bans or standby keep from each node.</summary>
+    public string? Stranded => (
+        from owner in _groups
+        from member in owner.Members.Take(owner.StartedMembers)
+        where _site.IsWanted(owner.Index) && _site.ActiveOn(member.Index).IsEmpty
+        where _core == _core.Those(node =>
+            _site.IsBarred(member.Index, node) || _site.IsBanned(member.Index, node) || _site.IsStandby(node))
+        select member.Id).FirstOrDefault();
+
+    /// <summary>Why it may be unable to start them, or to give the ticket up, all the same.</summary>
+    public Exemption? Doubt => (
+        from owner in _groups
+        where HasQuorum
+        let nodes = _runnable.For(owner)
+        from each in _doubts.About(owner, _core, Role.Started)
+        where Exemptions.Contains(each.Why)
+        where nodes.IsEmpty ? each.Nodes == _core && each.Why != CommandInDoubt : each.Nodes.Contains(nodes)
+        select each.Why).FirstOrDefault();
+
+    private bool HasQuorum => _core.Overlaps(_site.Cluster.MemberNodes);
+}
