@@ -94,7 +94,7 @@ public sealed class SiteTests : ChangingCluster
 
         // The news takes a poll of each site, and nothing shows that north has it.
         await Task.Delay(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
-        await AtAsync("north", "cluster stop");
+        await AtAsync("north", "cluster stop --all");
         Assert.Equal(0, await Nodes["north"].EndAsync(90));
         Assert.False(RunsAtNorth());
         Assert.DoesNotContain(
