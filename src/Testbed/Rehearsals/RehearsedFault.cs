@@ -89,12 +89,13 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     public static string HangIn(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog) ? "pause" : "suspend";
 
-    /// <summary>A management board has no power when its node has none, and the site has its tickets.</summary>
+    /// <summary>A management board has no power when its node has none, and only this site has the tickets.</summary>
     public static string InitialSteps(ClusterConfiguration cluster) => string.Concat(
         from verb in Break(cluster.Fencing.Where(DeviceKinds.IsBoard), "board-dead")
         select $"  - {{at: 1s, {verb}}}\n") + string.Concat(
         from ticket in cluster.Tickets.Select(each => each.Ticket).Distinct()
-        select $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n");
+        select $"  - {{at: 10s, grant: {{ticket: {ticket}}}}}\n")
+        + (cluster.ArbitratedTickets.Count > 0 ? "  - {at: 11s, other-site: crash}\n" : "");
 
     /// <summary>
     /// The services that one run measures together. One that needs another has more needs, so those with equally many
