@@ -63,6 +63,8 @@ internal static class FeatureLevel
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
     public const int KeyRotation = 4; // `ocf cluster rotate-key` takes a new key to all nodes
     public const int AuditedEdits = 4; // The audit trail names the command that has changed the configuration
+    public const int TicketHandovers = 4; // A site that cannot use a ticket, or shuts down, hands it over
+    public const int TicketRelays = 4; // A member reaches the arbiters of a ticket through another one
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
