@@ -15,6 +15,7 @@ internal static class Faces
         var stateDirectory = parsed.GetValue(MonitorOptions.StateDirectory);
         var observer = new ClusterObserver(cluster, stateDirectory, log);
         work.Add(observer.RunAsync);
+        work.Add(observer.JudgeAsync);
         HealthRoutes.Map(routes, observer);
         routes.Map("/status", new StatusRoute(observer).ServeAsync);
         routes.Map("/events", new EventsRoute(observer, TimeProvider.System).ServeAsync, RouteKind.Stream);

@@ -34,8 +34,8 @@ internal static class WhyCommand
             if (place is [not "on", _])
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
             var (id, only) = (parsed.GetRequiredValue(resource), place.LastOrDefault());
-            var explained = parsed.GetValue(history) ? null : id;
-            var status = await LocalNode.StatusAsync(parsed.GetValue(socket), stop, explained);
+            var explained = parsed.GetValue(history) ? "" : id;
+            var status = await LocalNode.StatusWithFactsAsync(parsed.GetValue(socket), explained, stop);
             if (only is not null) only = status.Spell(only);
             if (only is not null && status.Nodes.All(each => each.Name != only))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{only}'");
@@ -55,10 +55,16 @@ internal static class WhyCommand
         var known = status.Resources.First(each => each.IsPartOf(subject));
         var (id, self) = (known.Group, status.Details.Node);
         var members = status.Resources.Where(each => each.Group == id).ToList();
-        if (members.FindIndex(each => each.IsDisabled) is >= 0 and var first)
+        var disabled = status.Facts.Disabled.Intersect(members.Select(each => each.Id).Prepend(id)).ToList();
+        foreach (var name in disabled)
+            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' "
+                + (disabled.Count == 1 ? "lets it run" : "ends that"));
+
+        // A node of an earlier release does not say whether the group is disabled, or its first member.
+        if (disabled.Count == 0 && members.FindIndex(each => each.IsDisabled) is >= 0 and var first)
         {
-            var name = first == 0 ? id : members[first].Id;
-            var unless = members[first].Id == name ? "" : $", unless its member {members[0].Id} is disabled";
+            var name = members[first].Id;
+            var unless = first > 0 || name == id ? "" : $", unless its group {id} is disabled";
             writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{unless}");
         }
 

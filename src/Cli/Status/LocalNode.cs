@@ -18,9 +18,12 @@ internal static class LocalNode
         HelpName = "PATH",
     };
 
-    /// <param name="explain">A resource or group whose placement the status is to explain.</param>
-    public static Task<ClusterStatus> StatusAsync(string? socket, CancellationToken stop, string? explain = null) =>
-        CallAsync(socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, explain, limit), stop);
+    public static Task<ClusterStatus> StatusAsync(string? socket, CancellationToken stop) =>
+        CallAsync(socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit), stop);
+
+    /// <param name="explain">A resource or group whose placement the status is to explain; empty for none.</param>
+    public static Task<ClusterStatus> StatusWithFactsAsync(string? socket, string explain, CancellationToken stop) =>
+        CallAsync(socket, (node, limit) => ClusterStatus.GetWithFactsAsync(node, explain, limit), stop);
 
     public static ClusterStatus Status(string? socket, CancellationToken stop = default) =>
         StatusAsync(socket, stop).GetAwaiter().GetResult();

@@ -23,18 +23,35 @@ internal static class StatusCommand
         };
         format.AcceptOnlyFromAmong("text", "json", "xml", "oneline");
         var watch = new Option<bool>("--watch", "-w") { Description = "Follow it until Ctrl-C, as crm_mon does" };
+        var attributes = new Option<bool>("--attributes", "-A")
+        {
+            Description = "Also show the node attributes (for administrators)",
+        };
+        var counters = new Option<bool>("--counters")
+        {
+            Description = "Also show the counters of this node's components, which JSON always has",
+        };
         var command = new Command("status", "Show the cluster as this machine's node sees it")
         {
-            socket, format, watch,
+            socket, format, watch, attributes, counters,
         };
-        command.SetAction(async (parsed, stop) => parsed.GetValue(watch)
-            ? await WatchAsync(parsed.GetValue(socket), parsed.GetValue(format) ?? "text", terminal, stop)
-            : Run(parsed.GetValue(socket), parsed.GetValue(format) ?? "text", terminal));
+        command.SetAction(async (parsed, stop) =>
+        {
+            var form = new Form(
+                parsed.GetValue(format) ?? "text", parsed.GetValue(attributes), parsed.GetValue(counters));
+            if (form is { Format: "oneline", HasAttributes: true })
+                throw new CommandFailure(ExitCode.Usage, "--attributes needs the format text, json or xml");
+            if (form is { Format: "oneline" or "xml", HasCounters: true })
+                throw new CommandFailure(ExitCode.Usage, "--counters needs the format text or json");
+            return parsed.GetValue(watch)
+                ? await WatchAsync(parsed.GetValue(socket), form, terminal, stop)
+                : Run(parsed.GetValue(socket), form, terminal);
+        });
         return command;
     }
 
     /// <summary>Redraws a terminal, and gives a pipe each status that differs. It outlasts the node.</summary>
-    private static async Task<int> WatchAsync(string? socket, string format, Terminal terminal, CancellationToken stop)
+    private static async Task<int> WatchAsync(string? socket, Form form, Terminal terminal, CancellationToken stop)
     {
         var clear = terminal.OutputIsLive ? "\e[H\e[J" : "";
         for (var last = ""; !IsOutputClosed(); await Task.Delay(WatchInterval, stop))
@@ -44,7 +61,7 @@ internal static class StatusCommand
                 // The first socket that is found stays. Else another node that starts on this machine, or the socket
                 // that it leaves behind, would take the watch away from its cluster.
                 socket ??= LocalNode.PathOf(null);
-                var status = await ReadAsync(socket, format, stop);
+                var status = await ReadAsync(socket, form, stop);
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
                 var timeless = TextOf(status with { Details = details }, default);
@@ -65,7 +82,7 @@ internal static class StatusCommand
         string TextOf(ClusterStatus status, DateTimeOffset now)
         {
             using var text = new StringWriter();
-            Write(status, format, now, new Terminal(text, terminal.Error));
+            Write(status, form, now, new Terminal(text, terminal.Error));
             return text.ToString();
         }
     }
@@ -73,18 +90,17 @@ internal static class StatusCommand
     /// <summary>.NET ignores a broken pipe, so a watch would outlive a reader such as <c>grep -m1</c>.</summary>
     private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], 1, 0) > 0;
 
-    private static async Task<ClusterStatus> ReadAsync(string? socket, string format, CancellationToken stop)
+    private static async Task<ClusterStatus> ReadAsync(string? socket, Form form, CancellationToken stop)
     {
-        var status = await LocalNode.StatusAsync(socket, stop);
-        if (format is not ("text" or "json") || status.IsOfEarlierRelease) return status;
+        var status = await LocalNode.StatusWithFactsAsync(socket, "", stop);
+        if (form.HasAttributes)
+            status = status with { Attributes = await LocalNode.CallAsync(socket, StatusAttributes.ReadAsync, stop) };
+        if (status.IsOfEarlierRelease) return status;
         try
         {
             if (status is { Resources: [], Details.Devices: [] }
                 && await LocalNode.CallAsync(socket, PacemakerPresence.RunsAsync, stop))
-            {
-                var details = status.Details with { Concerns = [.. status.Details.Concerns, PacemakerPresence.Notice] };
-                return WithUnknownSurvival(status with { Details = details }, "Pacemaker decides");
-            }
+                return WithUnknownSurvival(status with { Notice = PacemakerPresence.Notice }, "Pacemaker decides");
 
             return status with
             {
@@ -103,23 +119,23 @@ internal static class StatusCommand
         Survival = [.. status.Nodes.Where(node => node.IsMember).Select(node => NodeSurvival.Unknown(node.Name, why))],
     };
 
-    private static int Run(string? socket, string format, Terminal terminal)
+    private static int Run(string? socket, Form form, Terminal terminal)
     {
         try
         {
-            var status = ReadAsync(socket, format, default).GetAwaiter().GetResult();
-            return Write(status, format, DateTimeOffset.UtcNow, terminal);
+            var status = ReadAsync(socket, form, default).GetAwaiter().GetResult();
+            return Write(status, form, DateTimeOffset.UtcNow, terminal);
         }
-        catch (CommandFailure failure) when (format == "oneline")
+        catch (CommandFailure failure) when (form.Format == "oneline")
         {
             terminal.Output.WriteLine($"CLUSTER UNKNOWN: {failure.Message}");
             return StatusOneLine.Unknown;
         }
     }
 
-    private static int Write(ClusterStatus status, string format, DateTimeOffset now, Terminal terminal)
+    private static int Write(ClusterStatus status, Form form, DateTimeOffset now, Terminal terminal)
     {
-        switch (format)
+        switch (form.Format)
         {
             case "oneline":
                 var (line, exitCode) = StatusOneLine.Of(status);
@@ -132,10 +148,12 @@ internal static class StatusCommand
                 terminal.WriteBytes(stream => StatusXml.Write(status, now, stream));
                 break;
             default:
-                new StatusText(terminal.Output).Write(status, now);
+                new StatusText(terminal.Output, form.HasCounters).Write(status, now);
                 break;
         }
 
         return ExitCode.Success;
     }
+
+    private sealed record Form(string Format, bool HasAttributes, bool HasCounters);
 }

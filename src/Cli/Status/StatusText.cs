@@ -6,9 +6,10 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>The status in the sections of <c>crm_mon</c>, under its titles: eyes and scripts carry over.</summary>
-internal sealed class StatusText(TextWriter writer)
+internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
 {
     private const int MaxNamedLosses = 10;
+    private const int MaxFindings = 10;
 
     /// <summary>What a component tells of itself, in a word.</summary>
     public static string Of(StatusValue value) => value switch
@@ -31,9 +32,11 @@ internal sealed class StatusText(TextWriter writer)
     public void Write(ClusterStatus status, DateTimeOffset now)
     {
         var rows = ResourceRow.AllOf(status);
+        WriteHealth(status);
         WriteSummary(status, rows, now);
         WriteNodes(status);
         WriteResources(rows);
+        if (status.Attributes is { } attributes) WriteAttributes(attributes);
         WriteWaits(status);
         WriteSurvival(status.Survival);
         WriteFailures(status);
@@ -42,8 +45,33 @@ internal sealed class StatusText(TextWriter writer)
         WriteLocations("Negative Location Constraints", status.Details.Bans, ban =>
             $"prevents {ban.Resource} from running {(ban.IsPromotedOnly ? "as Promoted " : "")}on {ban.Node}");
         WriteLocations("Moved Resources", status.Details.Moves, move => $"keeps {move.Resource} on {move.Node}");
-        foreach (var component in status.Details.Components.Where(each => each.Values.Count > 0))
+        foreach (var component in status.Details.Components.Where(each => showsCounters && each.Values.Count > 0))
             WriteComponent(component);
+    }
+
+    /// <summary>The warnings follow in a section of their own.</summary>
+    private void WriteHealth(ClusterStatus status)
+    {
+        var verdict = status.Judge();
+        string[] findings = [.. verdict.Findings.Select(each => each.Text).Except(status.Warnings)];
+        writer.WriteLine($"Health: {verdict.Level.Word()}");
+        foreach (var finding in findings.Take(MaxFindings)) Item(finding);
+        if (findings.Length > MaxFindings) Item($"and {findings.Length - MaxFindings} more");
+        writer.WriteLine();
+    }
+
+    private void WriteAttributes(IReadOnlyList<Groups.ListedAttribute> all)
+    {
+        writer.WriteLine();
+        Title("Node Attributes");
+        if (all.Count == 0) Item("No attributes");
+        foreach (var node in all.GroupBy(each => each.Name.Owner))
+        {
+            Item($"Node: {node.Key}:");
+            foreach (var (name, value) in node)
+                writer.WriteLine($"    * {name.Name}\t: {value}".ReplaceLineEndings(" ")
+                    + (name.Scope == Groups.AttributeName.Transient ? " (until boot)" : ""));
+        }
     }
 
     private void WriteSummary(ClusterStatus status, IReadOnlyList<ResourceRow> rows, DateTimeOffset now)
@@ -73,7 +101,7 @@ internal sealed class StatusText(TextWriter writer)
     private void WriteNodes(ClusterStatus status)
     {
         Title("Node List");
-        var lost = status.Details.Concerns.Contains(PacemakerPresence.Notice)
+        var lost = status.Notice == PacemakerPresence.Notice
             ? "lost (crm_mon shows whether Pacemaker has fenced it)"
             : "UNCLEAN (offline)";
         foreach (var node in status.Nodes)

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// The status as <c>crm_mon --output-as=xml</c> has it, so that its schema and its readers accept it. That schema has
-/// no place for warnings, which are comments here, nor for what components tell.
+/// no place for the health and warnings, which are comments here, nor for what components tell.
 /// </summary>
 internal static class StatusXml
 {
@@ -20,7 +20,12 @@ internal static class StatusXml
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
         using var xml = XmlWriter.Create(stream, XmlText.Settings);
-        Build(status, now).Save(xml);
+        var (result, verdict) = (Build(status, now), status.Judge());
+        result.AddFirst(
+            new XComment($" health: {verdict.Level.Word()} "),
+            verdict.Findings.Select(each => each.Text).Except(status.Warnings)
+                .Select(text => new XComment($" finding: {Printable(text)} ")));
+        result.Save(xml);
     }
 
     public static XElement Build(ClusterStatus status, DateTimeOffset now)
@@ -35,6 +40,7 @@ internal static class StatusXml
                 .Select(lines => lines.First().Resource.InClone is { } clone
                     ? Clone(status, clone, lines)
                     : Group(status, lines))),
+            status.Attributes is { } attributes ? Attributes(attributes) : null,
             Element("node_history", failures.GroupBy(failure => failure.Instance.Node).Select(FailCounts)),
             Element("failures", failures.Select(each => Failure(each.Resource.Id, each.Instance))),
             Element("fence_history", status.Details.Fencing.Select(FenceEvent)),
@@ -55,6 +61,11 @@ internal static class StatusXml
         Element(
             "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
             ("blocked", rows.Count(resource => resource.IsBlocked))));
+
+    private static XElement Attributes(IReadOnlyList<Groups.ListedAttribute> all) => Element(
+        "node_attributes", all.GroupBy(each => each.Name.Owner).Select(node => Element(
+            "node", ("name", node.Key),
+            node.Select(each => Element("attribute", ("name", each.Name.Name), ("value", each.Value))))));
 
     private static XElement LastChange(StatusDetails details)
     {

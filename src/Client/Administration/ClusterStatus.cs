@@ -21,6 +21,15 @@ public sealed record ClusterStatus(
     /// <summary>Empty unless the result of <see cref="Cluster.GetSurvivalAsync"/> was added.</summary>
     internal IReadOnlyList<NodeSurvival> Survival { get; init; } = [];
 
+    /// <summary>None unless it was read by <see cref="GetWithFactsAsync"/>.</summary>
+    internal HealthFacts Facts { get; init; } = HealthFacts.None;
+
+    /// <summary>Shown among the warnings, though it is no fault; empty for none.</summary>
+    internal string Notice { get; init; } = "";
+
+    /// <summary>Null unless they were asked for.</summary>
+    internal IReadOnlyList<Groups.ListedAttribute>? Attributes { get; init; }
+
     /// <summary>
     /// The node runs release 0.1.0. It reports no agents, does not tell unclean nodes from those that are off, and the
     /// details have only its name, members and quorum.
@@ -39,14 +48,11 @@ public sealed record ClusterStatus(
             if (IsOfEarlierRelease)
                 yield return $"this node runs release {EarlierVersion}, and reports only nodes and resources to a "
                     + "later client; a node that is shown offline may be unclean";
-            foreach (var warning in Details.Components.SelectMany(each => each.Warnings))
-                yield return $"{self} {warning}";
+            foreach (var warning in NodeWarnings.OfAll(Details, Facts)) yield return warning;
             foreach (var resource in Resources)
                 foreach (var instance in resource.Instances.Where(each => each.IsDegraded))
                     yield return $"{resource.Id} on {instance.Node} is {instance.Reason}";
-            foreach (var missing in Details.Missing) yield return $"{self} cannot run {missing}";
-            foreach (var mismatch in Details.Mismatches) yield return $"{self}: {mismatch}";
-            foreach (var concern in Details.Concerns) yield return $"{self}: {concern}";
+            if (Notice != "") yield return $"{self}: {Notice}";
             if (Details.View is not null && !IsComplete)
                 yield return $"{self} knows its own resources only: another member has not reported what it runs";
         }
@@ -78,6 +84,28 @@ public sealed record ClusterStatus(
     /// <summary>What keeps a resource, group, clone or bundle from being as it is wanted; else null.</summary>
     public string? ShortfallOf(string id) =>
         Resources.FirstOrDefault(each => each.Obstacle != "" && each.IsPartOf(id))?.Obstacle;
+
+    internal HealthVerdict Judge() => new(new StatusTold(Nodes, Resources, Details), Facts, Survival);
+
+    /// <summary>The status as people and monitors get it: with the warnings of all members.</summary>
+    internal static async Task<ClusterStatus> GetWithFactsAsync(
+        Cluster cluster, string explain, CancellationToken cancellation)
+    {
+        var request = new GetHealthFacts(GetStatus.InteractiveTimeout, explain);
+        try
+        {
+            var (parts, standing) = await cluster.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
+            var (nodes, resources, details) = StatusTold.Join([.. parts.OfType<StatusTold>()]);
+            return new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources)
+            {
+                Details = details ?? StatusDetails.Empty, Facts = HealthFacts.Join([.. parts.OfType<HealthFacts>()]),
+            };
+        }
+        catch (RequestRefusedException refusal) when (!refusal.IsForbidden)
+        {
+            return await GetAsync(cluster, request.Status, cancellation).ConfigureAwait(false); // An earlier release.
+        }
+    }
 
     internal static async Task<ClusterStatus> GetAsync(
         Cluster cluster, GetStatus request, CancellationToken cancellation)

@@ -26,7 +26,7 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
     public bool IsManaged => resource.IsManaged && !status.Nodes.Any(node => node.IsInMaintenance && node.Name == Node);
 
     private bool IsKnownStopped =>
-        status.IsComplete && resource.Instances.All(each => each.State == ResourceState.Stopped);
+        ResourceJudge.IsAllKnown(status.Nodes) && resource.Instances.All(each => each.State == ResourceState.Stopped);
 
     public static IReadOnlyList<ResourceRow> AllOf(ClusterStatus status) =>
     [

@@ -26,6 +26,7 @@ internal static class StatusJson
         json.WriteString("view", status.ViewName);
         json.WriteString("updatedAt", now.UtcDateTime);
         WriteTime(json, "changedAt", status.Details.ChangedAt);
+        WriteHealth(json, status.Judge());
         Array(json, "nodes", status.Nodes, node =>
         {
             json.WriteString("name", node.Name);
@@ -53,12 +54,33 @@ internal static class StatusJson
         WriteSurvival(json, status.Survival);
         WriteLocations(json, "bans", status.Details.Bans);
         WriteLocations(json, "moves", status.Details.Moves);
+        if (status.Attributes is { } attributes) WriteAttributes(json, attributes);
         json.WriteStartObject("components");
         foreach (var component in status.Details.Components.Where(each => each.Values.Count > 0))
             WriteComponent(json, component);
         json.WriteEndObject();
         json.WriteEndObject();
     }
+
+    private static void WriteHealth(Utf8JsonWriter json, HealthVerdict verdict)
+    {
+        json.WriteString("health", verdict.Level.Word());
+        Array(json, "findings", verdict.Findings, finding =>
+        {
+            json.WriteString("level", finding.Level.Word());
+            json.WriteString("text", finding.Text);
+            if (finding.Reason != "") json.WriteString("reason", finding.Reason);
+        });
+    }
+
+    private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> all) =>
+        Array(json, "attributes", all, each =>
+        {
+            json.WriteString("node", each.Name.Owner);
+            json.WriteString("name", each.Name.Name);
+            json.WriteString("value", each.Value);
+            json.WriteBoolean("untilBoot", each.Name.Scope == Groups.AttributeName.Transient);
+        });
 
     private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationSummary> all) =>
         Array(json, name, all, each =>

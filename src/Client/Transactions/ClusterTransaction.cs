@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using System.Transactions;
 using Ocf.Groups;
+using Transaction = System.Transactions.Transaction;
 
 namespace Ocf.Client;
 

@@ -1,5 +1,6 @@
 using System.Transactions;
 using Ocf.Groups;
+using Transaction = System.Transactions.Transaction;
 
 namespace Ocf.Client;
 

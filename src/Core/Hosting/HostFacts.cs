@@ -31,3 +31,13 @@ public abstract record HostedRequest : ClientRequest
         init;
     }
 }
+
+/// <summary>A question that a peer asks for its client. The host adds its <see cref="HostFacts"/> on arrival.</summary>
+internal abstract record HostedMessage : Message
+{
+    internal HostFacts Host
+    {
+        get => field ?? throw new InvariantViolation($"{GetType().Name} has not come through a host");
+        init;
+    }
+}

@@ -252,6 +252,7 @@ public sealed class NodeHost
         if (!IsActive(component)) return;
         // Components pair this date with the instant of the step, and those before them may have taken seconds.
         if (happened is Started { Date: not 0 } started) happened = started with { Date = _ports.Clock.Date };
+        if (happened is HostedMessage hosted) happened = hosted with { Host = Facts };
         var input = new Input(_ports.Clock.Now, from, happened);
         Steps++;
         _observer?.OnStep(Self, component, input);

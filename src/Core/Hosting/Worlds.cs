@@ -7,3 +7,6 @@ using System.Runtime.CompilerServices;
 // These read the table of resource options. They stand here because mutants are compiled without the project file.
 [assembly: InternalsVisibleTo("Ocf.Config")]
 [assembly: InternalsVisibleTo("Ocf.Scenarios")]
+
+// The status formats that the program and the monitor share show the verdict of health.
+[assembly: InternalsVisibleTo("Ocf.Client")]

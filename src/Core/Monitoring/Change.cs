@@ -115,4 +115,10 @@ internal enum ChangeKind
 
     /// <summary>Count: the revision that the observing node has applied.</summary>
     ConfigurationChanged,
+
+    /// <summary>Added by a monitor. State: ok, unknown, warning or critical. Count: the findings.</summary>
+    HealthChanged,
+
+    /// <summary>Added by a monitor. State: survives, outage or unknown. Count: the nodes that must not fail.</summary>
+    ForecastChanged,
 }

@@ -26,6 +26,8 @@ internal static class AlertVariables
         var (kind, variables) = change switch
         {
             { Kind: ChangeKind.OperationEnded, Operation: { } ended } => (AlertKind.Resources, OfAction(change, ended)),
+            { Kind: ChangeKind.HealthChanged } => (AlertKind.Nodes, OfVerdict(node, "health", change)),
+            { Kind: ChangeKind.ForecastChanged } => (AlertKind.Nodes, OfVerdict(node, "forecast", change)),
             _ when OwnState(change) is { } state => (AlertKind.Nodes, OfOwnNode(node, state)),
             _ when node.IsRemote => default,
             { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, OfNode(change.Node, change.NodeNumber, "member")),
@@ -57,6 +59,9 @@ internal static class AlertVariables
     /// <summary>The id is the one that <c>crm_node</c> shows.</summary>
     private static Variables OfNode(string name, int? number, string state) =>
         new() { ["kind"] = "node", ["node"] = name, ["nodeid"] = number + 1 ?? 0, ["desc"] = state };
+
+    private static Variables OfVerdict(AlertsAssigned node, string topic, Change change) =>
+        new(OfOwnNode(node, $"{topic}:{change.State}")) { ["reason"] = change.Text.Replace('\0', ' ') };
 
     private static Variables OfAttribute(Change change) => new()
     {

@@ -1,3 +1,4 @@
+using Ocf.Resources;
 using static Ocf.Monitor.Metric;
 
 namespace Ocf.Monitor;
@@ -12,7 +13,9 @@ internal static class DaemonMetrics
         Number("ocf_daemon_start_time_seconds", "When the daemon started, and its counters with it.",
             s => s.Inventory?.StartedAt / 1000.0),
         Number("ocf_config_revision", "The applied revision of the configuration.", s => s.Status.Details.Revision),
-        Number("ocf_warnings", "The warnings in the status of this node.", s => s.Status.Warnings.Count()),
+        new Metric("ocf_health", ["state"], "Whether the verdict of the status is ok, unknown, warning or critical.",
+            s => SamplesOf(s.Judge().Level)),
+        Number("ocf_warnings", "The warnings of all members in the status.", s => s.Status.Warnings.Count()),
         new Metric("ocf_events_total", ["kind"], "Events that this node saw, such as node-left and fence-confirmed.",
             s => (s.Inventory?.Events ?? []).Select(each => new Sample(each.Count, each.Kind.Name()))),
         new LatencyMetric("ocf_journal_sync_duration_seconds", "A histogram of the waits for a durable journal.",
@@ -36,4 +39,9 @@ internal static class DaemonMetrics
         Number("ocf_transaction_in_doubt_age_seconds", "The age of the oldest transaction in doubt.",
             s => s.Counters?.OldestInDoubtSeconds),
     ];
+
+    private static IEnumerable<Sample> SamplesOf(HealthLevel health) =>
+        from level in Enum.GetValues<HealthLevel>()
+        where level != HealthLevel.Inactive
+        select new Sample(level == health, level.Word());
 }

@@ -36,8 +36,9 @@ internal static class ResourceMetrics
             select new Sample(instance.FailCount, resource.Id, instance.Node)),
         new("ocf_resource_running_instances", ["resource"], "The instances that are known to run, in any role.",
             s => Counted(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
-        new("ocf_resource_wanted_instances", ["resource"], "The instances that should run; 0 if it is disabled.", s =>
-            from each in WithTargets(s)
+        new("ocf_resource_wanted_instances", ["resource"], "Those that should run; 0 if disabled or at another site.",
+            s =>
+            from each in WantedHere(s)
             select new Sample(WantedInstances(each.Resource, each.Target), each.Resource.Id)),
         new("ocf_clone_promoted_instances", ["clone"], "The promoted instances of a promotable clone.", s =>
             from resource in Counted(s)
@@ -45,14 +46,25 @@ internal static class ResourceMetrics
             group resource by resource.InClone?.Id into members
             select new Sample(CountPromoted(members), members.Key)),
         new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
-            from each in WithTargets(s)
+            from each in WantedHere(s)
             where each.Resource.InClone is { IsPromotable: true }
             group each.Resource.IsDisabled ? 0 : each.Target?.Promoted by each.Resource.InClone?.Id into wanted
             select new Sample(wanted.Min(), wanted.Key)),
     ];
 
     private static int? WantedInstances(ResourceSummary resource, CloneTarget? target) =>
-        resource.IsDisabled ? 0 : resource.InClone is { IsUnique: false } ? target?.Instances : 1;
+        resource.IsDisabled ? 0 : target?.Instances ?? (resource.InClone is { IsUnique: false } ? null : 1);
+
+    /// <summary>As in the verdict, a role whose ticket another site holds is not missing here.</summary>
+    private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WantedHere(Snapshot snapshot) =>
+        WithTargets(snapshot).LeftJoin(
+            snapshot.Status.Facts.Targets, each => each.Resource.Group, each => each.Group,
+            (each, here) => (each.Resource, (here, each.Target) switch
+            {
+                ({ ToStart: TicketLack.Elsewhere }, _) => new CloneTarget(each.Resource.Group, 0, 0),
+                ({ ToPromote: TicketLack.Elsewhere }, { } clone) => clone with { Promoted = 0 },
+                _ => each.Target,
+            }));
 
     private static IReadOnlyList<ResourceSummary> Counted(Snapshot snapshot) =>
         snapshot.Status.IsComplete ? snapshot.Status.Resources : [];

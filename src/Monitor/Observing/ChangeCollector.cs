@@ -18,6 +18,8 @@ internal sealed class ChangeCollector
     private readonly TimeSpan _timeout;
     private readonly TextWriter _log;
     private readonly HistoryPosition _position;
+    private readonly SemaphoreSlim _adding = new(1);
+    private bool _hasEnded;
     private volatile string _problem = "";
     private bool _isOfEarlierRelease;
 
@@ -42,8 +44,41 @@ internal sealed class ChangeCollector
 
     public async Task RunAsync(CancellationToken stop)
     {
-        using var journal = _journal;
-        if (journal is { IsDamaged: true })
+        try
+        {
+            await CollectAsync(stop);
+        }
+        finally
+        {
+            await _adding.WaitAsync(CancellationToken.None);
+            _hasEnded = true;
+            _adding.Release();
+            _journal?.Dispose();
+        }
+    }
+
+    /// <summary>Callers take turns, so that the journal and the feed have the same order.</summary>
+    public async Task AddAsync(IReadOnlyList<Change> changes)
+    {
+        if (changes.Count == 0) return;
+        await _adding.WaitAsync();
+        try
+        {
+            if (_hasEnded) return;
+            FeedEntry[] entries = [.. changes.Select((change, i) => new FeedEntry(_feed.LastSequence + i + 1, change))];
+            if (_journal is not null) await _journal.AppendAsync(entries);
+            foreach (var entry in entries) _feed.Add(entry);
+            foreach (var own in changes.Where(change => change.NodeSequence == 0)) await _log.WriteLineAsync(own.Text);
+        }
+        finally
+        {
+            _adding.Release();
+        }
+    }
+
+    private async Task CollectAsync(CancellationToken stop)
+    {
+        if (_journal is { IsDamaged: true })
             await AddAsync([_position.Gap("has a damaged event file, so changes may be missing or repeated")]);
         while (true)
         {
@@ -125,14 +160,5 @@ internal sealed class ChangeCollector
         if (_waitingSince is not { } since || _cluster.Time.GetElapsedTime(since) >= StartGrace)
             await AddAsync(_position.OnUnresponsive(problem));
         else if (problem != before) await _log.WriteLineAsync($"waiting for the node: {problem}");
-    }
-
-    private async Task AddAsync(IReadOnlyList<Change> changes)
-    {
-        if (changes.Count == 0) return;
-        FeedEntry[] entries = [.. changes.Select((change, i) => new FeedEntry(_feed.LastSequence + i + 1, change))];
-        if (_journal is not null) await _journal.AppendAsync(entries);
-        foreach (var entry in entries) _feed.Add(entry);
-        foreach (var own in changes.Where(change => change.NodeSequence == 0)) await _log.WriteLineAsync(own.Text);
     }
 }

@@ -9,6 +9,13 @@ namespace Ocf.Monitor;
 /// </summary>
 internal sealed class ClusterObserver : IClusterObserver
 {
+    private static readonly TimeSpan BusyInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>A warning, or a failure on another node, is no change in the feed.</summary>
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(10);
+
+    private readonly TimeProvider _time;
+    private readonly VerdictChanges _verdicts;
     private readonly ChangeFeed _feed = new();
     private readonly ChangeCollector _collector;
     private readonly Explanations _explanations;
@@ -21,6 +28,8 @@ internal sealed class ClusterObserver : IClusterObserver
     {
         var limit = timeout ?? TimeSpan.FromSeconds(3);
         var journal = stateDirectory is null ? null : new FeedJournal(stateDirectory, log);
+        (_time, _verdicts) = (cluster.Time, new VerdictChanges(cluster.Time));
+        foreach (var entry in journal?.Entries ?? []) _verdicts.Restore(entry.Change);
         _collector = new ChangeCollector(cluster, _feed, journal, limit, log);
         _explanations = new Explanations(cluster, limit);
         _checked = new CheckedIds(cluster.Time);
@@ -35,6 +44,19 @@ internal sealed class ClusterObserver : IClusterObserver
 
     /// <summary>Collects the changes until it is cancelled.</summary>
     public Task RunAsync(CancellationToken stop) => _collector.RunAsync(stop);
+
+    /// <summary>Adds the changes of the health and of the forecast to the feed until it is cancelled.</summary>
+    public async Task JudgeAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            var (sequence, began) = (LastSequence, _time.GetTimestamp());
+            await _collector.AddAsync(_verdicts.Observe(await GetAsync(stop)));
+            var isSettling = _verdicts.IsSettling;
+            do await Task.Delay(BusyInterval, _time, stop);
+            while (!isSettling && sequence == LastSequence && _time.GetElapsedTime(began) < IdleInterval);
+        }
+    }
 
     public IAsyncEnumerable<FeedEntry> FollowAsync(long after, CancellationToken cancellation) =>
         _feed.FollowAsync(after, cancellation);

@@ -51,4 +51,12 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
 
     /// <summary>Null on a remote node.</summary>
     public NodeCounters? Counters { get; init; }
+
+    /// <summary>Whether the services would survive the failure of any one node.</summary>
+    public SurvivalVerdict Forecast =>
+        Survival.Any(each => each.Verdict == SurvivalVerdict.Outage) ? SurvivalVerdict.Outage
+        : Survival.Count == 0 || Survival.Any(each => each.Verdict == SurvivalVerdict.Unknown) ? SurvivalVerdict.Unknown
+        : SurvivalVerdict.Survives;
+
+    public HealthVerdict Judge() => (Status with { Survival = Survival }).Judge();
 }

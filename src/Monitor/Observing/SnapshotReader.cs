@@ -22,7 +22,7 @@ internal static class SnapshotReader
         for (var attempt = 1; ; attempt++)
         {
             // Only these two wait for other nodes. The rest is asked afterwards, so that it is of the same moment.
-            var asked = cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, cancellation);
+            var asked = ClusterStatus.GetWithFactsAsync(cluster, "", cancellation);
             var survival = AskAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
             await Task.WhenAll(asked, survival);
             var status = await asked;

@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Monitor;
 
 /// <summary>The whole page. Its addresses are relative, so that a proxy can serve it below any path.</summary>
@@ -9,7 +11,7 @@ internal static class PageDocument
         var (snapshot, details) = (cluster.Snapshot, cluster.Status.Details);
         var hasData = cluster.Status.Nodes.Count > 0;
         var name = details.Cluster == "" ? "Ocf" : details.Cluster;
-        var health = cluster.Health == Severity.Ok ? "Healthy" : cluster.Health.ToString();
+        var health = cluster.Health == HealthLevel.Ok ? "Healthy" : cluster.Health.ToString();
         var source = hasData
             ? $"as {details.Node} saw it at {snapshot.TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC" : "";
         var age = hasData ? $"{snapshot.Age.TotalMilliseconds:0}" : "";

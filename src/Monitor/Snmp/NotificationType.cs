@@ -54,6 +54,11 @@ internal sealed record NotificationType(
             "A transaction is in doubt a minute after it began. Subject: its id. Count: its age in seconds."),
         new(25, "ocfConfigurationChanged", ChangeKind.ConfigurationChanged,
             "The local node has applied a configuration. Count: its revision."),
+        new(26, "ocfHealthChanged", ChangeKind.HealthChanged,
+            "ocfHealth has changed. State: ok, unknown, warning or critical. Count: the findings."),
+        new(27, "ocfForecastChanged", ChangeKind.ForecastChanged,
+            "The next failure would have another outcome. State: survives, outage or unknown. "
+            + "Count: the nodes that must not fail."),
     ];
 
     public uint[] Oid => [.. MibTable.Root, 0, Number];

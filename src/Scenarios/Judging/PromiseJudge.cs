@@ -81,6 +81,18 @@ public sealed class PromiseJudge
         _exemptions.Judging = null;
     }
 
+    internal void Poll()
+    {
+        foreach (var (invariant, checker, isOn) in _checkers)
+        {
+            if (!isOn || checker is not IPeriodicChecker periodic) continue;
+            _exemptions.Judging = invariant.Id;
+            if (periodic.Poll() is { } offence) Record(invariant, offence);
+        }
+
+        _exemptions.Judging = null;
+    }
+
     /// <summary>Whether all has come about that must when the last fault is over.</summary>
     /// <param name="sinceLastFault">What is missing after <see cref="ConvergenceBound"/> is an offence.</param>
     public bool IsComplete(TimeSpan sinceLastFault)

@@ -20,3 +20,10 @@ public interface IChecker
     /// <summary>The same without what may take longer than the time that has been waited.</summary>
     string? Overdue(TimeSpan waited) => Missing();
 }
+
+/// <summary>A checker whose invariant the passing of time alone can break.</summary>
+internal interface IPeriodicChecker : IChecker
+{
+    /// <summary>What is wrong, as a sentence, or null. The simulator asks about once a second.</summary>
+    string? Poll();
+}

@@ -41,6 +41,9 @@ internal interface IServiceTruth : IExactTruth
 
     IWitnessTruth Witness { get; }
 
+    /// <summary>The verdict of that node now; null unless it coordinates, as the others would have to ask.</summary>
+    HealthLevel? HealthOn(NodeId node);
+
     /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
     TimingOptions TimingOf(NodeId node);
 

@@ -209,6 +209,7 @@ internal sealed class ScenarioRun
         _nextGlance = now + Glance;
         if (_options.IsGivenUp()) return true;
         if (_options.Observer is not null) return false;
+        _invariants.Poll();
         return _steps.AllDone && _workloads.AreOver && _commands.AreOver && IsSettled(now);
     }
 

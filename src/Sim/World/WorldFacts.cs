@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
@@ -260,6 +261,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public long LastFaultAt => world.Truth.LastFaultAt;
 
     public IWitnessTruth Witness => world.Witnesses;
+
+    public HealthLevel? HealthOn(NodeId node) =>
+        world.Nodes[node.Index] is { Stack: { } stack } machine
+        && stack.Kinds.Any(kind => kind.Interface == typeof(IManager)) && stack.Of<IManager>().IsCoordinator
+            ? StatusBuilder.Judge(new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
+            : null;
 
     public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 

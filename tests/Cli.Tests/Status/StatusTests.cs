@@ -126,15 +126,31 @@ public sealed class StatusTests
     }
 
     [Fact]
-    public void One_line_alarms_when_something_is_down() => Assert.Equal(
-        ("CLUSTER CRITICAL: no quorum, unclean node: bob, resource down: db", 2),
-        StatusOneLine.Of(Troubled));
+    public void One_line_alarms_when_something_is_down()
+    {
+        var (line, exitCode) = StatusOneLine.Of(Troubled);
+        Assert.StartsWith("CLUSTER CRITICAL: no quorum, unclean node: bob, resource down: db, ", line);
+        Assert.Equal(2, exitCode);
+    }
+
+    [Fact]
+    public void One_line_stays_one_line_without_performance_data() => Assert.Equal(
+        ("CLUSTER WARN: alice: a b/c", 1),
+        StatusOneLine.Of(Healthy with { Details = Details with { Concerns = ["a\nb|c"] } }));
+
+    [Fact]
+    public void Counters_are_shown_on_request()
+    {
+        var text = new StringWriter();
+        new StatusText(text, showsCounters: true).Write(Troubled, Now);
+        Assert.Contains("Component view-count:\n  * views: 3\n", text.ToString());
+    }
 
     [Fact]
     public void One_line_does_not_alarm_about_what_the_node_does_not_know()
     {
         var status = Healthy with { Resources = [Primitive("db", "pgsql")] };
-        Assert.Equal(0, StatusOneLine.Of(OfBobAlone(status)).ExitCode);
+        Assert.Equal(3, StatusOneLine.Of(OfBobAlone(status)).ExitCode);
         Assert.Equal(2, StatusOneLine.Of(status).ExitCode);
     }
 

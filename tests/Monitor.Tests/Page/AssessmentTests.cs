@@ -8,10 +8,10 @@ public sealed class AssessmentTests
     private static readonly Snapshot Healthy = Samples.Snapshot();
 
     [Theory]
-    [InlineData(ResourceState.Stopped, "Critical res2: stopped")]
-    [InlineData(ResourceState.StopFailed, "Critical res2: stop failed")]
-    [InlineData(ResourceState.Starting, "Warning res2: starting")]
-    [InlineData(ResourceState.Unknown, "Unknown res2: unknown")]
+    [InlineData(ResourceState.Stopped, "Critical resource down: res2")]
+    [InlineData(ResourceState.StopFailed, "Critical resource down: res2")]
+    [InlineData(ResourceState.Starting, "Warning starting: res2")]
+    [InlineData(ResourceState.Unknown, "Unknown unknown: res2")]
     public void A_resource_that_does_not_run_is_a_finding(ResourceState state, string expected) =>
         Assert.Equal(expected, Worst(Healthy.Placing("res2", "node2", state)));
 
@@ -21,16 +21,16 @@ public sealed class AssessmentTests
 
     [Fact]
     public void Replicas_without_a_primary_are_critical() => Assert.Equal(
-        "Critical res2: no primary",
+        "Critical no primary: res2",
         Worst(Healthy.WithResource("res2", each => each with { InClone = new("res2-clone", false, true) })));
 
     [Fact]
     public void The_cause_comes_before_its_effects()
     {
         var lost = Healthy.Losing("node2");
-        Assert.StartsWith("Critical node2 is unclean", Worst(lost));
+        Assert.StartsWith("Critical unclean node: node2", Worst(lost));
         Assert.StartsWith(
-            "Critical node1 has no quorum", Worst(lost.WithDetails(all => all with { IsQuorate = false })));
+            "Critical no quorum", Worst(lost.WithDetails(all => all with { IsQuorate = false })));
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public sealed class FullStateTests : ChangingCluster
             length /= 2;
         }
 
-        Assert.Equal("CLUSTER WARN: replicated state 100% full\n", await RunAsync("status", "-o", "oneline"));
+        Assert.Matches("^CLUSTER WARN: .*replicated state 100% full", await RunAsync("status", "-o", "oneline"));
         Assert.Contains("a finds the replicated state 100% full", await RunAsync("status"));
         Assert.Matches("\"percent.used\": ?100", await RunAsync("status", "-o", "json"));
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web mail", network: 236));

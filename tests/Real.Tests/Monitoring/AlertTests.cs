@@ -23,6 +23,8 @@ public sealed class AlertTests : ChangingCluster
 
         await RunAsync("resource", "disable", "web");
         await Polling.UntilAsync(() => Sent().Any(line => line.EndsWith(" stop ok")), "the stop is reported");
+        await RunAsync("node", "standby");
+        await Polling.UntilAsync(() => Sent().Any(line => line.EndsWith(" health:warning")), "the health is reported");
         Nodes["a"].Kill();
         await Polling.UntilAsync(() => Sent()[^1].EndsWith(" unresponsive"), "the death is reported");
         var numbers = Sent().Select(line => int.Parse(line.Split(' ')[0])).Order().ToList();

@@ -145,7 +145,7 @@ public abstract class ChangingCluster : IDisposable
         var seen = "";
         for (var waited = Stopwatch.StartNew(); waited.Elapsed < Polling.Limit;)
         {
-            using var status = await OcfProgram.RunAsync(90, "status", "--socket", Socket);
+            using var status = await OcfProgram.RunAsync(90, "status", "--counters", "--socket", Socket);
             seen = status.ToString();
             if (seen.Contains(text)) return;
             await Task.Delay(500);

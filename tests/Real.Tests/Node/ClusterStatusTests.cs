@@ -54,6 +54,9 @@ public sealed class ClusterStatusTests : ChangingCluster
     {
         await StartAsync("a b", Text("a b", "web", Network));
         await UntilStatusSaysAsync("microseconds to b and back: ");
+        await RunAsync("node", "attribute", "rack", "7", "--node", "b");
+        Assert.Contains("  * Node: b:\n    * rack\t: 7\n", await RunAsync("status", "--attributes"));
+        Assert.DoesNotMatch("rack|microseconds", await RunAsync("status"));
         Nodes["b"].Dispose();
         Nodes.Remove("b");
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));

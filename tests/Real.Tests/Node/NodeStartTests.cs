@@ -76,7 +76,7 @@ public sealed class NodeStartTests : IDisposable
         Assert.Contains(sentence, status.Output);
         using var line = await OcfProgram.RunAsync(
             90, "status", "-o", "oneline", "--socket", _folder.At("control.sock"));
-        Assert.DoesNotContain(sentence, line.Output);
+        Assert.Contains(sentence, line.Output);
     }
 
     [Fact]

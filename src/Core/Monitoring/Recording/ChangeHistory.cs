@@ -33,7 +33,7 @@ internal sealed class ChangeHistory(ComponentContext node, Func<long> date)
 
     public IEnumerable<EventCount> Counts =>
         from kind in Enum.GetValues<ChangeKind>()
-        where kind >= ChangeKind.DaemonStarted
+        where kind is >= ChangeKind.DaemonStarted and <= ChangeKind.ConfigurationChanged
         select new EventCount(kind, _counts[(int)kind]);
 
     public void Add(Change change)

@@ -24,7 +24,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     public IEnumerable<StatusValue> Status =>
         from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
 
-    private IEnumerable<PeerEvidence> Peers =>
+    internal IEnumerable<PeerEvidence> Peers =>
         _last.OfType<PeerEvidence>().Where(peer => node.Configuration.FindNode(peer.Node) is not null);
 
     public void Step(in Input input, Effects effects)

@@ -21,7 +21,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             typeof(ViewInstalled), typeof(Reconfigured), typeof(CarrierChanged), typeof(ClusterIdentified),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
-        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
+        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen), typeof(VoteOutlookChanged)],
         Tells = [typeof(WitnessWarningChanged)],
     };
 
@@ -43,6 +43,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _isNameless;
     private WitnessSeen _seen = new(0);
     private string _warning = "";
+    private bool _expectsRefusal;
     private long _lastCall;
     private bool _hasCarrier = true;
     private bool _isPollArmed;
@@ -235,6 +236,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var warning = string.Join("; ", Warnings);
         if (warning != _warning) effects.Raise(new WitnessWarningChanged(_warning = warning));
+        if (_verdict is not null && _expectsRefusal != VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging))
+            effects.Raise(new VoteOutlookChanged(_expectsRefusal = !_expectsRefusal));
     }
 
     private void OnVote(VoteRelayed vote, Effects effects)

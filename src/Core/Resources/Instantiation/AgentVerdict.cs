@@ -10,6 +10,9 @@ namespace Ocf.Resources;
 /// </summary>
 public static class AgentVerdict
 {
+    /// <summary>Follows the action in the reason of a call for which the node could start no process.</summary>
+    internal const string NotRun = "could not be run by the node";
+
     public const int Success = 0;
     public const int InvalidHere = 2;
     public const int NoPermission = 4;
@@ -84,7 +87,7 @@ public static class AgentVerdict
         {
             AgentOutcome.TimedOut => "timed out",
             AgentOutcome.Broken => "was killed",
-            AgentOutcome.CouldNotRun => "could not be run by the node",
+            AgentOutcome.CouldNotRun => NotRun,
             _ => "exited with " + reply.ExitCode.ToString(CultureInfo.InvariantCulture),
         };
         var name = action.Word();

@@ -32,10 +32,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
+            GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
         [
+            typeof(VoteOutlookChanged),
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
@@ -145,6 +147,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     internal ClusterPicture Picture => _picture;
 
+    internal NodeSet GivenUp => _readiness.GivenUp;
+
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
     private ClusterConfiguration Configuration => _view.Configuration;
@@ -203,6 +207,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         {
             case Started started:
                 _decisions.Restore(started.Records, effects);
+                _readiness.Step(input, effects);
                 _coordinator.Remembered.OnStarted(started);
                 _coordinator.Dates.Take(started.Date, effects);
                 break;
@@ -229,6 +234,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided.WithRemotes(), effects);
+                _readiness.Step(input, effects);
                 _survival.Step(input, effects);
                 break;
             case FencingChanged changed:
@@ -291,6 +297,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case HistoryDue due:
                 _coordinator.History?.OnDue(due, effects);
                 break;
+            case WarningsWanted or WarningsReport:
+                _status.Warnings.Step(input, effects);
+                break;
+            case GetHealthFacts:
             case GetStatus or PreviewRequest or GetConfiguredCib:
                 _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
                 break;

@@ -35,18 +35,40 @@ public sealed class StatusBuilder
     private DetachedNodes Detached => (Stack.Of<IFencing>() as Fencer)?.Detached ?? DetachedNodes.None;
 
     /// <summary>For an observer between two steps. No member is asked, so only a coordinator knows them all.</summary>
-    public static StatusTold Read(HostFacts host, Instant now)
+    public static StatusTold Read(HostFacts host, Instant now) =>
+        ForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
+
+    /// <summary>The same without the forecast and the warnings of other members, which can only worsen it.</summary>
+    internal static HealthVerdict Judge(HostFacts host, Instant now) =>
+        new(Read(host, now), ForObserver(host).ReadFacts([], NodeSet.Empty), []);
+
+    /// <param name="warnings">Those of the other members.</param>
+    internal HealthFacts ReadFacts(IEnumerable<string> warnings, NodeSet silent)
     {
-        var cluster = host.Stack.Context.Configuration;
-        var knowsAll = host.Stack.Of<IManager>() is { IsCoordinator: true, KnowsAll: true };
-        var builder = new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
-        return builder.Read(new GetStatus { IsDetailed = true }, now);
+        var (targets, schedule) = (new ServiceTargets(_cluster), default(ClusterSchedule));
+        if (_reported == _members && _manager is ResourceManager { Picture: { Now: { } now } picture })
+        {
+            targets.MarkIdle(now.Tickets, Stack.StatusOf(TicketKeeper.Kind.Role));
+            schedule = picture.Plan.Scheduled?.Schedule;
+        }
+
+        return new HealthFacts(
+            !_cluster.Properties.FencingEnabled, silent.Select(_cluster.NameOf),
+            [.. NodeWarnings.AboutPeers(Stack, _members), .. warnings], [.. targets.List(schedule)],
+            [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))]);
     }
 
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
         [.. GroupsWith(request.Only).SelectMany(group => Summarize(group, explains: request.Only.Count == 0))],
         !request.IsDetailed ? null : request.Only.Count == 0 ? Details(request.Explain, now) : Standing());
+
+    private static StatusBuilder ForObserver(HostFacts host)
+    {
+        var cluster = host.Stack.Context.Configuration;
+        var knowsAll = host.Stack.Of<IManager>() is { IsCoordinator: true, KnowsAll: true };
+        return new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
+    }
 
     private IEnumerable<ResourceGroup> GroupsWith(IReadOnlyList<string> ids) => ids.Count == 0 ? _cluster.Groups
         : ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index).Union(ids.Select(_cluster.FindGroupWith))
@@ -110,7 +132,6 @@ public sealed class StatusBuilder
         var pending = fencer.Pending.Select(
             node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
         var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
-        var differences = Stack.Of<IConfigurationComparison>().Differences;
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return Standing() with
         {
@@ -122,7 +143,7 @@ public sealed class StatusBuilder
             Places = [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
             Components = [.. Stack.Status.Select(Summarize)],
             Missing = _host.Machine.Missing,
-            Mismatches = [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused],
+            Mismatches = [.. NodeWarnings.Mismatches(_host)],
             Concerns = [.. _host.Machine.Concerns, .. UnsupportedCalls(attributes)],
             Waits = [.. FindWaits().Take(WaitSummary.MaxListed)],
             ChangedAt = _host.Machine.LastChange.At, ChangedBy = _host.Machine.LastChange.By,
@@ -132,7 +153,8 @@ public sealed class StatusBuilder
     private IEnumerable<WaitSummary> FindWaits()
     {
         if (_view is null) return [];
-        var waits = new Waits(_cluster, _members);
+        var givenUp = (_manager as ResourceManager)?.GivenUp ?? NodeSet.Empty;
+        var waits = new Waits(_cluster, _members, givenUp, _manager.Decisions);
         if (_reported == _members && _manager is ResourceManager { Picture: { Now: { } now } picture })
             return waits.In(now, picture);
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];

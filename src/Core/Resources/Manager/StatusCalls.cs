@@ -15,7 +15,9 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    private readonly Queue<(HostedRequest Request, long Round, Instant Due)> _waiting = new();
+    private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
+
+    public WarningExchange Warnings { get; } = new(view);
 
     public void OnRequest(Instant now, HostedRequest request, Effects effects)
     {
@@ -34,10 +36,10 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
             return;
         }
 
-        var timeout = request is not GetStatus { Timeout: var wanted } ? PreviewRequest.Timeout
+        var timeout = StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
             : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
             : wanted < MaxTimeout ? wanted : MaxTimeout;
-        _waiting.Enqueue((request, picture.Rounds, now + timeout));
+        _waiting.Enqueue((request, picture.Rounds, Warnings.Arrivals, now + timeout));
         // A member that had not installed the view has ignored the last question.
         if (picture.IsGathering) picture.OnWanted(effects);
         AnswerDue(now, effects);
@@ -51,21 +53,36 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
         {
             var next = _waiting.Dequeue();
             Invariant.That(next.Round <= picture.Rounds);
-            var isKnown = picture.IsWhole && (view.IsHead || picture.Rounds > next.Round);
+            var silent = next.Request is GetHealthFacts ? Warnings.SilentSince(next.Arrivals) : NodeSet.Empty;
+            if (!silent.IsEmpty) Warnings.Ask(now, silent, effects);
+            var isKnown = HasReportsAfter(next.Round) && silent.IsEmpty;
             if (!isKnown && view.Current is not null && now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
-            else Answer(next.Request, now, effects);
+            else Answer(next.Request, next.Arrivals, now, effects);
         }
 
-        if (_waiting.Count > 0 && !view.IsHead && !picture.IsGathering) picture.OnWanted(effects);
+        if (_waiting.Count > 0 && !view.IsHead && !picture.IsGathering && !HasReportsAfter(_waiting.Last().Round))
+            picture.OnWanted(effects);
     }
 
-    private void Answer(HostedRequest request, Instant now, Effects effects)
+    private static GetStatus? StatusIn(HostedRequest request) =>
+        (request as GetHealthFacts)?.Status ?? request as GetStatus;
+
+    private bool HasReportsAfter(long round) => picture.IsWhole && (view.IsHead || picture.Rounds > round);
+
+    private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
     {
         Invariant.That(view.Members.Contains(picture.Reports.Reported));
-        var parts = request is GetStatus status
-            ? new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported).Read(status, now).Split()
-            : ((PreviewRequest)request).Answer(view.Configuration);
-        Send(request, parts, effects);
+        if (StatusIn(request) is not { } status)
+        {
+            Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);
+            return;
+        }
+
+        var builder = new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported);
+        var facts = request is GetHealthFacts
+            ? builder.ReadFacts(Warnings.ReportedSince(arrivals), Warnings.SilentSince(arrivals)).Split()
+            : [];
+        Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
     }
 
     private static void Send(HostedRequest request, IReadOnlyList<ClientAnswer> parts, Effects effects)

@@ -24,8 +24,11 @@ internal sealed class SurvivalSurvey(
     private Inputs? Present => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
         ? new Inputs(
             view.Id, view.Quorum, plan.Schedule, decisions.State, coordinator.Confined.Nodes, readiness.Version,
-            coordinator.Scores.Electable)
+            coordinator.Scores.Electable, Doubtful)
         : null;
+
+    private DoubtfulNodes Doubtful =>
+        DoubtfulNodes.Of(view.Configuration, coordinator.Reports.Table, coordinator.Disks.Full);
 
     public static TimeSpan PauseIn(ClusterConfiguration cluster) =>
         new(PauseTicks * cluster.AllNodes.Count * (cluster.Resources.Count + 1));
@@ -56,7 +59,8 @@ internal sealed class SurvivalSurvey(
     }
 
     private IEnumerable<NodeSurvival?> Survey(Situation now) =>
-        now.Members.Select(node => new NodeLoss(now, node, view.Self, readiness)).SelectMany(loss => loss.Foresee());
+        now.Members.Select(node => new NodeLoss(now, node, view.Self, readiness, Doubtful))
+            .SelectMany(loss => loss.Foresee());
 
     /// <summary>The work reads the coordinator's own tables, so it must not go on once they have changed.</summary>
     private void DropOutdated()
@@ -86,5 +90,5 @@ internal sealed class SurvivalSurvey(
     /// <param name="Schedule">Stands for its input.</param>
     private sealed record Inputs(
         ViewId View, QuorumForecast Quorum, ClusterSchedule Schedule, OperatorState Decisions,
-        NodeSet Confined, long Readiness, object Electable);
+        NodeSet Confined, long Readiness, object Electable, DoubtfulNodes Doubtful);
 }

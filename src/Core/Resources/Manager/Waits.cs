@@ -6,9 +6,10 @@ namespace Ocf.Resources;
 
 /// <summary>What the cluster and its resources wait for, and the commands that end each wait.</summary>
 /// <param name="members">Of the view, with the remote nodes.</param>
-internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
+/// <param name="givenUp">See <see cref="Readiness.GivenUp"/>.</param>
+internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeSet givenUp, OperatorState decisions)
 {
-    private const string OfCluster = "cluster";
+    private const string OfCluster = WaitSummary.OfCluster;
 
     private static readonly Remedy EndMaintenanceMode = new("", "ocf property set maintenance-mode=false");
 
@@ -24,8 +25,9 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
         Remedy[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
             ? (Absent - knownOff).Select(ConfirmWithLoss)
             : [Recover];
-        var starts = Absent.Select(Start).Take(WaitSummary.MaxRemedies / 2);
-        return Wait(OfCluster, $"no quorum without {Names(Absent)}", starts.Concat(without));
+        var needed = givenUp.Contains(Absent) ? Absent : Absent - givenUp;
+        var starts = needed.Select(Start).Take(WaitSummary.MaxRemedies / 2);
+        return Wait(OfCluster, $"no quorum without {Names(needed)}", starts.Concat(without));
     }
 
     /// <summary>Those of a partition with quorum in which every member has reported.</summary>
@@ -111,10 +113,8 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
         for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
         {
             var each = chain[i];
-            var enabled = now.IsWanted[each.Index] ? now.EnabledMembersOf(each) : 0;
-            if (i > 0 && enabled < each.Members.Count)
-                yield return new(
-                    "", $"ocf resource enable {(now.IsWanted[each.Index] ? each.Members[enabled].Id : each.Id)}");
+            foreach (var id in i > 0 ? ServiceTargets.DisabledIn(each, decisions) : [])
+                yield return new("", $"ocf resource enable {id}");
             if (i > 0 && !now.IsManaged[each.Index]) yield return Manage(each);
             if (now.MissingTicket(each) is { } ticket) yield return Grant(ticket);
             foreach (var node in cluster.AllNodes)
@@ -153,7 +153,11 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
 
     private static Remedy Grant(string ticket) => new("if no other site holds it", $"ocf ticket grant {ticket}");
 
-    private Remedy Start(NodeId node) => new($"on {cluster.NameOf(node)}", "systemctl start ocf");
+    private Remedy Start(NodeId node) => new(
+        givenUp.Contains(node)
+            ? $"on the replacement of {cluster.NameOf(node)}, with no data directory from before the recovery"
+            : $"on {cluster.NameOf(node)}",
+        "systemctl start ocf");
 
     private Remedy Confirm(NodeId node) =>
         new($"after making sure that {cluster.NameOf(node)} is off", $"ocf fence confirm {cluster.NameOf(node)}");

@@ -11,7 +11,7 @@ internal sealed class FencingSection(Assessment cluster)
     public Html Render()
     {
         var details = cluster.Status.Details;
-        DeviceSummary[] devices = [.. details.Devices.OrderByDescending(Assessment.SeverityOf)];
+        DeviceSummary[] devices = [.. details.Devices.OrderByDescending(Assessment.LevelOf)];
         Html more = $"""
             <details><summary>{Count(devices.Length - ShownDevices, "more device")}</summary>
             <ul>{Html.Each(devices.Skip(ShownDevices), Device)}</ul></details>
@@ -26,11 +26,11 @@ internal sealed class FencingSection(Assessment cluster)
 
     private static Html Device(DeviceSummary device)
     {
-        var (severity, isUsable) = (Assessment.SeverityOf(device), device.IsUsable);
+        var (level, isUsable) = (Assessment.LevelOf(device), device.IsUsable);
         var answered = device.AnsweredSecondsAgo is { } ago
             ? $"answered {Duration(TimeSpan.FromSeconds(ago))} ago" : "has not answered yet";
         return $"""
-            <li data-device="{device.Id}" data-usable="{isUsable}" data-key="{device.Id}" class="sign {severity}">
+            <li data-device="{device.Id}" data-usable="{isUsable}" data-key="{device.Id}" class="sign {level}">
             <b>{device.Id}</b> <span>for {Some(device.Targets)}</span>
             <span class="quiet" title="{device.Agent}">{answered}</span><p>{device.Problem}</p></li>
             """;

@@ -16,7 +16,7 @@ internal sealed class NodeSection(Assessment cluster)
 
     public Html Render()
     {
-        var nodes = cluster.Status.Nodes.OrderByDescending(node => (cluster.SeverityOf(node), Survives(node) == false));
+        var nodes = cluster.Status.Nodes.OrderByDescending(node => (cluster.LevelOf(node), Survives(node) == false));
         return $"""
             <section id="nodes"><h2>Nodes</h2>
             <div class="cards{(IsDense ? " dense" : "")}">{Html.Each(nodes, Card)}</div></section>
@@ -43,7 +43,7 @@ internal sealed class NodeSection(Assessment cluster)
         };
         return $"""
             <a data-node="{name}" data-condition="{node.Condition}" data-survives="{survives}" data-key="{name}"
-            class="card {cluster.SeverityOf(node)}" href="?filter={Uri.EscapeDataString($"node:{name}")}#resources">
+            class="card {cluster.LevelOf(node)}" href="?filter={Uri.EscapeDataString($"node:{name}")}#resources">
             <b class="sign">{name}</b><span>{state}</span><span class="quiet">{role}</span>
             <span class="quiet load">{load}</span>
             {Html.If(survives == false, $"<span class=\"sign warning\">must not fail</span>")}</a>

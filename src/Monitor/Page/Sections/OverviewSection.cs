@@ -27,9 +27,9 @@ internal sealed class OverviewSection(Assessment cluster)
             """);
     }
 
-    private static Html Item(Finding finding) => $"""
-        <li class="sign {finding.Severity}" data-key="{finding.Text}">{finding.Text}
-        {Html.Each(finding.Remedies ?? [], Command)}</li>
+    private static Html Item(HealthFinding finding) => $"""
+        <li class="sign {finding.Level}" data-key="{finding.Text}">{finding.Text}
+        {(finding.Reason == "" ? "" : $"({finding.Reason})")}{Html.Each(finding.Remedies, Command)}</li>
         """;
 
     private static Html Command(Remedy remedy) =>
@@ -43,38 +43,38 @@ internal sealed class OverviewSection(Assessment cluster)
         if (report?.Witness is { } witness)
             note += $", {(witness.IsDisk ? "disk" : "arbiter")} {(witness.IsEnrolled ? "reached" : "unavailable")}";
         else if (report is { Rule: not "majority" }) note += $", {report.Rule}";
-        var severity = !isQuorate ? Severity.Critical
-            : report?.Witness is { IsEnrolled: false } ? Severity.Warning : Severity.Ok;
-        return Tile("nodes", "Quorum", severity, isQuorate ? "quorate" : "no quorum", note);
+        var level = !isQuorate ? HealthLevel.Critical
+            : report?.Witness is { IsEnrolled: false } ? HealthLevel.Warning : HealthLevel.Ok;
+        return Tile("nodes", "Quorum", level, isQuorate ? "quorate" : "no quorum", note);
     }
 
     private Html Nodes()
     {
         var nodes = cluster.Status.Nodes;
         var online = nodes.Count(node => node.Condition == NodeCondition.Online);
-        return Tile("nodes", "Nodes", nodes.Max(cluster.SeverityOf), $"{online} of {nodes.Count}", "online");
+        return Tile("nodes", "Nodes", nodes.Max(cluster.LevelOf), $"{online} of {nodes.Count}", "online");
     }
 
     private Html Resources()
     {
         var all = cluster.Resources;
-        if (all.Length == 0) return Tile("resources", "Resources", Severity.Inactive, "none", "configured");
-        var troubled = all.Count(each => each.Severity > Severity.Ok && each.Resource.RunsOn.Any());
-        var disabled = all.Count(each => each.Severity == Severity.Inactive);
+        if (all.Length == 0) return Tile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
+        var troubled = all.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
+        var disabled = all.Count(each => each.Level == HealthLevel.Inactive);
         return Tile(
-            "resources", "Resources", all[0].Severity,
+            "resources", "Resources", all[0].Level,
             $"{all.Count(each => each.Resource.RunsOn.Any()):N0} of {all.Length - disabled:N0}",
             troubled > 0 ? $"running, {troubled:N0} to check"
-            : disabled > 0 ? $"running, {disabled:N0} more disabled" : "running");
+            : disabled > 0 ? $"running, {disabled:N0} more idle" : "running");
     }
 
     private Html Fencing()
     {
-        Severity[] devices = [.. cluster.Status.Details.Devices.Select(Assessment.SeverityOf)];
+        HealthLevel[] devices = [.. cluster.Status.Details.Devices.Select(Assessment.LevelOf)];
         if (cluster.Snapshot.Inventory is { IsFencingEnabled: false })
-            return Tile("fencing", "Fence devices", Severity.Warning, "disabled", "no node is fenced");
-        if (devices.Length == 0) return Tile("fencing", "Fence devices", Severity.Inactive, "none", "reported");
-        var usable = devices.Count(each => each == Severity.Ok);
+            return Tile("fencing", "Fence devices", HealthLevel.Warning, "disabled", "no node is fenced");
+        if (devices.Length == 0) return Tile("fencing", "Fence devices", HealthLevel.Inactive, "none", "reported");
+        var usable = devices.Count(each => each == HealthLevel.Ok);
         return Tile("fencing", "Fence devices", devices.Max(), $"{usable} of {devices.Length}", "usable");
     }
 
@@ -82,16 +82,16 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var all = cluster.Survival;
         var vital = all.Count(each => each.Verdict == SurvivalVerdict.Outage);
-        var (severity, answer, note) =
-            vital > 0 ? (Severity.Warning, "at risk", $"{Count(vital, "node")} must not fail")
+        var (level, answer, note) =
+            vital > 0 ? (HealthLevel.Warning, "at risk", $"{Count(vital, "node")} must not fail")
             : all.Length > 0 && all.All(each => each.Verdict == SurvivalVerdict.Survives)
-                ? (Severity.Ok, "covered", "any one node may fail")
-                : (Severity.Unknown, "unknown", "no forecast now");
-        return Tile("survival", "Next failure", severity, answer, note);
+                ? (HealthLevel.Ok, "covered", "any one node may fail")
+                : (HealthLevel.Unknown, "unknown", "no forecast now");
+        return Tile("survival", "Next failure", level, answer, note);
     }
 
-    private static Html Tile(string section, string title, Severity severity, string value, string note) => $"""
-        <a class="card {severity}" href="#{section}"><span>{title}</span>
+    private static Html Tile(string section, string title, HealthLevel level, string value, string note) => $"""
+        <a class="card {level}" href="#{section}"><span>{title}</span>
         <b class="sign">{value}</b><span class="quiet">{note}</span></a>
         """;
 }

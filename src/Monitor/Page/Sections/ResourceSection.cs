@@ -17,7 +17,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     public Html Render()
     {
         var words = query.Filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        ResourceHealth[] found = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
+        ResourceVerdict[] found = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
         var shown = found.Where(
             (each, place) => query.ShowsAll || place < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
         var count = (words.Length == 0 ? "" : $"{found.Length:N0} of ") + $"{cluster.Resources.Length:N0}";
@@ -31,7 +31,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             """;
     }
 
-    private static bool Matches(ResourceHealth health, string word)
+    private static bool Matches(ResourceVerdict health, string word)
     {
         const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
         var resource = health.Resource;
@@ -42,7 +42,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
                 .Any(text => text.Contains(word, AnyCase));
     }
 
-    private Html Row(ResourceHealth health)
+    private Html Row(ResourceVerdict health)
     {
         var (resource, id) = (health.Resource, health.Resource.Id);
         var nodes = resource.Instances.Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
@@ -52,7 +52,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
         var isOpen = query.Opened.TryGetValue(id, out var places);
         return $"""
             <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
-            class="{health.Severity}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
+            class="{health.Level}"{(isOpen ? " open" : "")}><summary><span><b>{id}</b>
             {Html.If(resource.Group != id, $"<span class=\"quiet\">in {resource.Group}</span>")}</span>
             <span class="sign">{health.State}</span><span>{Some(nodes, 3)}</span>
             <span class="quiet why">{why}</span>{Html.Each(Failures(resource).Take(isOpen ? int.MaxValue : 1), Note)}

@@ -7,9 +7,9 @@ namespace Ocf.Monitor;
 internal static class MembershipTables
 {
     public static MibTable[] Of(Snapshot snapshot) =>
-        [Cluster(snapshot), Nodes(snapshot), Links(snapshot), Views(snapshot), Quorum(snapshot)];
+        [Cluster(snapshot, snapshot.Judge()), Nodes(snapshot), Links(snapshot), Views(snapshot), Quorum(snapshot)];
 
-    private static MibTable Cluster(Snapshot snapshot) => MibTable
+    private static MibTable Cluster(Snapshot snapshot, HealthVerdict verdict) => MibTable
         .Of<StatusDetails>(3, "Cluster", snapshot.IsAnswering ? [snapshot.Status.Details] : [], "The whole cluster.")
         .Text("View", _ => snapshot.Status.ViewName, "The id of the view, as in ocf status; empty without one.")
         .Truth("Quorate", row => row.IsQuorate, "Whether the partition of this node has quorum.")
@@ -18,7 +18,7 @@ internal static class MembershipTables
             "Whether every member has reported its resources. If not, instances may be missing.")
         .Number("NodesConfigured", _ => snapshot.Status.Nodes.Count, "The nodes, including remote ones.")
         .Number("NodesOnline", _ => snapshot.Status.Nodes.Count(node => node.IsMember), "The nodes in the view.")
-        .Choice<SurvivalVerdict>("NextFailure", _ => Worst([.. snapshot.Survival.Select(node => node.Verdict)]),
+        .Choice<SurvivalVerdict>("NextFailure", _ => snapshot.Forecast,
             "Whether all running services would survive the failure of any one node.")
         .Number("Revision", row => (long)row.Revision, "The revision of the configuration that this node runs.")
         .Text("Version", row => row.Version, "The release that this node runs.")
@@ -28,12 +28,9 @@ internal static class MembershipTables
         .Number("VotesPresent", _ => snapshot.Quorum?.PresentVotes, "The votes of the members.")
         .Truth("WitnessReachable", _ => snapshot.Quorum?.Witness?.IsReached,
             "Whether this node reaches the arbiter or quorum disk; absent without one.")
+        .Choice<HealthLevel>("Health", _ => verdict.Level, "The verdict, as in ocf status. It is never inactive.")
+        .Text("HealthText", _ => verdict.Summary, "The findings behind ocfHealth, worst first; empty if it is ok.")
         .Build();
-
-    private static SurvivalVerdict Worst(List<SurvivalVerdict> verdicts) =>
-        verdicts.Contains(SurvivalVerdict.Outage) ? SurvivalVerdict.Outage
-        : verdicts.Count == 0 || verdicts.Contains(SurvivalVerdict.Unknown) ? SurvivalVerdict.Unknown
-        : SurvivalVerdict.Survives;
 
     private static MibTable Nodes(Snapshot snapshot)
     {

@@ -27,13 +27,9 @@ internal static class ResourceTables
 
     public static MibTable[] Of(Snapshot snapshot) =>
     [
-        Resources(snapshot.Status, IsAllKnown(snapshot.Status)), Instances(snapshot.Status), Groups(snapshot.Status),
-        Devices(snapshot), Fencing(snapshot.Status), Outages(snapshot),
+        Resources(snapshot.Status, ResourceJudge.IsAllKnown(snapshot.Status.Nodes)), Instances(snapshot.Status),
+        Groups(snapshot.Status), Devices(snapshot), Fencing(snapshot.Status), Outages(snapshot),
     ];
-
-    /// <summary>An unclean node may still run what no member reports.</summary>
-    private static bool IsAllKnown(ClusterStatus status) =>
-        status.IsComplete && !status.Nodes.Any(node => node.IsUnclean);
 
     private static MibTable Resources(ClusterStatus status, bool isComplete) => MibTable
         .Of(8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")

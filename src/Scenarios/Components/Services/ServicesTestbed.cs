@@ -59,8 +59,21 @@ internal static class ServicesTestbed
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
     };
 
+    public static Promise NoFalseOk { get; } = new(
+        "L8",
+        "no-false-ok",
+        FailureKind.Liveness,
+        "the health is not OK while a wanted service is down for long",
+        "The status called the cluster healthy during an outage. Look for a failure that was not reported to the "
+        + "coordinator, or a stopped resource that the verdict takes for intended.",
+        static truth => truth is IServiceTruth exact ? new HiddenOutages(exact) : null)
+    {
+        Exemptions = [RecoveryExemptions.UnnoticedDeath, RecoveryExemptions.BrokenAgent],
+        WhyUnknown = "no report shows the health that a node would have given at each moment",
+    };
+
     public static TestbedSlice Slice { get; } = new("services")
     {
-        Promises = [NoLostWrite, NoForbiddenStart, NoNeedlessDemotion, NoFenceLoop],
+        Promises = [NoLostWrite, NoForbiddenStart, NoNeedlessDemotion, NoFenceLoop, NoFalseOk],
     };
 }

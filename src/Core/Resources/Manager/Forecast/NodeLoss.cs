@@ -5,7 +5,8 @@ namespace Ocf.Resources;
 
 /// <summary>Which of the services that run now a <see cref="Forecast"/> of one node's failure leaves down.</summary>
 /// <param name="now">At rest, as its coordinator knows it.</param>
-internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, Readiness readiness)
+internal sealed class NodeLoss(
+    Situation now, NodeId node, NodeId coordinator, Readiness readiness, DoubtfulNodes doubtful)
 {
     private const int ExplainedPerStep = 50;
     private const int ElectedScore = 1000;
@@ -18,7 +19,8 @@ internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, R
     /// <summary>Yields null after each piece of work that takes about as long as a plan, and then the result.</summary>
     public IEnumerable<NodeSurvival?> Foresee()
     {
-        var supposed = now with { MayRun = MayRun(), PromotionScores = Scores() };
+        var quorum = now.Quorum with { Claimants = now.Quorum.Claimants - readiness.WithoutVote };
+        var supposed = now with { MayRun = MayRun(), PromotionScores = Scores(), Quorum = quorum };
         var forecast = new Forecast(supposed) { Readiness = readiness };
         forecast.Lose(NodeSet.Of(node));
         var after = now;
@@ -40,6 +42,7 @@ internal sealed class NodeLoss(Situation now, NodeId node, NodeId coordinator, R
 
         var name = Cluster.NameOf(node);
         yield return losses.Count > 0 ? new NodeSurvival(name, SurvivalVerdict.Outage, "", [.. Summarize(losses)])
+            : doubtful.FindReliance(now, after) is { } doubt ? NodeSurvival.Unknown(name, doubt)
             : UncheckedDevice() is { } id ? NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check")
             : new NodeSurvival(name, SurvivalVerdict.Survives, "", []);
     }

@@ -72,7 +72,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     private Diagnosis OfQuorum(NodeSet survivors)
     {
         var absent = Cluster.MemberNodes - survivors - failed;
-        var remedy = absent.IsEmpty ? "add a node or an arbiter" : $"start {Names(absent)}";
+        var remedy = absent.IsEmpty ? "add a node or an arbiter" : BringBack(absent);
         if (!survivors.Overlaps(Cluster.MemberNodes))
             return new(OutageCause.Quorum, "no member would be left", absent.IsEmpty ? "add a node" : remedy);
         return Cluster.Quorum.Witness is not null && default(Nodes.QuorumForecast).WouldWin(Cluster, survivors)
@@ -120,7 +120,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         foreach (var node in allowed & after.Members)
             if ((OfCommands(group, node) ?? OfFaults(group, node)) is { } found)
                 return found;
-        var orStart = allowed.Overlaps(Absent) ? $"start {Names(allowed & Absent)}, or " : "";
+        var orStart = allowed.Overlaps(Absent) ? $"{BringBack(allowed & Absent)}, or " : "";
         var bans = after.Members.Select(node => Why.Schedule.BanOn(group, node).Kind);
         if (bans.Contains(ReasonKind.InstanceLimit))
             return new(
@@ -182,6 +182,10 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
         static Diagnosis Failure(string id, string reason) =>
             new(OutageCause.Failures, reason, $"fix the cause, then run 'ocf resource cleanup {id}'");
     }
+
+    private string BringBack(NodeSet nodes) => readiness.GivenUp.Contains(nodes)
+        ? $"replace {Names(nodes)}, with no data directory from before the recovery"
+        : $"start {Names(nodes - readiness.GivenUp)}";
 
     private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(Cluster.NameOf));
 }

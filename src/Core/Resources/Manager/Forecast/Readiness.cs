@@ -16,6 +16,7 @@ internal sealed class Readiness(ManagerView view)
         new(StringComparer.Ordinal);
 
     private ReadinessReport _own = new(ViewId.None, false, false);
+    private NodeSet _declaredLost;
     private (ViewId View, NodeSet Reported, Instant AskAgainAt) _round;
 
     /// <summary>Grows with each change.</summary>
@@ -25,10 +26,29 @@ internal sealed class Readiness(ManagerView view)
 
     public NodeSet WithoutStorage { get; private set; }
 
+    /// <summary>The members that reach the witness, and would be refused its vote.</summary>
+    public NodeSet WithoutVote { get; private set; }
+
+    /// <summary>
+    /// The nodes that a recovery has declared lost, and that are not known to be back. With their old data they would
+    /// stand down, or form a second cluster, so no remedy may simply start them. A pair keeps its votes in a recovery.
+    /// </summary>
+    public NodeSet GivenUp => (_declaredLost & view.Configuration.MemberNodes)
+        .Those(node => view.Configuration.Quorum.TwoNode || view.Configuration.Nodes[node.Index].Votes == 0);
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
+            case Started started:
+                _declaredLost = started.Generation?.Lost ?? NodeSet.Empty;
+                break;
+            case QuorumDecided:
+                _declaredLost -= view.Members;
+                break;
+            case VoteOutlookChanged outlook:
+                Report(_own with { LacksVote = outlook.IsRefused }, effects);
+                break;
             case DeviceCheckEnded check:
                 OnChecked(check);
                 break;
@@ -45,6 +65,7 @@ internal sealed class Readiness(ManagerView view)
                 _round.Reported += input.From;
                 WithoutLease = report.LacksLease ? WithoutLease + input.From : WithoutLease - input.From;
                 WithoutStorage = report.LacksStorage ? WithoutStorage + input.From : WithoutStorage - input.From;
+                WithoutVote = report.LacksVote ? WithoutVote + input.From : WithoutVote - input.From;
                 Version++;
                 break;
         }
@@ -104,6 +125,7 @@ internal sealed class Readiness(ManagerView view)
     private void Report(ReadinessReport own, Effects effects)
     {
         _own = own;
+        if (view.Current is { Level: < FeatureLevel.MemberWarnings }) own = own with { LacksVote = false };
         if (own.View == view.Current?.Id) effects.Send(view.Coordinator, own);
     }
 }

@@ -133,6 +133,7 @@ public sealed partial record WaitSummary(
     [Max(WireBounds.Text)] string Reason,
     [Max(WaitSummary.MaxRemedies)] IReadOnlyList<Remedy> Remedies)
 {
+    internal const string OfCluster = "cluster";
     internal const int MaxRemedies = 8;
 
     /// <summary>A status has the first so many waits. Each resource has its obstacle besides.</summary>

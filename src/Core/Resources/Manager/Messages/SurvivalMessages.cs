@@ -124,11 +124,14 @@ internal sealed partial record ReadinessWanted(ViewId View) : Message
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>Why the sender would refuse to start resources.</summary>
+/// <summary>Why the sender could not take resources over.</summary>
 /// <param name="LacksLease">Its watchdog is not being fed.</param>
 /// <param name="LacksStorage">It is not unfenced.</param>
+/// <param name="LacksVote">The witness answers it, and would refuse its claim.</param>
 [Wire(7, 52), Since(FeatureLevel.Survival)]
-internal sealed partial record ReadinessReport(ViewId View, bool LacksLease, bool LacksStorage) : Message
+internal sealed partial record ReadinessReport(
+    ViewId View, bool LacksLease, bool LacksStorage, [Since(FeatureLevel.MemberWarnings)] bool LacksVote = false)
+    : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

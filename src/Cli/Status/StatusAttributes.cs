@@ -1,0 +1,20 @@
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Cli;
+
+/// <summary>The node attributes for the status, as this node's agents see them. It needs no quorum.</summary>
+internal static class StatusAttributes
+{
+    public static async Task<IReadOnlyList<ListedAttribute>> ReadAsync(Cluster cluster, CancellationToken stop)
+    {
+        var (parts, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(null), stop);
+        return
+        [
+            .. from node in parts[0].Nodes
+               join each in parts.SelectMany(part => part.Attributes) on node.Name equals each.Name.Owner
+               where each.Name.Scope is AttributeName.Transient or AttributeName.Permanent
+               select each,
+        ];
+    }
+}

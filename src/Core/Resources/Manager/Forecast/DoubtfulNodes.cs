@@ -1,0 +1,37 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The members with a known fault under which a start may work or fail. The planner uses them if it must, but the
+/// forecast promises nothing that rests on them.
+/// </summary>
+internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet WithoutAgents)
+{
+    private const string Unmonitored = $"{ResourceStatus.Degraded}monitor {AgentVerdict.NotRun}";
+
+    public static DoubtfulNodes Of(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
+    {
+        var nodes = NodeSet.Empty;
+        for (var i = 0; i < cluster.Resources.Count; i++)
+            foreach (var node in table.RunningOn(i))
+                if (table[node, i] is { IsDegraded: true, Reason: var reason }
+                    && reason.StartsWith(Unmonitored, StringComparison.Ordinal))
+                    nodes += node;
+        return new(fullDisks, nodes);
+    }
+
+    /// <summary>A clause about the first role that one of them would have to take; null if there is none.</summary>
+    public string? FindReliance(in Situation now, in Situation after)
+    {
+        foreach (var node in (FullDisks | WithoutAgents) & after.Members)
+        foreach (var resource in now.Configuration.Resources)
+            if ((now.Table[node, resource.Index].State, after.Table[node, resource.Index].State)
+                is (ResourceState.Stopped, ResourceState.Started)
+                or (not ResourceState.Promoted, ResourceState.Promoted))
+                return $"{resource.Id} would need {now.Configuration.NameOf(node)}, "
+                    + (WithoutAgents.Contains(node) ? "which cannot run its agents" : "whose disk is full");
+        return null;
+    }
+}

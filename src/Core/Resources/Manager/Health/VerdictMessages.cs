@@ -1,0 +1,88 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Asks for the detailed status, and the rest of what health is judged by. The answers are the parts of a
+/// <see cref="StatusTold"/> and then those of the <see cref="HealthFacts"/>, all of one moment.
+/// </summary>
+/// <param name="Timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
+/// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
+[Wire(7, 16), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record GetHealthFacts(TimeSpan Timeout, [Max(WireBounds.Id)] string Explain) : HostedRequest
+{
+    public GetStatus Status => new(IsDetailed: true, Timeout, Explain);
+}
+
+/// <summary>What health depends on beside the status. Each list is the concatenation of those in all parts.</summary>
+/// <param name="Silent">The members whose warnings have not come in time.</param>
+/// <param name="Warnings">Those that the status of this node lacks, as whole sentences.</param>
+/// <param name="Targets">Of clones, and of groups that lack a ticket.</param>
+/// <param name="Disabled">The groups and resources that are disabled themselves, and not only through another.</param>
+[Wire(7, 17), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record HealthFacts(
+    bool IsFencingDisabled,
+    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Silent,
+    [Max(HealthFacts.MaxItems, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings,
+    [Max(HealthFacts.MaxItems)] IReadOnlyList<ServiceTarget> Targets,
+    [Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> Disabled) : ClientAnswer
+{
+    private const int MaxItems = 400;
+
+    /// <summary>What is known of a node that runs an earlier release.</summary>
+    public static HealthFacts None { get; } = new(false, [], [], [], []);
+
+    internal override bool IsObservation => true;
+
+    public static HealthFacts Join(IReadOnlyList<HealthFacts> parts) => new(
+        parts.Any(part => part.IsFencingDisabled), [.. parts.SelectMany(part => part.Silent)],
+        [.. parts.SelectMany(part => part.Warnings)], [.. parts.SelectMany(part => part.Targets)],
+        [.. parts.SelectMany(part => part.Disabled)]);
+
+    public IReadOnlyList<HealthFacts> Split() =>
+    [
+        None with { IsFencingDisabled = IsFencingDisabled, Silent = Silent },
+        .. Warnings.Chunk(MaxItems).Select(some => None with { Warnings = some }),
+        .. Targets.Chunk(MaxItems).Select(some => None with { Targets = some }),
+        .. Disabled.Chunk(MaxItems).Select(some => None with { Disabled = some }),
+    ];
+}
+
+/// <summary>What should run of a group while it is enabled.</summary>
+/// <param name="Instances">No more than there are nodes on which its configuration allows it.</param>
+/// <param name="Promoted">The most instances that are to be promoted.</param>
+[Wire]
+internal sealed partial record ServiceTarget(
+    [Max(WireBounds.Id)] string Group, int Instances, int Promoted, TicketLack ToStart, TicketLack ToPromote);
+
+/// <summary>Whether a ticket explains that a role is not taken at this site. Of several, the last counts.</summary>
+internal enum TicketLack
+{
+    /// <summary>No ticket is missing, or a site should hold it and none is known to.</summary>
+    None,
+
+    /// <summary>The arbiters lease it to another site.</summary>
+    Elsewhere,
+
+    /// <summary>An operator has revoked it, or has not granted it. No site is known to run the service.</summary>
+    NotGranted,
+}
+
+/// <summary>A member asks another for its warnings, because a client waits for the status.</summary>
+[Wire(7, 18), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record WarningsWanted : HostedMessage
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>The present warnings of the sender, as whole sentences.</summary>
+[Wire(7, 19), Since(FeatureLevel.MemberWarnings)]
+internal sealed partial record WarningsReport(
+    [Max(WarningsReport.MaxWarnings, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings) : Message
+{
+    public const int MaxWarnings = 10;
+
+    public override Channel Channel => Channel.Reliable;
+}

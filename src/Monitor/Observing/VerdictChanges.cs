@@ -1,0 +1,102 @@
+using Ocf.Kernel;
+using Ocf.Monitoring;
+using Ocf.Resources;
+
+namespace Ocf.Monitor;
+
+/// <summary>Finds the changes of the health and of the forecast in a series of snapshots.</summary>
+internal sealed class VerdictChanges(TimeProvider time)
+{
+    private const string Covered = "no service is lost if one node fails";
+
+    /// <summary>A quick move is worth no alert.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(3);
+
+    /// <summary>The forecast is unknown during each action, and while it is computed anew.</summary>
+    private static readonly TimeSpan UnknownForecastTime = TimeSpan.FromMinutes(1);
+
+    // A cluster that is healthy from the beginning is no news.
+    private readonly Topic _health = new() { Reported = HealthLevel.Ok.Word() };
+    private readonly Topic _forecast = new() { Reported = Covered };
+
+    /// <summary>Something has just begun to differ, and is a change if it lasts.</summary>
+    public bool IsSettling => IsRecent(_health) || IsRecent(_forecast);
+
+    /// <summary>Takes note of a change in the feed, so that a restart neither repeats it nor omits its end.</summary>
+    public void Restore(Change change)
+    {
+        if (change.Kind == ChangeKind.HealthChanged) _health.Reported = GistOf(change);
+        if (change.Kind == ChangeKind.ForecastChanged) _forecast.Reported = GistOf(change);
+    }
+
+    /// <summary>None while the node does not answer, which is a change of its own.</summary>
+    public IReadOnlyList<Change> Observe(Snapshot snapshot)
+    {
+        if (!snapshot.IsAnswering)
+        {
+            _health.DiffersSince = _forecast.DiffersSince = null;
+            return [];
+        }
+
+        var (verdict, isForeseen) = (snapshot.Judge(), snapshot.Forecast != SurvivalVerdict.Unknown);
+        var health = Make(
+            snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
+            $"the cluster's health is {verdict.Level.Word()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
+        var forecast = Make(
+            snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
+            snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));
+        // A warning that comes from the forecast alone has not ended while that is computed anew.
+        var mayRelapse = !isForeseen && verdict.Level == HealthLevel.Ok && _forecast.Reported != Covered;
+        var isWhole = isForeseen && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
+        return
+        [
+            .. Settle(_health, health, mayRelapse ? UnknownForecastTime : SettleTime),
+            .. Settle(_forecast, forecast, isWhole ? SettleTime : UnknownForecastTime),
+        ];
+    }
+
+    /// <summary>Of a known forecast, other nodes and other causes are news too.</summary>
+    private static string GistOf(Change change) =>
+        change is { Kind: ChangeKind.ForecastChanged, State: not "unknown" } ? change.Text : change.State;
+
+    private static string Describe(Snapshot snapshot) => snapshot.Forecast switch
+    {
+        SurvivalVerdict.Survives => Covered,
+        SurvivalVerdict.Outage => string.Join("; ",
+            from node in snapshot.Survival
+            from outage in node.Outages
+            select $"a failure of {node.Node} would lose {outage.Services} "
+                + $"{(outage.Services == 1 ? "service" : "services")} ({outage.Reason})"),
+        _ => "it is unknown what the next failure would lose: "
+            + (snapshot.Survival.FirstOrDefault(each => each.WhyUnknown != "")?.WhyUnknown ?? "there is no forecast"),
+    };
+
+    /// <summary>The text is cut as the journal would cut it, so that it compares equal after a restart.</summary>
+    private static Change Make(Snapshot snapshot, ChangeKind kind, Enum state, int count, string text)
+    {
+        System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fitting, out _);
+        var status = snapshot.Status;
+        return new Change(
+            kind, status.Details.Node, "", state.ToString().ToLowerInvariant(), text[..fitting],
+            snapshot.TakenAt.ToUnixTimeMilliseconds(), snapshot.Inventory?.Incarnation ?? 0, 0, status.View,
+            status.IsQuorate, status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node).Number, count);
+    }
+
+    private bool IsRecent(Topic topic) => topic.DiffersSince is { } since && time.GetElapsedTime(since) <= SettleTime;
+
+    /// <summary>The time counts from the first difference, so flapping between two faults is reported.</summary>
+    private Change[] Settle(Topic topic, Change change, TimeSpan lasting)
+    {
+        topic.DiffersSince = GistOf(change) == topic.Reported ? null : topic.DiffersSince ?? time.GetTimestamp();
+        if (topic.DiffersSince is not { } since || time.GetElapsedTime(since) < lasting) return [];
+        (topic.Reported, topic.DiffersSince) = (GistOf(change), null);
+        return [change];
+    }
+
+    private sealed class Topic
+    {
+        public required string Reported { get; set; }
+
+        public long? DiffersSince { get; set; }
+    }
+}

@@ -1,0 +1,106 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L8: no coordinator has the verdict OK while a wanted resource has run nowhere, or has had no primary, for longer
+/// than the cluster needs to notice. Whether it could run does not matter.
+/// </summary>
+internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
+{
+    /// <summary>For a command or a report to arrive, besides the time for a new view.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(5);
+
+    // By resource: since when it is down, and when its agent was last faulty.
+    private readonly long?[] _downSince = new long?[truth.ResourceCount];
+    private readonly long[] _brokenAt = new long[truth.ResourceCount];
+
+    // By group: the arbitrated tickets that it may need.
+    private readonly Dictionary<int, string[]> _tickets = [];
+
+    public Aspect Judges => Aspect.Resources;
+
+    public bool IsExercised { get; private set; }
+
+    /// <summary>A resource may run only between two polls.</summary>
+    public string? Look()
+    {
+        for (var i = 0; i < truth.ChangedResources.Count; i++)
+            if (truth.ChangedResources[i] is var index && _downSince[index] is not null
+                && !(truth.Cluster.Resources[index].IsPromotable ? truth.PromotedOn(index) : truth.ActiveOn(index))
+                    .IsEmpty)
+                _downSince[index] = null;
+        return null;
+    }
+
+    public string? Poll()
+    {
+        NodeSet? content = null;
+        string? offence = null;
+        for (var i = 0; i < truth.Cluster.Groups.Count; i++)
+        for (var place = 0; place < truth.Cluster.Groups[i].Members.Count; place++)
+        {
+            var group = truth.Cluster.Groups[i];
+            var resource = group.Members[place];
+            var isDown = place < group.StartedMembers && IsDown(group, resource);
+            _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
+            if (_downSince[resource.Index] is not { } since) continue;
+            if (truth.IsAgentBroken(resource.Index)) _brokenAt[resource.Index] = truth.Now;
+            var due = truth.Now - TimeToNotice(group, resource).Ticks;
+            if (since > due) continue;
+            IsExercised = true;
+            content ??= truth.Nodes.Those(node => truth.HealthOn(node) == HealthLevel.Ok);
+            foreach (var node in content.Value) offence ??= Judge(node, resource, since, due);
+        }
+
+        return offence;
+    }
+
+    private string? Judge(NodeId node, Resource resource, long since, long due)
+    {
+        // A frozen node gives no status, and a thawed one needs its time too.
+        if (!(truth.SoundSince(node) <= due) || truth.FileOn(node).FindResource(resource.Id) < 0) return null;
+        var exemption = _brokenAt[resource.Index] > due ? RecoveryExemptions.BrokenAgent
+            : truth.Resource(resource.Index).IsDisturbed && !resource.IsWatched ? RecoveryExemptions.UnnoticedDeath
+            : null;
+        return exemption is not null && truth.Exemptions.Grant(exemption)
+            ? null
+            : $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
+                + $"{(truth.ActiveOn(resource.Index).IsEmpty ? "run nowhere" : "had no primary")} for "
+                + $"{(truth.Now - since) / TimeSpan.TicksPerSecond} s";
+    }
+
+    private bool IsDown(ResourceGroup group, Resource resource) =>
+        (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
+        && !IsAtOtherSite(group);
+
+    private bool LacksPrimary(ResourceGroup group, Resource resource) =>
+        group is { IsPromotable: true, StaysUnpromoted: false } && resource.MaxPromoted > 0
+        && truth.PromotedOn(resource.Index).IsEmpty
+        && group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty);
+
+    private bool IsAtOtherSite(ResourceGroup group) =>
+        truth.Tickets?.Rivals.Any(site => site.IsActive && TicketsOf(group).Contains(site.Ticket)) == true;
+
+    private string[] TicketsOf(ResourceGroup group) => _tickets.GetValueOrDefault(group.Index)
+        ?? (_tickets[group.Index] =
+        [
+            .. from tied in TiedGroups.Of(@group, truth.Cluster)
+               from each in truth.Cluster.Tickets
+               where tied.Has(each.Resource)
+               select each.Ticket,
+        ]);
+
+    /// <summary>Only a monitor finds a death, and only the end of its reservation shows that a site is gone.</summary>
+    private TimeSpan TimeToNotice(ResourceGroup group, Resource resource)
+    {
+        var (time, watch) = (Slack + 3 * truth.Configurations.Max(each => each.Timing.Token), resource.Watch);
+        if (truth.Resource(resource.Index).IsDisturbed)
+            time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
+                + watch.HeartbeatTimeout + resource.MonitorTimeout;
+        return time + truth.Configurations.SelectMany(each => each.ArbitratedTickets)
+            .Where(each => TicketsOf(group).Contains(each.Id))
+            .Select(each => each.Reservation + each.RenewalFreq).DefaultIfEmpty().Max();
+    }
+}

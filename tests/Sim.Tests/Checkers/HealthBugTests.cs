@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+using Ocf.Tests;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>L8 finds planted bugs.</summary>
+public sealed class HealthBugTests
+{
+    private static readonly RunOptions HidesFailures =
+        Planting.Hears<ResourceReport>("manager", report => report.Status.FailCount > 0 ? null : report);
+
+    [Fact]
+    public void A_failure_that_does_not_reach_the_coordinator_is_caught() => AssertCaught(
+        ExemptionRuns.Text(
+            "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch'}]",
+            "{at: 0s, power-off: n3}, {at: 5s, power-on: n3}, {at: 1m, fail-resource: {id: app, how: die}}, "
+            + "{at: 3m, heal: all}", app: "monitor: 5s, avoid: {n1: INFINITY, n2: INFINITY}"),
+        HidesFailures);
+
+    [Fact]
+    public void A_revoked_ticket_that_is_shown_at_another_site_is_caught() => AssertCaught(
+        TicketBugTests.Text("{at: 10s, revoke: {ticket: geo}}"),
+        Planting.In("tickets", site => new SeesItElsewhere(site.Sound)));
+
+    [Fact, Slow]
+    public void The_swarm_finds_a_failure_that_does_not_reach_the_coordinator()
+    {
+        var swarm = ScenarioTexts.File(
+            Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios/everything.yaml"));
+        Assert.Contains(
+            Enumerable.Range(1, 600),
+            seed => PlantedBugTests.Broken(ScenarioRunner.Run(swarm, (ulong)seed, HidesFailures)).Contains("L8"));
+    }
+
+    private static void AssertCaught(string text, RunOptions bug)
+    {
+        Assert.Equal(Verdict.Held, VerdictOf(null));
+        Assert.Equal(Verdict.Failed, VerdictOf(bug));
+
+        Verdict VerdictOf(RunOptions? options) => ScenarioRunner.Run(ScenarioTexts.Read(text), 1, options).Promises
+            .Single(each => each.Promise.Id == "L8").Verdict;
+    }
+
+    private sealed class SeesItElsewhere(IComponent sound) : IComponent, IReported
+    {
+        public IEnumerable<StatusValue> Status => [new("geo", Text: "elsewhere")];
+
+        public void Step(in Input input, Effects effects) => sound.Step(input, effects);
+    }
+}

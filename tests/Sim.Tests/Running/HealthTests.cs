@@ -1,0 +1,149 @@
+using Ocf.Resources;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>Each member gives its clients the same verdict, and that fits the state of the cluster.</summary>
+public sealed class HealthTests
+{
+    private const string Pdu = "fencing: [{id: pdu, agent: 'sim:power-switch', targets: all}]";
+    private const string Three = $"nodes: [n1, n2, n3], {Pdu}";
+    private const string Pair = $"nodes: [n1, n2], quorum: {{two-node: true}}, {Pdu}";
+    private const string Dummy = "agent: 'ocf:heartbeat:Dummy', monitor: 5s";
+    private const string OnN1 = $"id: app, {Dummy}, prefer: {{n1: 100}}";
+    private const string App = $"resources: [{{{OnN1}}}]";
+    private const string Both = $"resources: [{{{OnN1}}}, {{id: web, {Dummy}, prefer: {{n2: 100}}}}]";
+    private const string Db = "{id: db, agent: 'ocf:heartbeat:Stateful', clone: {promotable: true}}";
+    private const string Arbiter = $"nodes: [n1, n2], quorum: {{device: {{host: third}}}}, {Pdu}, {App}";
+    private const string DeadPdu = "{at: 20s, fail-device: {device: pdu, how: error}}";
+    private const string FullDisk = "{at: 20s, disk: {node: n2, how: no-space}}";
+    private const string NoAgents = "{at: 20s, fail-resource: {id: web, node: n2, how: cannot-run, action: monitor}}";
+    private const string Elsewhere = "{at: 3s, other-site: take}";
+
+    private const string Site = $"name: north, {Three}, "
+        + "tickets: [{id: geo, sites: [north, south], arbiters: [{host: a}], expire: 10s, acquire-after: 70s}]";
+
+    private const string AppSite = $"{Site}, {Both}, constraints: [{{ticket: app needs geo}}, {{order: app then web}}]";
+
+    private static readonly Dictionary<string, (string Cluster, string Steps, string Begins)> Cases = new()
+    {
+        ["healthy"] = ($"{Three}, resources: [{Db}, {{{OnN1}}}]", "", "ok"),
+        ["remote nodes"] =
+            ($"nodes: {{n1: {{}}, n2: {{}}, n3: {{}}, r1: {{remote: true}}, r2: {{remote: true}}}}, {Pdu}", "", "ok"),
+        ["single node"] = ($"nodes: [n1], properties: {{fencing-enabled: false}}, {App}", "", "ok"),
+        ["disabled"] = ($"{Three}, {App}", "{at: 20s, disable: app}", "ok"),
+        ["tied to a node"] = ($"{Pair}, resources: [{{{OnN1}, avoid: {{n2: INFINITY}}}}]", "", "ok"),
+        ["clone on some nodes"] =
+            ($"{Three}, resources: [{{id: app, {Dummy}, clone: {{}}, avoid: {{n3: INFINITY}}}}]", "", "ok"),
+        ["no primary"] = (
+            $"{Pair}, resources: [{Db}]", "{at: 20s, attribute: {node: n1, name: promotion-ban/db}}, "
+            + "{at: 30s, standby: primary(db)}", "critical no primary: db"),
+        ["no fencing"] =
+            ($"nodes: [n1, n2, n3], properties: {{fencing-enabled: false}}, {App}", "", "warning fencing is disabled"),
+        ["dead device"] = ($"{Three}, {App}", DeadPdu, "warning failing fence device: pdu"),
+        ["unclean"] = (
+            $"{Three}, {App}", $"{DeadPdu}, {{at: 21s, power-off: n1}}", "critical unclean node: n1"),
+        ["arbiter lost by one"] =
+            (Arbiter, "{at: 20s, fail-witness: {how: cut, from: n2}}", "warning no failover from: n1, n2 does not"),
+        ["forgotten ban"] =
+            ($"{Pair}, {App}", "{at: 20s, ban: {resource: app, node: n2}}", "warning no failover from: n1"),
+        ["full disk"] = ($"{Three}, {App}", FullDisk, "warning"),
+        ["no agents"] = ($"{Three}, {Both}", NoAgents, "warning degraded: web"),
+        ["idle site"] = (AppSite, Elsewhere, "ok"),
+        ["site of replicas"] = (
+            $"{Site}, resources: [{Db}, {{{OnN1}}}], "
+            + "constraints: [{ticket: promoted db needs geo}, {colocation: app with promoted db}]", Elsewhere, "ok"),
+        ["ticket not granted"] = (AppSite, "", "warning no ticket: app, no ticket: web"),
+        ["site without arbiters"] = (
+            AppSite, $"{Elsewhere}, {{at: 150s, fail-witness: {{how: down}}}}", "critical resource down: app"),
+    };
+
+    public static TheoryData<string> Names => [.. Cases.Keys];
+
+    [Theory, MemberData(nameof(Names))]
+    public void All_members_have_the_verdict(string name)
+    {
+        var trial = Settle(Cases[name].Cluster, Cases[name].Steps);
+        foreach (var verdict in trial.World.Nodes.Where(node => node.IsRunning).Select(node => Judge(trial, node)))
+        {
+            var line = $"{verdict.Level.Word()} {verdict.Summary}";
+            Assert.True(line.StartsWith(Cases[name].Begins), line);
+        }
+    }
+
+    [Fact]
+    public void A_resource_of_an_unclean_node_is_unknown()
+    {
+        var trial = Settle(Cases["unclean"].Cluster, Cases["unclean"].Steps);
+        Assert.Equal("unknown", Judge(trial, trial["n2"]).Resources[0].State);
+    }
+
+    [Fact]
+    public void A_member_that_withholds_its_warnings_is_not_taken_for_healthy()
+    {
+        var isSilent = false;
+        var trial = Settle($"{Pair}, {App}", "", Planting.Does<WarningsReport>("manager", it => isSilent ? null : it));
+        Assert.Equal(HealthLevel.Ok, Judge(trial, trial["n1"]).Level);
+        isSilent = true;
+        Assert.Equal("no report from: n2", Judge(trial, trial["n1"]).Summary);
+        isSilent = false;
+        trial.Run(trial.Cluster.Timing.Token);
+        Assert.Equal(HealthLevel.Ok, Judge(trial, trial["n1"]).Level);
+    }
+
+    [Theory]
+    [InlineData(FullDisk, "app would need n2, whose disk is full")]
+    [InlineData(NoAgents, "app would need n2, which cannot run its agents")]
+    public void The_forecast_does_not_count_on_a_faulty_node(string step, string why)
+    {
+        var trial = Settle($"{Pair}, {Both}", step);
+        Assert.Equal(["", why], trial.Ask(trial["n1"]).Select(each => each.WhyUnknown).Reverse());
+    }
+
+    [Fact]
+    public void The_forecast_knows_of_old_votes_at_the_arbiter()
+    {
+        var trial = Settle(Arbiter, "", Planting.Hears<Hosting.ArbiterReply>("witness", reply =>
+            reply.Answer is Nodes.VoteVerdict verdict
+                ? reply with { Answer = verdict with { Newest = new(1000, default) } }
+                : reply));
+        Assert.Contains("cannot get its vote", Assert.Single(trial.Ask(trial["n2"])[0].Outages).Reason);
+    }
+
+    [Theory]
+    [InlineData(Three, "[n2, n3]")]
+    [InlineData(Pair, "n2")]
+    public void No_remedy_starts_a_node_that_a_recovery_has_given_up(string cluster, string lost)
+    {
+        var trial = Settle(
+            $"{cluster}, resources: [{{{OnN1}}}, {{id: web, {Dummy}, avoid: {{n1: INFINITY}}}}]",
+            $"{{at: 20s, power-off: {lost}}}, "
+            + "{at: 20s, crash: {node: n1, down-for: 1s}}, {at: 40s, recover: n1}");
+        Assert.StartsWith("replace n2", Assert.Single(trial.Ask(trial["n1"])[0].Outages).Remedy);
+        Assert.StartsWith("on the replacement of n2", Judge(trial, trial["n1"]).Findings[0].Remedies[0].Condition);
+    }
+
+    [Fact]
+    public void A_remedy_enables_the_disabled_member_and_not_its_group()
+    {
+        var members = $"{{id: ip, {Dummy}, meta: {{target-role: Stopped}}}}, {{id: web, {Dummy}}}";
+        var trial = Settle(
+            $"{Pair}, resources: [{{{OnN1}}}, {{id: site, group: [{members}]}}], "
+            + "constraints: [{colocation: app with site}]", "");
+        var remedy = Assert.Single(Judge(trial, trial["n1"]).Findings[0].Remedies);
+        Assert.Equal("ocf resource enable ip", remedy.Command);
+    }
+
+    private static HealthVerdict Judge(SurvivalTrial trial, SimNode node)
+    {
+        var parts = trial.Call(node, new GetHealthFacts(GetStatus.InteractiveTimeout, ""));
+        return new HealthVerdict(
+            StatusTold.Join([.. parts.OfType<StatusTold>()]), HealthFacts.Join([.. parts.OfType<HealthFacts>()]),
+            trial.Ask(node));
+    }
+
+    private static SurvivalTrial Settle(string cluster, string steps, RunOptions? options = null) => new(
+        ScenarioTexts.Read(
+            $"ocf: 1\nname: health\nlimit: 1h\ncluster: {{{cluster}}}\nexpect: {{sometimes: [{{that: stable}}]}}\n"
+            + $"steps: [{(steps == "" ? "" : $"{steps}, ")}{{at: 200s, stop: {{}}}}]\n"),
+        1, options);
+}
