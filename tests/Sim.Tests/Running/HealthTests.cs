@@ -20,7 +20,7 @@ public sealed class HealthTests
     private const string Elsewhere = "{at: 3s, other-site: take}";
 
     private const string Site = $"name: north, {Three}, "
-        + "tickets: [{id: geo, sites: [north, south], arbiters: [{host: a}], expire: 10s, acquire-after: 70s}]";
+        + "tickets: [{id: geo, sites: [north, south], arbiters: [{host: a}], expire: 10s, acquire-after: 90s}]";
 
     private const string AppSite = $"{Site}, {Both}, constraints: [{{ticket: app needs geo}}, {{order: app then web}}]";
 
@@ -30,7 +30,7 @@ public sealed class HealthTests
         ["remote nodes"] =
             ($"nodes: {{n1: {{}}, n2: {{}}, n3: {{}}, r1: {{remote: true}}, r2: {{remote: true}}}}, {Pdu}", "", "ok"),
         ["single node"] = ($"nodes: [n1], properties: {{fencing-enabled: false}}, {App}", "", "ok"),
-        ["disabled"] = ($"{Three}, {App}", "{at: 20s, disable: app}", "ok"),
+        ["disabled"] = ($"{Three}, {App}", "{at: 20s, config: {disable: app}}", "ok"),
         ["tied to a node"] = ($"{Pair}, resources: [{{{OnN1}, avoid: {{n2: INFINITY}}}}]", "", "ok"),
         ["clone on some nodes"] =
             ($"{Three}, resources: [{{id: app, {Dummy}, clone: {{}}, avoid: {{n3: INFINITY}}}}]", "", "ok"),
@@ -51,7 +51,10 @@ public sealed class HealthTests
         ["idle site"] = (AppSite, Elsewhere, "ok"),
         ["site of replicas"] = (
             $"{Site}, resources: [{Db}, {{{OnN1}}}], "
-            + "constraints: [{ticket: promoted db needs geo}, {colocation: app with promoted db}]", Elsewhere, "ok"),
+            + "constraints: [{ticket: promoted db needs geo, loss-policy: demote}, {colocation: app with promoted db}]",
+            Elsewhere, "ok"),
+        ["site of stopped replicas"] =
+            ($"{Site}, resources: [{Db}], constraints: [{{ticket: promoted db needs geo}}]", Elsewhere, "ok"),
         ["ticket not granted"] = (AppSite, "", "warning no ticket: app, no ticket: web"),
         ["site without arbiters"] = (
             AppSite, $"{Elsewhere}, {{at: 150s, fail-witness: {{how: down}}}}", "critical resource down: app"),

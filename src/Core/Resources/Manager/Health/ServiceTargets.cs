@@ -25,7 +25,9 @@ internal sealed class ServiceTargets(ClusterConfiguration cluster)
         var hasGrown = false;
         foreach (var each in cluster.Tickets)
             if (!held.Any(one => one.Id == each.Ticket && !one.Standby))
-                hasGrown |= Mark(each.Resource, each.Role == Role.Promoted, LackOf(each.Ticket, arbitrated));
+                hasGrown |= Mark(
+                    each.Resource, each is { Role: Role.Promoted, LossPolicy: not "stop" },
+                    LackOf(each.Ticket, arbitrated));
         while (hasGrown)
         {
             hasGrown = false;
