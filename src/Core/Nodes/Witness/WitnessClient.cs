@@ -22,7 +22,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             typeof(ServicesWeighed),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
-        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
+        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen), typeof(VoteOutlookChanged)],
         Tells = [typeof(WitnessWarningChanged)],
     };
 
@@ -44,6 +44,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _isNameless;
     private WitnessSeen _seen = new(0);
     private string _warning = "";
+    private bool _expectsRefusal;
     private long _lastCall;
     private long _weight;
     private bool _hasCarrier = true;
@@ -243,6 +244,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var warning = string.Join("; ", Warnings);
         if (warning != _warning) effects.Raise(new WitnessWarningChanged(_warning = warning));
+        if (_verdict is not null && _expectsRefusal != VoteOutlookChanged.Refuses(_verdict, _isQuorate && !IsChanging))
+            effects.Raise(new VoteOutlookChanged(_expectsRefusal = !_expectsRefusal));
     }
 
     private void OnVote(VoteRelayed vote, Effects effects)
