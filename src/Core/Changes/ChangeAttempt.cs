@@ -8,9 +8,9 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// One attempt to commit the file of a client: parse it, read the history, validate, write. An attempt is valid for
-/// one view and one newest revision. If either changes, the request gets another attempt, so no commit rests on
-/// outdated reasons.
+/// One attempt to commit the file of a client: parse it, read the history, validate, ask the members, write. An attempt
+/// is valid for one view and one newest revision. If either changes, the request gets another attempt, so no commit
+/// rests on outdated reasons.
 /// </summary>
 internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower follower, ChangeConfiguration request)
 {
@@ -27,6 +27,10 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private IReadOnlyList<string> _restartsFor = [];
     private ClusterConfiguration? _base;
     private long? _awaited;
+    private MemberTrial? _trial;
+
+    /// <summary>What fencing is to use while this attempt waits for it (<see cref="DeviceCorrection"/>).</summary>
+    public ClusterConfiguration? Correction { get; private set; }
 
     /// <summary>Null until the request is decided.</summary>
     public ChangeDecided? Answer { get; private set; }
@@ -39,8 +43,9 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
 
     /// <summary>What the attempt waits for, as a clause.</summary>
     public string Delay =>
-        _history is null || _writer is not null ? "a quorum has not answered"
-        : _awaited is not null ? "the file or its agents are still being checked"
+        context.UnfencedPeer is { IsEmpty: false } peer ? DelayBy(context.Configuration.NameOf(peer.Lowest))
+        : _history is null || _writer is not null ? "a quorum has not answered"
+        : _awaited is not null || _trial is { IsOver: false } ? "the file or its agents are still being checked"
         : "not all members run the last change yet";
 
     public void Begin(Effects effects)
@@ -49,6 +54,8 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         if (_canCommit) ReadHistory(effects);
         else _history = new RevisionEntries();
     }
+
+    public void StepTrial(in Input input, Effects effects) => _trial?.Step(input, effects);
 
     public void OnReply(Reply reply)
     {
@@ -87,7 +94,13 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         IsVoid = (_canCommit && context.View?.Id != _view)
             || (_base is not null && !ReferenceEquals(_base, context.Configuration));
         if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
-        if (_file is not { } file || _history is not { } history || follower.Running is not { } running) return;
+        if (_file is not { } file || follower.Running is not { } running || _trial is { IsOver: false }) return;
+        if (_history is not { } history)
+        {
+            CorrectDevices(running, file, effects);
+            return;
+        }
+
         _base = context.Configuration;
         var parsed = _unapplied.Count > 0 ? _unapplied[^1].Number : context.Revision;
         if (history.Numbers.FirstOrDefault(number => number > parsed) is > 0 and var next)
@@ -99,17 +112,50 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         {
             Decide(ChangeOutcome.Unchanged, number);
         }
-        else if (_canCommit && request.Expected is { } expected && expected != context.Revision)
+        else if (IsExpected() && !AwaitsVotes(file) && !AwaitsPruning(file) && TryAccept(running, file, effects))
         {
-            Refuse(
-                ChangeOutcome.Outdated,
-                $"the file was made from revision {expected}, and this node runs revision {context.Revision}");
+            Commit(running, file, history, effects);
         }
-        else if (!AwaitsVotes(file) && !AwaitsPruning(file) && TryInspect(running, file, effects) is { } inspected)
+    }
+
+    private string DelayBy(string peer) =>
+        $"one node of a pair commits nothing until the other is off, and '{peer}' is not fenced"
+        + (Correction is null ? "" : " with these settings either")
+        + $"; see 'ocf fence history', or switch it off and run: ocf fence confirm {peer}";
+
+    /// <summary>The history comes once the peer is fenced, and the file is then validated again.</summary>
+    private void CorrectDevices(ParsedFile running, ParsedFile file, Effects effects)
+    {
+        if (Correction is not null || context.UnfencedPeer.IsEmpty) return;
+        if (DeviceCorrection.Between(context.Configuration, file.Cluster) is not { } corrected) return;
+        _base = context.Configuration;
+        if (IsExpected() && TryAccept(running, file, effects)) Correction = corrected;
+    }
+
+    private bool IsExpected()
+    {
+        if (!_canCommit || request.Expected is not { } expected || expected == context.Revision) return true;
+        Refuse(
+            ChangeOutcome.Outdated,
+            $"the file was made from revision {expected}, and this node runs revision {context.Revision}");
+        return false;
+    }
+
+    /// <returns>False if the request is decided, or waits for an answer.</returns>
+    private bool TryAccept(ParsedFile running, ParsedFile file, Effects effects)
+    {
+        if (TryInspect(running, file, effects) is not { } inspected) return false;
+        Validate(running, file, inspected);
+        // The rules have made sure that the file has all members, and fits the messages.
+        if (_canCommit && _trial is null && _objections.TrueForAll(each => each.CanBeForced))
         {
-            Validate(running, file, inspected);
-            if (Answer is null) Commit(running, file, history, effects);
+            _trial = new MemberTrial(context, file);
+            _trial.Begin(request.Timeout, effects);
+            return false;
         }
+
+        Conclude(inspected);
+        return Answer is null;
     }
 
     /// <summary>The newest revision that is a cluster file; without the file if this node's was edited.</summary>
@@ -150,11 +196,16 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
             .. rules.Judge(), .. rules.JudgeSize(file.Text), .. rules.JudgeKeys(running, file, inspected.WithoutKey),
             .. _unapplied.SelectMany(each => rules.JudgeUnapplied(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
+            .. _trial?.Objections ?? [],
         ];
         if (Newest(running) is var (number, newest) && newest?.Content != running.Content)
             _objections.Add(new Objection(
                 $"this node does not run change {number}, which this file would replace: "
                 + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"), true));
+    }
+
+    private void Conclude(ChangeInspected inspected)
+    {
         if (!_canCommit)
             Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < FeatureLevel.ReplicatedState }
                 ? "changes need protocol level 2; upgrade all nodes"

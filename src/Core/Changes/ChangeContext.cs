@@ -56,6 +56,11 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public NodeSet KnownOff => _fencing is { } known && IsConsistent ? known.KnownOff : NodeSet.Empty;
 
+    /// <summary>The lost peer of a pair, until it is known to be off. So long nothing can be committed.</summary>
+    public NodeSet UnfencedPeer => IsQuorate && Configuration.Quorum.TwoNode
+        ? Configuration.MemberNodes - Present - KnownOff
+        : NodeSet.Empty;
+
     /// <summary>The nodes that were off in some view. Each view since has had quorum, and lacked them.</summary>
     public NodeSet AbsentSinceOff { get; private set; }
 

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -22,6 +23,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
     private readonly Recovery _recovery;
     private readonly Allegiance _allegiance;
     private readonly BackupSource _backups;
+    private readonly TrialIntake _trials;
+    private readonly LaggingNodes _lagging;
+    private readonly LagHandover _handover;
     private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
@@ -29,6 +33,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
     // Both are of the first of the changes.
     private ChangeAttempt? _attempt;
     private bool _isInDoubt;
+
+    private ClusterConfiguration? _correction;
+    private FileCompared? _file;
 
     private Reconfiguration(ChangeContext context)
     {
@@ -38,12 +45,17 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         _recovery = new Recovery(context, _follower);
         _allegiance = new Allegiance(context);
         _backups = new BackupSource(context);
+        _trials = new TrialIntake(context);
+        _lagging = new LaggingNodes(context, _follower);
+        _handover = new LagHandover(context, _follower);
     }
 
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
     public string? Obstacle => _follower.Obstacle;
 
-    public IEnumerable<string> Warnings => _allegiance.Warning == "" ? [] : [_allegiance.Warning];
+    public IEnumerable<string> Warnings => _lagging.Warnings.Prepend(_allegiance.Warning)
+        .Append(_file is null ? "" : FileDrift.WarningOf(_file, _context.Configuration.Agreed))
+        .Where(warning => warning != "");
 
     public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
     {
@@ -53,7 +65,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         [
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
             PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
-            RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire,
+            RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire, TrialPart.Wire,
+            TrialPartWanted.Wire, TrialResult.Wire, RevisionFailed.Wire,
         ],
         Records = [RemovalRecord.Wire, GenerationRecord.Wire, YieldRecord.Wire],
         Hears =
@@ -61,14 +74,20 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
             typeof(ElectorateEstablished), typeof(DefinitionsStored), typeof(ClusterIdentified), typeof(RivalsChanged),
-            typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged),
+            typeof(RivalsGone), typeof(PeerDiffers), typeof(DecisionsLogged), typeof(ConnectivityChanged),
+            typeof(FileCompared),
         ],
-        Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
+        Raises =
+        [
+            typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged), typeof(DifferencesExpected),
+            typeof(DevicesCorrected),
+        ],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
         Commands =
         [
             typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
-            typeof(GetBackup),
+            typeof(GetBackup), typeof(FileCompared),
         ],
     };
 
@@ -79,6 +98,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         if (_allegiance.IsRestarting) return;
         _recovery.Step(input, effects);
         if (_recovery.IsRestarting) return;
+        _attempt?.StepTrial(input, effects);
         switch (input.Event)
         {
             case ComponentCommandDone done:
@@ -89,6 +109,21 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             case PeerDiffers:
             case DefinitionsStored: // Received only for its cause.
                 return;
+            case ConnectivityChanged changed:
+                _handover.Picture = changed.Connectivity;
+                return;
+            case FileCompared compared:
+                _file = compared;
+                return;
+            case TrialPart part:
+                _trials.OnPart(input.From, part, effects);
+                return;
+            case FileTried tried:
+                _trials.OnTried(tried, effects);
+                break;
+            case RevisionFailed failed:
+                _lagging.Take(input.Now, input.From, failed);
+                break;
             case QuorumDecided decided:
                 _context.Take(decided);
                 break;
@@ -123,7 +158,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
                 effects.Answer(backup.Call, _backups.Answer(backup));
                 break;
             case ChangeTimer timer:
-                OnTimer(timer.Id, effects);
+                if (_lagging.TryCheck(input.Now, timer, effects)) _handover.Check(input.Now, _lagging.Nodes, effects);
+                else OnTimer(timer.Id, effects);
                 break;
             case Reply reply:
                 _follower.OnReply(reply, effects);
@@ -135,8 +171,10 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
         if (!_context.IsConsistent) return;
         _follower.Advance(needsFile: _changes.Count + _reads.Count > 0 || _recovery.IsAsked, effects);
         ServeChanges(effects);
+        ReportCorrection(effects);
         ServeReads(effects);
         _recovery.Advance(effects);
+        _lagging.Watch(input.Now, effects);
     }
 
     public void Describe(StateText state)
@@ -215,6 +253,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IReported
             effects.Answer(request.Call, answer);
             Remove(0);
         }
+    }
+
+    /// <summary>A correction ends with its attempt, so a change that has failed leaves nothing behind.</summary>
+    private void ReportCorrection(Effects effects)
+    {
+        if (ReferenceEquals(_correction, _attempt?.Correction)) return;
+        _correction = _attempt?.Correction;
+        if (_correction is not null)
+            effects.Raise(new RevisionProgress("a change waits for fencing, which uses its device settings meanwhile"));
+        effects.Raise(new DevicesCorrected(_correction));
     }
 
     private void Remove(int change)

@@ -14,7 +14,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private const int MaxPending = 20;
 
     /// <summary>An administrator may supply a missing key or address, or free the disk.</summary>
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     // Oldest first.
     private readonly List<Pending> _pending = [];
@@ -53,6 +53,18 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             + string.Join(", ", context.Configuration.Names.Except(file.Cluster.Names))
         : _pending.LastOrDefault()?.Error;
 
+    /// <summary>Why the machine cannot run the newest revision; null if that is meant for other nodes only.</summary>
+    public string? Failure =>
+        _phase != Phase.AwaitingRemoval && _pending is [.., { IsForeign: false } last] ? last.Cause : null;
+
+    /// <summary>The call under way that reads keys or writes the file, and so may hang; zero for none.</summary>
+    public long FileCall => _phase is Phase.Preparing or Phase.Installing ? _awaited : 0;
+
+    /// <summary>By the newest revision some node of the view has none of its present addresses.</summary>
+    public bool ChangesAddresses => _pending is [.., { File.Cluster: var next }]
+        && !(context.Present & next.AllNodes)
+            .Those(node => Moves(context.Configuration.Nodes[node.Index], next.Nodes[node.Index])).IsEmpty;
+
     /// <summary>Whether the node can run neither that revision nor a later one.</summary>
     public bool HasFailed(ulong number) =>
         _phase == Phase.Idle && _pending is [.., var last] && last.Revision.Number >= number;
@@ -77,6 +89,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             case (FileParsed parsed, { } current):
                 if (WhyNotOurs(parsed) is { } why) Fail(current, why, effects);
                 else current.File = parsed.File;
+                current.IsForeign = parsed.File is not null && current.File is null;
                 break;
             case (RevisionPrepared prepared, { File: { } file } current):
                 if (prepared.Error != "") Fail(current, prepared.Error, effects);
@@ -129,6 +142,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             TryProceed(target, file, effects);
         }
     }
+
+    private static bool Moves(NodeConfiguration now, NodeConfiguration next) =>
+        now.Address != "" && (now.Port != next.Port || !now.Addresses.Any(next.Addresses.Contains));
 
     private Pending? Target() => _pending.FindLast(each => !each.IsSkipped);
 
@@ -207,9 +223,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     private void Fail(Pending failed, string why, Effects effects)
     {
-        var error = $"this node cannot run {failed}, and goes on with the last one: {why}";
-        if (error != failed.Error) effects.Raise(new RevisionProgress(error, IsError: true));
-        (failed.Error, failed.IsSkipped) = (error, true);
+        var isNews = why != failed.Cause;
+        (failed.Cause, failed.IsSkipped) = (why, true);
+        if (isNews) effects.Raise(new RevisionProgress($"{failed.Error}", IsError: true));
         if (failed.File is not null) effects.After(RetryInterval, new ChangeTimer(_retry = context.NextId()));
     }
 
@@ -219,7 +235,13 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
         public ParsedFile? File { get; set; }
 
-        public string? Error { get; set; }
+        public string? Cause { get; set; }
+
+        public string? Error =>
+            Cause is null ? null : $"this node cannot run {this}, and goes on with the last one: {Cause}";
+
+        /// <summary>It lacks this node, which may be waiting for the revision that adds it.</summary>
+        public bool IsForeign { get; set; }
 
         public bool IsSkipped { get; set; }
 

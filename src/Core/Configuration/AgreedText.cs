@@ -15,4 +15,10 @@ public sealed record AgreedText(ulong Number, string Text)
     /// has found the change on its disk.
     /// </summary>
     public bool IsNew { get; init; }
+
+    /// <summary>
+    /// If the node has applied this change, and then started with an edited file: the hash of the votes in the change
+    /// (<see cref="VoteChange"/>). Else zero.
+    /// </summary>
+    internal ulong VotesBeforeEdit { get; init; }
 }

@@ -42,6 +42,14 @@ internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterE
     public IReadOnlyList<string> Reloadable { get; init; } = [];
 }
 
+/// <summary>Asks whether this machine could run a packed file that is not committed. It changes nothing.</summary>
+internal sealed record TryFile(long Id, string Text) : ConfigurationCall(Id);
+
+/// <param name="Error">Why it could not; else empty.</param>
+/// <param name="Doubt">What it would run without, such as one of its networks; else empty.</param>
+/// <param name="Key">A digest of the key in <c>key-file</c>.</param>
+internal sealed record FileTried(long Id, string Error = "", string Doubt = "", ulong Key = 0) : Reply(Id);
+
 /// <summary>Loads the keys of a revision and tries its addresses.</summary>
 /// <param name="IsLive">The incarnation is to go on, so it sends with the key that stays from now on.</param>
 internal sealed record PrepareRevision(long Id, ParsedFile File, bool IsLive) : ConfigurationCall(Id);
@@ -67,3 +75,17 @@ internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationC
 }
 
 internal sealed record EvidenceKept(long Id, string Error = "") : Reply(Id);
+
+/// <summary>How the cluster file on the disk compares with the one that the node runs.</summary>
+internal enum FileState
+{
+    Same,
+
+    /// <summary>It is that of an earlier revision.</summary>
+    Outdated,
+    Edited,
+    Unreadable,
+}
+
+/// <summary>The world reports it at the start, and whenever the result changes.</summary>
+internal sealed record FileCompared(string Path, FileState State) : Event;

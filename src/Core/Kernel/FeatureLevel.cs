@@ -59,6 +59,7 @@ internal static class FeatureLevel
     public const int WitnessAddress = 4; // A view can claim the vote of a witness that the file no longer names
     public const int Provenance = 4; // Witnesses tell a cluster from its copies
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
+    public const int MemberTrials = 4; // All members check a change first, and one that cannot follow hands over
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -16,15 +17,18 @@ internal sealed class ClusterFilePort(
     (byte[] File, NodeSettings Settings) start) : IClusterFile
 {
     private static readonly TimeSpan LookupInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CompareInterval = TimeSpan.FromSeconds(2);
 
     private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
 
-    // The node that commits a file applies it next.
+    // A node that has checked a file applies it next.
     private Parsed? _lastParsed;
     private ClusterKey? _preparedKey;
     private ClusterConfiguration _installed = node.Configuration;
     private ulong _lastRead;
     private ulong _failed;
+    private ulong? _remembered;
+    private FileState? _state;
     private bool _isStopped;
 
     /// <summary>The node runs another revision, by which these users may talk to it.</summary>
@@ -57,6 +61,7 @@ internal sealed class ClusterFilePort(
                     call.Id, start.File, start.Settings, $"{Accounts.OwnName}@{Environment.MachineName}"),
                 ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
                 ParseRevision parse => Parse(parse),
+                TryFile trial => await TryAsync(trial).ConfigureAwait(false),
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
                 _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
             };
@@ -79,8 +84,12 @@ internal sealed class ClusterFilePort(
     /// <summary>Makes a revision durable. From then on the node never goes back to an earlier one.</summary>
     public void Keep(NextConfiguration next)
     {
+        if (files.HasWritten(next)) return;
         var (number, text) = next.Agreed;
         using var loan = node.Reserve.Lend();
+        if (files.Compare(Running.File) == FileState.Outdated)
+            log.Warning("config", $"{options.ConfigPath} is outdated, so revision {number} replaces it");
+        RememberRunning();
         if (files.SaveIfForked(number, next.File) is { } saved)
             log.Warning("config", $"change {number} replaces changes that only this node had; its file is in {saved}");
         if (files.Write(number, text, next.File) is { } why)
@@ -97,6 +106,26 @@ internal sealed class ClusterFilePort(
             await Task.Delay(LookupInterval + _installed.Timing.Token).ConfigureAwait(false);
             var heard = node.Network.TakeHeard();
             haveChanged = await hosts.RefreshAsync(_installed, node.Self, heard).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Reports when something else writes the cluster file, until <see cref="StopAsync"/>.</summary>
+    public async Task WatchFileAsync()
+    {
+        while (!Volatile.Read(ref _isStopped))
+        {
+            // The read may hang, so it takes no turn. A revision that is installed meanwhile voids the result.
+            var running = Running;
+            var state = files.Compare(running.File);
+            var history = await node.AskAsync(stack => stack.Components.OfType<ConfigurationChanges>()
+                .FirstOrDefault()?.HistoryAfter(_remembered) ?? []).ConfigureAwait(false);
+            await _inTurn.StartNew(() =>
+            {
+                if (_isStopped || !ReferenceEquals(running, Running)) return;
+                Report(state);
+                if (history.Length > 0) Remember(history);
+            }).ConfigureAwait(false);
+            await Task.Delay(CompareInterval).ConfigureAwait(false);
         }
     }
 
@@ -136,10 +165,53 @@ internal sealed class ClusterFilePort(
     {
         var (number, text) = call.Revision;
         _lastRead = Math.Max(_lastRead, number);
-        if (_lastParsed is { } known && known.Text == text) return new FileParsed(call.Id, known, []);
+        return Unpack(call.Id, text, $"change {number}");
+    }
+
+    private FileParsed Unpack(long id, string text, string name)
+    {
+        if (_lastParsed is { } known && known.Text == text) return new FileParsed(id, known, []);
         var change = ConfigurationChange.Parse(text)
             ?? throw new ConfigurationFault("no cluster file was written there; apply one with 'ocf config apply'");
-        return ReplyOf(call.Id, change, text, read(change.File, $"change {number}"));
+        return ReplyOf(id, change, text, read(change.File, name));
+    }
+
+    private async Task<FileTried?> TryAsync(TryFile call)
+    {
+        var parsed = Unpack(call.Id, call.Text, "the new configuration");
+        if (parsed.File is not Parsed file) return new FileTried(call.Id, parsed.Errors[0]);
+        _lastParsed = file;
+        var (names, trial) = (NewNamesOf(file.Cluster), new MachineTrial(options, node, hosts));
+        await hosts.LookUpAsync(names).ConfigureAwait(false);
+        return await _inTurn
+            .StartNew(() => _isStopped ? null : trial.Run(call.Id, file.Settings, _installed, file.Cluster, names))
+            .ConfigureAwait(false);
+    }
+
+    private void Report(FileState state)
+    {
+        if (state != _state) node.Pump.PostCommand(new FileCompared(Path.GetFullPath(options.ConfigPath), state));
+        _state = state;
+    }
+
+    /// <summary>Before another file replaces it. An edit has never been a revision.</summary>
+    private void RememberRunning()
+    {
+        if (Running.Agreed.VotesBeforeEdit == 0) files.Earlier.Add(Running.File);
+    }
+
+    /// <summary>The node may have skipped these revisions, or have run them with an earlier release.</summary>
+    private void Remember(AgreedText[] history)
+    {
+        try
+        {
+            files.Earlier.Add(history.Select(each => ConfigurationChange.Parse(each.Text)?.File).OfType<byte[]>());
+            _remembered = history[^1].Number;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // The next round tries again, and the store reports a disk that is full or fails.
+        }
     }
 
     private async Task<ChangeInspected> InspectAsync(InspectChange call)
@@ -161,7 +233,7 @@ internal sealed class ClusterFilePort(
                 RestartDue?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
                 return null;
             case PrepareRevision { File: Parsed file } prepare:
-                var key = options.LoadKey(file.Settings, file.Cluster);
+                var key = options.LoadSharedKey(file.Settings, file.Cluster);
                 hosts.Inherit(_installed, file.Cluster);
                 var endPoints = hosts.EndPointsOf(file.Cluster, node.Self);
                 // The revision may wait for long, and another one may need the address, so the socket is not kept.
@@ -172,7 +244,12 @@ internal sealed class ClusterFilePort(
                 Install(file, install.Next);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
-                using (node.Reserve.Lend()) hosts.Save(restart.Next);
+                using (node.Reserve.Lend())
+                {
+                    hosts.Save(restart.Next);
+                    RememberRunning();
+                }
+
                 RestartDue?.Invoke(new NextConfiguration(file.Bytes, restart.Next.Agreed) { Fallback = Running.File });
                 return null;
             default:
@@ -209,6 +286,7 @@ internal sealed class ClusterFilePort(
         node.Witnesses.Replace(_preparedKey);
         node.Take(next, addresses);
         (Running, _installed) = (kept, next);
+        Report(files.Compare(kept.File));
         Installed?.Invoke(file.Settings.Access);
     }
 
@@ -218,6 +296,7 @@ internal sealed class ClusterFilePort(
         return call switch
         {
             InspectChange => new ChangeInspected(call.Id, [why], NodeSet.Empty),
+            TryFile => new FileTried(call.Id, why),
             KeepEvidence => new EvidenceKept(call.Id, why),
             PrepareRevision => new RevisionPrepared(call.Id, why),
             InstallRevision => new RevisionInstalled(call.Id, why),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ocf.Configuration;
+using Ocf.Hosting;
 
 namespace Ocf.Real;
 
@@ -17,6 +18,14 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     private readonly string _outdated = Path.Combine(dataDirectory, "outdated-configuration");
     private readonly RevisionFile _copy = new(clusterFile);
 
+    public EarlierFiles Earlier { get; } = new(dataDirectory);
+
+    /// <summary>The revision that this node applied last; null before the first.</summary>
+    public NextConfiguration? Committed =>
+        File.Exists(_agreed) && ReadAgreed() is var agreed && ConfigurationChange.Parse(agreed.Text) is { } change
+            ? new NextConfiguration(change.File, agreed)
+            : null;
+
     /// <summary>The file itself, if that path is a link.</summary>
     public static string TargetOf(string path) => Path.GetFullPath(
         File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path);
@@ -31,17 +40,37 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             : kept with { Text = "" };
     }
 
-    /// <summary>The change that should have replaced this content of the cluster file; null if there is none.</summary>
+    /// <summary>The revision that has replaced this content of the cluster file; null if there is none.</summary>
     public NextConfiguration? ReadInsteadOf(ReadOnlySpan<byte> content)
     {
-        // The first change may have failed between its two files.
-        if (!File.Exists(_agreed)) return null;
-        if (!File.Exists(_outdated) || !content.SequenceEqual(File.ReadAllBytes(_outdated))) return null;
-        var (number, text) = ReadAgreed();
-        return ConfigurationChange.Parse(text) is { } change
-            ? new NextConfiguration(change.File, new AgreedText(number, text))
-            : null;
+        if (Committed is not { } committed) return null;
+        if (IsUnwritable(content)) return committed with { Fallback = content.ToArray() };
+        // A rollback that was interrupted between its files has the content of an earlier revision, and is newer.
+        if (Read(content).Text != "") return null;
+        return Earlier.Contains(content) || EarlierFiles.AreAlike(content, committed.File) ? committed : null;
     }
+
+    /// <summary>Compares the cluster file with the content that the node runs.</summary>
+    public FileState Compare(byte[] running)
+    {
+        try
+        {
+            if (new FileInfo(TargetOf(clusterFile)).Length > ConfigurationChange.MaxFile) return FileState.Unreadable;
+            var content = File.ReadAllBytes(clusterFile);
+            return EarlierFiles.AreAlike(content, running) || IsUnwritable(content) ? FileState.Same
+                : Earlier.Contains(content) ? FileState.Outdated
+                : FileState.Edited;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return FileState.Unreadable;
+        }
+    }
+
+    /// <summary>Whether that revision was written before. An edit since then stays, and shows as drift.</summary>
+    public bool HasWritten(NextConfiguration revision) =>
+        File.Exists(_agreed) && !File.Exists(_outdated) && TryRead(_agreed) == revision.Agreed with { IsNew = false }
+        && Compare(revision.File) is FileState.Same or FileState.Edited;
 
     /// <summary>
     /// Saves the last cluster file if that revision cannot descend from it: the cluster went on without this node's
@@ -61,6 +90,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         var path = SaveReplaced(content);
         DurableFile.Delete(_agreed);
+        Earlier.Clear();
         DurableFile.Delete(_outdated);
         _copy.WriteRevision("");
         return path;
@@ -105,6 +135,9 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         && ConfigurationChange.Parse(text) is not null
             ? new AgreedText(number, text)
             : null;
+
+    private bool IsUnwritable(ReadOnlySpan<byte> content) =>
+        File.Exists(_outdated) && content.SequenceEqual(File.ReadAllBytes(_outdated));
 
     private AgreedText ReadAgreed() => TryRead(_agreed) ?? throw new StoreFault(
         $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");

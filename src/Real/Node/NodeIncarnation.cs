@@ -49,12 +49,11 @@ internal sealed class NodeIncarnation(
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
         if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
         var name = configuration.NameOf(self);
-        var key = options.LoadKey(settings, configuration);
         var data = DataDirectory.Keep(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
-        if (agreed is null && files.ReadInsteadOf(file) is { } kept)
-            return new IncarnationEnd(0, kept with { Fallback = file });
-        configuration = configuration with { Agreed = agreed ?? files.Read(file) };
+        if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new IncarnationEnd(0, kept);
+        var key = options.LoadKey(settings, configuration);
+        configuration = configuration with { Agreed = agreed ?? RevisionOf(file, files) };
         var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
             configuration = await devices.ScopeAsync(unfencing.Read()).ConfigureAwait(false);
@@ -87,6 +86,7 @@ internal sealed class NodeIncarnation(
 
         node.Start();
         _ = port.FollowHostNamesAsync();
+        _ = Task.Run(port.WatchFileAsync);
         signals.Follow(count =>
         {
             if (count == 1) Stop(log, commands);
@@ -113,6 +113,15 @@ internal sealed class NodeIncarnation(
         if (stopped.IsCompleted) return said ?? new IncarnationEnd(0, port.Running, _refusedUpTo);
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
         return said is { Next: null } last ? last : new IncarnationEnd(NodeExitCode.Store, null);
+    }
+
+    private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
+    {
+        var agreed = files.Read(file);
+        return agreed is { Number: > 0, Text: "" } && files.Committed is { } committed
+            && read(committed.File, options.ConfigPath).Cluster is { } cluster
+                ? agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) }
+                : agreed;
     }
 
     private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>

@@ -51,11 +51,21 @@ public sealed record NodeProcessOptions(
     /// <summary>The key of the cluster, whose place is relative to that of the cluster file.</summary>
     internal ClusterKey LoadKey(NodeSettings settings, ClusterConfiguration configuration)
     {
-        var folder = Path.GetDirectoryName(Path.GetFullPath(ConfigPath)) ?? "/";
-        ClusterKey Load(string file) => ClusterKey.Load(Path.Combine(folder, file), configuration.Name);
+        ClusterKey Load(string file) => ClusterKey.Load(PathOf(file), configuration.Name);
         var key = Load(settings.KeyFile);
         return settings.FormerKeyFile == "" ? key : key with { Former = Load(settings.FormerKeyFile) };
     }
+
+    /// <summary>The same for a change, where a key that is made on this machine would be no remedy.</summary>
+    internal ClusterKey LoadSharedKey(NodeSettings settings, ClusterConfiguration configuration)
+    {
+        foreach (var path in new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""]).Select(PathOf))
+            if (!Path.Exists(path))
+                throw new ConfigurationFault($"{path}: there is no key file; copy the same key to every node");
+        return LoadKey(settings, configuration);
+    }
+
+    private string PathOf(string key) => Path.Combine(Path.GetDirectoryName(Path.GetFullPath(ConfigPath)) ?? "/", key);
 
     private static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);
 }

@@ -17,6 +17,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     private static readonly SpanDistribution Slow = SpanDistribution.Uniform(default, TimeSpan.FromSeconds(3));
 
     private static readonly TimeSpan EvidenceTakes = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan TrialTakes = TimeSpan.FromMilliseconds(1);
 
     private readonly Queue<Occurrence> _held = new();
     private Dice? _dice;
@@ -26,10 +27,10 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void Ask(int component, ConfigurationCall call)
     {
         var dice = _dice ??= new Dice(world.Choices, "changes", world.Configuration.NameOf(node.Id));
-        var takes = call is KeepEvidence
-            ? EvidenceTakes.Ticks
+        var takes = call is KeepEvidence ? EvidenceTakes.Ticks
+            : call is TryFile ? TrialTakes.Ticks
             : dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
-        if (call is InstallRevision or KeepEvidence or PrepareRevision)
+        if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile)
         {
             world.Simulation.Schedule(takes, new(this, 0, node.IncarnationCount, component, call));
             return;
@@ -52,6 +53,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
         if (fault == DiskFaultKind.ConfigStall) _held.Enqueue(occurrence);
         else if (call is KeepEvidence evidence) Keep(evidence, occurrence);
+        else if (call is TryFile) Reply(occurrence, new FileTried(call.Id, error));
         else if (call is not InstallRevision install) Reply(occurrence, new RevisionPrepared(call.Id, error));
         else if (error != "") Reply(occurrence, new RevisionInstalled(call.Id, error));
         else Install(install, occurrence);

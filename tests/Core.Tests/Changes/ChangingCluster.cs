@@ -61,6 +61,8 @@ internal sealed class ChangingCluster
         return Assert.IsType<ChangeDecided>(Assert.Single(client.Told));
     }
 
+    public IEnumerable<string> WarningsOf(int node) => Cluster.Nodes[node].Stack?.Of<Reconfiguration>().Warnings ?? [];
+
     private Reply Answer(MiniNode node, ConfigurationCall call)
     {
         var index = node.Id.Index;
@@ -78,7 +80,9 @@ internal sealed class ChangingCluster
             ParseRevision parse => Parsed(_files.Find(file => file.Text == parse.Revision.Text)),
             ReadStartFile => Parsed(_files.Find(file => file.Text == Files[index].Agreed.Text) ?? Write(Files[index])),
             InspectChange => new ChangeInspected(call.Id, [], NodeSet.Empty),
+            TryFile trial => new FileTried(call.Id, _files.Exists(file => file.Text == trial.Text) ? "" : "damaged"),
             PrepareRevision => new RevisionPrepared(call.Id),
+            KeepEvidence => new EvidenceKept(call.Id),
             _ => new RevisionInstalled(call.Id),
         };
 

@@ -67,12 +67,14 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await UntilStartedAsync("web");
         ClusterKey.Create(Folder.At("a/key2"));
         File.Copy(Folder.At("a/key2"), Folder.At("b/key2"));
-        ClusterKey.Create(Folder.At("c/key2")); // A mistake of the administrator.
         var next = Text("a b c", "web db").Replace("key-file: ../key\n", "key-file: key2\n");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         Assert.Contains("add 'former-key-file: ../key'", await RunAsync("config", "diff", Folder.At("next")));
         await File.WriteAllTextAsync(Folder.At("next"), next + "former-key-file: ../key\n");
-        Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        Assert.Matches("refused: 'c' cannot run this file: .*key2: there is no key file", await FailToApplyAsync());
+        ClusterKey.Create(Folder.At("c/key2")); // A mistake of the administrator.
+        Assert.Contains("'c' has another key in key2", await FailToApplyAsync());
+        Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", Folder.At("next"), "--force"));
         await File.WriteAllTextAsync(Folder.At("next"), next);
         await UntilMembersAsync("a b c");
         Assert.Contains("refused: 'c' does not have the key", await RunAsync("config", "diff", Folder.At("next")));
@@ -186,7 +188,12 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), text = text.Replace("id: pdu", "id: other"));
         await RunAsync("config", "apply", Folder.At("next"));
         await File.WriteAllTextAsync(Folder.At("next"), text.Replace("address: 127.", "address: 10."));
-        Assert.Contains("this node cannot run change 4", await FailToApplyAsync());
+        Assert.Contains("refused: 'b' cannot run this file: cannot listen on 10.", await FailToApplyAsync());
+
+        // A released command line writes the revision itself, and asks no member.
+        var change = new ConfigurationChange(DateTimeOffset.UtcNow, "root", File.ReadAllBytes(Folder.At("next")));
+        await RunAsync("state", "set", "cluster/configuration/0000000004", $"{change}");
+        await Nodes["b"].UntilLoggedAsync("this node cannot run change 4");
         Assert.Equal(text, await File.ReadAllTextAsync(Folder.At("b/cluster.yaml")));
 
         // A node that was away hears of both changes at once.
@@ -216,6 +223,18 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await UntilStartedAsync("db");
         Assert.DoesNotContain("starts again", Nodes["a"].Error);
         Assert.Equal("# ocf-revision: 1\n" + Text("a", "web db"), await RunAsync("config", "show"));
+    }
+
+    [Fact]
+    public async Task A_file_that_is_put_back_undoes_no_change()
+    {
+        await StartAsync("a", Text("a", "web"));
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
+        await RunAsync("config", "apply", Folder.At("next"));
+        await LeaveAsync("a");
+        await StartNodeAsync("a", Text("a", "web"));
+        await UntilStartedAsync("db");
+        Assert.Equal(Text("a", "web db"), await File.ReadAllTextAsync(Folder.At("a/cluster.yaml")));
     }
 
     [Fact]

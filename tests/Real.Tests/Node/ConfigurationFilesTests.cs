@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -39,6 +40,27 @@ public sealed class ConfigurationFilesTests
 
         Assert.Equal(new(8, 0x2711), new RevisionFile(path).Evidence);
         Assert.Equal(5UL, new ConfigurationFiles(path, folder.At("lost")).Read(change.File).Number);
+    }
+
+    [Theory]
+    [InlineData("first", true, "Outdated")]
+    [InlineData("# Managed by Puppet\r\n\r\nfirst\r\n", true, "Outdated")]
+    [InlineData("second", false, "Same")]
+    [InlineData("# ocf-revision: 5\nsecond", true, "Same")]
+    [InlineData("edited", false, "Edited")]
+    public void The_committed_revision_beats_the_file_of_an_earlier_one(string content, bool isBeaten, string state)
+    {
+        using var folder = new TemporaryFolder();
+        var (path, data) = (folder.At("cluster.yaml"), Directory.CreateDirectory(folder.At("data")).FullName);
+        var files = new ConfigurationFiles(path, data);
+        var change = new ConfigurationChange(default, "x", [.. "second"u8]);
+        files.Earlier.Add("first"u8.ToArray(), change.File);
+        files.Write(5, change.ToString(), change.File);
+        File.WriteAllText(path, content);
+
+        Assert.Equal(isBeaten ? change.File : null, files.ReadInsteadOf(File.ReadAllBytes(path))?.File);
+        Assert.Equal(Enum.Parse<FileState>(state), files.Compare(change.File));
+        Assert.Equal(state != "Outdated", files.HasWritten(new(change.File, new(5, change.ToString()))));
     }
 
     [Fact]

@@ -40,6 +40,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private int _level;
     private bool _hasHeardPeer;
     private bool _wasCurrent;
+    private bool _dropsEdit;
 
     // While the file may be of another history: how the node started, and the peers that may have its revision.
     private (Started Start, Instant At, NodeSet Trusted)? _leftover;
@@ -62,6 +63,14 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     /// <summary>The newest change that this node has seen settled, or has been told of.</summary>
     public ChangeSettled Settled { get; private set; } = new(0, NodeSet.Empty);
+
+    /// <summary>The revisions in the replicated state after that one, up to the one that this node runs.</summary>
+    internal AgreedText[] HistoryAfter(ulong? known) =>
+    [
+        .. from number in _entries.Numbers
+           where (known is null || number > known) && number <= configuration.Agreed.Number
+           select _entries.Read(number),
+    ];
 
     /// <summary>The key of a change. The keys are in the order of the numbers.</summary>
     public static string KeyOf(ulong number) => Prefix + number.ToString("D10", CultureInfo.InvariantCulture);
@@ -116,6 +125,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 break;
             case PeerDiffers { Release: "" } differs
                 when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
+                _dropsEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
                 Ask(differs.Node, effects);
                 if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges)
                     Offer(input.Now, differs.Node, effects);
@@ -192,11 +202,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     /// <summary>
     /// Lost disks can leave two revisions with one number. The greater text wins on all nodes, which is the later one,
-    /// because a text begins with its date. A file that was edited by hand stays.
+    /// because a text begins with its date. An edited file gives way once it keeps a peer out that runs the revision,
+    /// or two such nodes would fence that peer. One with other votes stays: it is how an operator regains quorum.
     /// </summary>
     /// <param name="text">It may be the first part only.</param>
     private bool IsNews(NodeId from, ulong number, string text, Effects effects)
     {
+        if (_dropsEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
         if (order < 0) Give(from, _newest, 0, effects);
@@ -204,7 +216,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     private void Ask(NodeId peer, Effects effects) =>
-        effects.Send(peer, new ChangeWanted(_newest.Number, DigestOf(_newest)));
+        effects.Send(peer, new ChangeWanted(_dropsEdit ? _newest.Number - 1 : _newest.Number, DigestOf(_newest)));
 
     private ulong DigestOf(AgreedText revision)
     {
@@ -263,7 +275,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void Learn(AgreedText revision, Effects effects)
     {
         Invariant.That(revision.Number >= _newest.Number);
-        _newest = revision;
+        (_newest, _dropsEdit) = (revision, false);
         foreach (var remote in _remotes) Give(remote, revision, 0, effects);
         effects.Raise(new ConfigurationAgreed(revision.Number, revision.Text));
     }

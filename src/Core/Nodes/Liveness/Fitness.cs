@@ -31,6 +31,12 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
         return _changingUntil;
     }
 
+    public void BearDifferences(Instant now)
+    {
+        Invariant.That(timing.Token > TimeSpan.Zero);
+        if (now + timing.TakeUp > _changingUntil) _changingUntil = now + timing.TakeUp;
+    }
+
     /// <param name="last">The last heartbeat of that node that was fit.</param>
     /// <param name="level">The one that is in force here.</param>
     public bool IsFit(Instant now, NodeId from, Heartbeat heartbeat, Heartbeat last, int level, Effects effects)
@@ -76,12 +82,6 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
     /// </summary>
     private static bool IsPremature(Heartbeat heartbeat, int level) => level >= FeatureLevel.Identity
         && heartbeat is { Level: < FeatureLevel.Identity, Beacon: 0 } && heartbeat.Newest >= level;
-
-    private void BearDifferences(Instant now)
-    {
-        Invariant.That(timing.Token > TimeSpan.Zero);
-        if (now + timing.TakeUp > _changingUntil) _changingUntil = now + timing.TakeUp;
-    }
 
     /// <summary>A node that does not speak the level in force cannot be a member, and says so itself.</summary>
     private string WhyUnfit(Heartbeat heartbeat, int level)

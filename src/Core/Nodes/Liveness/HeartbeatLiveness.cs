@@ -117,6 +117,9 @@ public sealed class HeartbeatLiveness(
                 _farewell.Detaches = departing.Detaches;
                 _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
                 break;
+            case DifferencesExpected:
+                _fitness.BearDifferences(input.Now);
+                break;
             case Reconfigured changed:
                 OnReconfigured(input.Now, changed.Next, effects);
                 break;

@@ -188,3 +188,6 @@ public sealed record PeerReconfigured(NodeId Node) : Event;
 
 /// <summary>A node has left in good order: that incarnation of it runs nothing any more.</summary>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
+
+/// <summary>A member hands over because it has another configuration, and is to stay in contact meanwhile.</summary>
+internal sealed record DifferencesExpected : Event;

@@ -122,6 +122,16 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         if (Current(due.Target, due.Id) is { } attempt) Execute(now, attempt, effects);
     }
 
+    /// <summary>The delay that decides a race stays, and so does the time that a node has to join.</summary>
+    public void SkipBackoff(Instant now, Effects effects)
+    {
+        foreach (var attempt in All)
+            if (attempt is { IsExecuting: false, Number: > 0, Target: var target }
+                && (_joinsUntil[target.Index] ?? now) <= now)
+                effects.After(
+                    attempt.NextDelay(configuration.LevelsOf(target), off.Self), new FenceDue(target, attempt.Id));
+    }
+
     public void OnOverdue(Instant now, FenceOverdue due, Effects effects)
     {
         if (Current(due.Target, due.Id) is { IsExecuting: true } attempt)

@@ -33,7 +33,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
-            typeof(PeerDiffers),
+            typeof(PeerDiffers), typeof(DevicesCorrected),
         ],
         Raises =
         [
@@ -55,6 +55,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _reboots = new();
     private ClusterConfiguration _configuration;
+    private ClusterConfiguration? _corrected;
     private ulong _incarnation;
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
@@ -82,6 +83,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     IEnumerable<string> IReported.Warnings =>
         _off.Watchdogs.Warnings.Concat(_orders.Warnings).Concat(_reboots.WarningsIn(_configuration));
 
+    /// <summary>The configuration whose devices are called.</summary>
+    private ClusterConfiguration Devices => _corrected ?? _configuration;
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -106,6 +110,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
                 break;
+            case DevicesCorrected corrected:
+                OnCorrected(input.Now, corrected.Cluster, effects);
+                break;
             case StorageChanged storage:
                 if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
                 break;
@@ -125,7 +132,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 OnStarted(started, effects);
                 break;
             case FenceExecute execute:
-                if (!_access.TryHold((input.From, execute), execute.Target, _configuration, effects))
+                if (!_access.TryHold((input.From, execute), execute.Target, Devices, effects))
                     OnFenceExecute(input.Now, input.From, execute, effects);
                 break;
             case FenceExecuted executed:
@@ -166,7 +173,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             case FenceNode request:
                 var isHeld = request is { IsOff: true, Life: not null }
                     && _configuration.FindNode(request.Node) is { } target
-                    && _access.TryHold(request, target, _configuration, effects);
+                    && _access.TryHold(request, target, Devices, effects);
                 if (!isHeld) OnFenceNode(input.Now, request, effects);
                 break;
             case TerminateNode request:
@@ -259,7 +266,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(_self));
-        _configuration = next;
+        (_configuration, _corrected) = (next, null);
         _off.Take(next, effects);
         _rate.Take(next.AllNodes);
         _attempts.Take(next);
@@ -267,6 +274,14 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         _execution.Take(next);
         _orders.Take(next);
         _attempts.Report(effects);
+    }
+
+    private void OnCorrected(Instant now, ClusterConfiguration? corrected, Effects effects)
+    {
+        _corrected = corrected;
+        _attempts.Take(Devices);
+        _execution.Take(Devices);
+        if (corrected is not null) _attempts.SkipBackoff(now, effects);
     }
 
     private void Forgive(NodeId node)
@@ -347,7 +362,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
     private void Conclude(Instant now, FenceResult? result, Effects effects)
     {
         var isHeld = result is { Outcome: FenceOutcome.Confirmed }
-            && _access.TryHold(result, result.Order.Target, _configuration, effects);
+            && _access.TryHold(result, result.Order.Target, Devices, effects);
         if (!isHeld) Report(now, result, effects);
     }
 

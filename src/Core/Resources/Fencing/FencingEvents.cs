@@ -116,3 +116,7 @@ public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : Top
         : Announcement.OfPart(
             node, "device", node.Configuration.Fencing[Device].Id, By.Contains(Checker) ? "fails" : "answers");
 }
+
+/// <summary>A change that waits for the fencing of a peer has other settings for the same devices.</summary>
+/// <param name="Cluster">The running configuration with those settings; null when the change no longer waits.</param>
+internal sealed record DevicesCorrected(ClusterConfiguration? Cluster) : Event;

@@ -58,6 +58,9 @@ internal sealed class Coordinator
 
     public DegradedNodes? Degraded => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
+    /// <inheritdoc cref="LaggingNodesChanged"/>
+    public NodeSet Lagging { get => field & Configuration.AllNodes; set; }
+
     public Departure Departure { get; }
 
     public DepartureGrants Grants { get; }
@@ -338,7 +341,7 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,
-        Unsteady = _fencing.Unsteady | (Degraded?.Nodes ?? NodeSet.Empty) | Disks.Avoided,
+        Unsteady = _fencing.Unsteady | (Degraded?.Nodes ?? NodeSet.Empty) | Disks.Avoided | Lagging,
         Seen = reports.Seen, Remembered = reports.Remembered,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

@@ -65,6 +65,15 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
         (departure.Restarts, departure.AwaitsSpace) = (restarts, true);
     }
 
+    public void LeaveAlone(bool mayRestart, Effects effects)
+    {
+        var departure = coordinator.Departure;
+        var restarts = mayRestart && (departure.Restarts || !(_asksClients || departure.IsLeaving));
+        LeaveUnasked(effects);
+        departure.Restarts = restarts;
+        departure.GoAlone(effects);
+    }
+
     public void LeaveUnasked(Effects effects)
     {
         coordinator.Departure.Restarts = false;
@@ -105,3 +114,10 @@ internal sealed class LeaveCommands(ManagerView view, Coordinator coordinator)
 
 /// <summary>Another component has found that this node must leave.</summary>
 internal sealed record LeaveRequired : Event;
+
+/// <summary>This node must leave, and no coordinator can move its resources.</summary>
+/// <param name="Restarts">A new incarnation follows.</param>
+internal sealed record LeaveAloneRequired(bool Restarts) : Event;
+
+/// <summary>These nodes cannot apply the newest revision, so resources prefer others.</summary>
+internal sealed record LaggingNodesChanged(NodeSet Nodes) : Event;

@@ -41,6 +41,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
+            typeof(LeaveAloneRequired), typeof(LaggingNodesChanged),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
             typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured),
         ],
@@ -263,6 +264,13 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case LeaveRequired:
                 _leaveCommands.LeaveUnasked(effects);
+                break;
+            case LeaveAloneRequired required:
+                _leaveCommands.LeaveAlone(required.Restarts, effects);
+                break;
+            case LaggingNodesChanged lagging:
+                _coordinator.Lagging = lagging.Nodes;
+                _coordinator.Replan(effects);
                 break;
             case RollCall call:
                 _leaveCommands.OnRollCall(input.From, call, effects);

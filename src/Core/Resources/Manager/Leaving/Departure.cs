@@ -18,6 +18,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _mayDetach;
     private bool _isCutOff;
     private bool _isStorageUnused;
+    private bool _goesAlone;
 
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
@@ -50,6 +51,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         }
     }
 
+    /// <summary>No coordinator moves its resources, or lets it go.</summary>
+    private bool IsAlone => !view.IsQuorate || _goesAlone;
+
     private bool IsKnownToMajority => _recorded is { IsByMajority: true };
 
     private bool MayPassForOff => MayHaveStartedWatchdog
@@ -62,7 +66,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         Invariant.That(!IsLeaving && !HasLeft);
         (IsLeaving, _awaitsProbes) = (true, decisions.IsUnderMaintenance);
-        effects.Raise(new NodeLeaving(StopNow: !view.IsQuorate) { ProbesFirst = _awaitsProbes });
+        effects.Raise(new NodeLeaving(StopNow: IsAlone) { ProbesFirst = _awaitsProbes });
         Report(effects);
     }
 
@@ -75,13 +79,20 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
+    /// <summary>See <see cref="LeaveAloneRequired"/>.</summary>
+    public void GoAlone(Effects effects)
+    {
+        _goesAlone = true;
+        if (IsLeaving && !HasLeft) effects.Raise(new NodeLeaving(StopNow: true));
+    }
+
     public void Take(in Input input)
     {
         switch (input.Event)
         {
             case EverythingStopped:
                 Invariant.That(IsLeaving);
-                _mayLeave |= !view.IsQuorate;
+                _mayLeave |= IsAlone;
                 break;
             case DepartGranted granted:
                 _mayLeave |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
@@ -111,7 +122,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
         if (_reported != (IsDetaching, IsDetached)) Report(effects);
-        if (mustStay || !(_mayLeave || (IsDetached && (_mayDetach || !view.IsQuorate)))) return false;
+        if (mustStay || !(_mayLeave || (IsDetached && (_mayDetach || IsAlone)))) return false;
         HasLeft = true;
         effects.Raise(new LeftCluster
         {

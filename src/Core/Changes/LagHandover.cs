@@ -1,0 +1,60 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// A member that lags in vital settings or addresses splits its view, and the side without quorum would be fenced. That
+/// side leaves instead (a-member-that-cannot-follow-a-change-hands-over). No coordinator plans for two configurations,
+/// so each of its nodes stops its own resources.
+/// </summary>
+internal sealed class LagHandover(ChangeContext context, RevisionFollower follower)
+{
+    /// <summary>The lagging node may be about to catch up.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(4);
+
+    /// <summary>Nothing is recovered meanwhile, so a node whose stops fail or hang is excluded after all.</summary>
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(2);
+
+    private Instant? _since;
+    private bool _isLeaving;
+
+    public Connectivity? Picture { get; set; }
+
+    public void Check(Instant now, NodeSet lagging, Effects effects)
+    {
+        var (cluster, lags) = (context.Configuration, lagging.Contains(context.Self));
+        // The former addresses are in use only for a moment longer.
+        var losesContact = lags && follower.ChangesAddresses;
+        var others = FindDiffering(lags ? context.Present - lagging : context.Present & lagging, losesContact);
+        _since = others.IsEmpty || context is not { IsQuorate: true, Level: >= FeatureLevel.MemberTrials }
+            ? null
+            : _since ?? now;
+        if (_since is not { } since || now - since > MaxDuration) return;
+        effects.Raise(new DifferencesExpected());
+        if (_isLeaving || (now - since < Grace && !losesContact)) return;
+        // Where either side could go on, as in a pair, the one with the newer revision does.
+        if (!WouldWin(others) || (!lags && WouldWin(context.Present - others))) return;
+        _isLeaving = true;
+        effects.Raise(new RevisionProgress(
+            $"{(lags ? "this node" : "a quorum")} cannot run change {follower.Newest} of the configuration, so this "
+            + "node stops its resources and leaves", IsError: true));
+        // A node that may act alone after its start would fence the others.
+        effects.Raise(new LeaveAloneRequired(Restarts: cluster is not
+            ({ Quorum: { TwoNode: true, Waits: false } } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore })));
+    }
+
+    private NodeSet FindDiffering(NodeSet nodes, bool inAnySetting)
+    {
+        if (Picture is not { } picture) return NodeSet.Empty;
+        var (heard, own) = (nodes & picture.Hears, context.Configuration);
+        return inAnySetting
+            ? heard.Those(node => picture.Said[node.Index].Configuration != SettingList.Of(own).Hash)
+            : picture.Differing(heard, own);
+    }
+
+    private bool WouldWin(NodeSet nodes) => (nodes & context.Configuration.MemberNodes) is { IsEmpty: false } members
+        && new QuorumForecast(context.Quorum, null).WouldWin(context.Configuration, members);
+}

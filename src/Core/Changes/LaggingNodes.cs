@@ -1,0 +1,78 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// The nodes whose machines cannot apply a committed revision (paper 4.7). Each reports that to all others, also from
+/// outside their view, so every status shows it. Resources prefer the other members.
+/// </summary>
+internal sealed class LaggingNodes(ChangeContext context, RevisionFollower follower)
+{
+    /// <summary>With a token it is less than the time for which peers accept another configuration.</summary>
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
+
+    private readonly List<(NodeId Node, RevisionFailed Report, Instant Since, Instant At)> _lags = [];
+    private (long Id, Instant Since) _call;
+    private NodeSet _avoided;
+    private Instant _calmUntil;
+    private long _timer;
+
+    public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
+
+    public IEnumerable<string> Warnings =>
+        from lag in _lags
+        let subject = lag.Node == context.Self ? "" : $"knows that {context.LastNameOf(lag.Node)} "
+        select $"{subject}cannot run change {lag.Report.Revision} of the configuration: {lag.Report.Why}; fix that, "
+            + "or see 'ocf config rollback'";
+
+    public void Take(Instant now, NodeId node, RevisionFailed report)
+    {
+        var index = _lags.FindIndex(each => each.Node == node);
+        if (report.Why == "") _lags.RemoveAll(each => each.Node == node);
+        else if (index < 0) _lags.Add((node, report, now, now));
+        else _lags[index] = (node, report, _lags[index].Since, now);
+    }
+
+    /// <summary>After each step. The timer runs only while this node applies a revision, or some node lags.</summary>
+    public void Watch(Instant now, Effects effects)
+    {
+        if (follower.FileCall != _call.Id) _call = (follower.FileCall, now);
+        if (_timer != 0 || (_call.Id == 0 && _lags.Count == 0 && _avoided.IsEmpty && follower.Failure is null)) return;
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timer = context.NextId()));
+    }
+
+    /// <returns>False if the timer is another one.</returns>
+    public bool TryCheck(Instant now, ChangeTimer timer, Effects effects)
+    {
+        if (timer.Id != _timer) return false;
+        (_timer, var cluster) = (0, context.Configuration);
+        var hangs = _call.Id != 0 && now - _call.Since > cluster.Timing.Token + CallTimeout;
+        var own = new RevisionFailed(
+            follower.Newest, hangs ? "the access to its cluster file or key hangs" : follower.Failure ?? "");
+        var isSpoken = context.Level >= FeatureLevel.MemberTrials;
+        if (isSpoken && (own.Why != "" || Nodes.Contains(context.Self)))
+            effects.Send(cluster.AllNodes - context.Self, own);
+        Take(now, context.Self, own);
+        _lags.RemoveAll(each => now - each.At > cluster.Timing.Patience);
+        if (isSpoken) Avoid(now, effects);
+        return true;
+    }
+
+    /// <summary>Nodes that all lag notice it, and catch up, one after the other. No resource moves for that.</summary>
+    private void Avoid(Instant now, Effects effects)
+    {
+        var (token, avoided) = (context.Configuration.Timing.Token, NodeSet.Empty);
+        if (context.IsQuorate && Nodes.Contains(context.Present))
+            _calmUntil = now + RevisionFollower.RetryInterval + token + CallTimeout;
+        foreach (var lag in _lags)
+            if (now >= _calmUntil && now - lag.Since >= token)
+                avoided += lag.Node;
+        if (avoided != _avoided) effects.Raise(new LaggingNodesChanged(_avoided = avoided));
+    }
+}
+
+/// <summary>The sender cannot apply that committed revision. It repeats this at the interval of heartbeats.</summary>
+/// <param name="Why">Empty once it no longer lags.</param>
+[Wire(40, 20), Since(FeatureLevel.MemberTrials)]
+internal sealed partial record RevisionFailed(ulong Revision, [Max(600)] string Why) : Message;

@@ -1,0 +1,95 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Asks each node of the view whether its machine can run a file, before that is committed (paper 4.7). A member that
+/// lacked a key or an address would stay behind, and be excluded. No safety rests on the answers.
+/// </summary>
+internal sealed class MemberTrial(ChangeContext context, ParsedFile file)
+{
+    /// <summary>A machine may wait for its name service, and then for the meta-data of a fence agent.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
+
+    // Also that of the timer, and of the call to this node's own machine.
+    private readonly long _id = context.NextId();
+    private readonly ViewId _view = context.View?.Id ?? ViewId.None;
+    private readonly int[] _nextPart = new int[NodeSet.Capacity];
+    private readonly TrialResult?[] _results = new TrialResult?[NodeSet.Capacity];
+    private NodeSet _asked;
+    private NodeSet _awaited;
+    private TimeSpan _rest;
+
+    public bool IsOver => _awaited.IsEmpty || _rest <= TimeSpan.Zero;
+
+    public IEnumerable<Objection> Objections => _asked.Select(Judge).OfType<Objection>();
+
+    private int PartCount => (file.Text.Length + TrialPart.MaxText - 1) / TrialPart.MaxText;
+
+    /// <param name="timeout">That of the request, half of which is left for the commit.</param>
+    public void Begin(TimeSpan timeout, Effects effects)
+    {
+        var peers = context.Level >= FeatureLevel.MemberTrials ? context.Present : NodeSet.Empty;
+        _awaited = _asked = peers + context.Self;
+        _rest = new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks));
+        effects.Ask(new TryFile(_id, file.Text));
+        Repeat(effects);
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        if (IsOver) return;
+        switch (input.Event)
+        {
+            case FileTried own when own.Id == _id:
+                Take(context.Self, new TrialResult(_view, _id, own.Error, own.Doubt, own.Key));
+                break;
+            case TrialResult result when (result.View, result.Trial) == (_view, _id):
+                Take(input.From, result);
+                break;
+            case TrialPartWanted(var view, var trial, var index)
+                when (view, trial) == (_view, _id) && index > _nextPart[input.From.Index] && index < PartCount:
+                _nextPart[input.From.Index] = index;
+                SendPart(input.From, effects);
+                break;
+            case ChangeTimer timer when timer.Id == _id:
+                _rest -= context.Configuration.Timing.Heartbeat;
+                if (!IsOver) Repeat(effects);
+                break;
+        }
+    }
+
+    private void Take(NodeId node, TrialResult result) => (_results[node.Index], _awaited) = (result, _awaited - node);
+
+    private void Repeat(Effects effects)
+    {
+        foreach (var node in (_awaited & context.Present) - context.Self) SendPart(node, effects);
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_id));
+    }
+
+    private void SendPart(NodeId to, Effects effects)
+    {
+        var start = _nextPart[to.Index] * TrialPart.MaxText;
+        var text = file.Text[start..Math.Min(file.Text.Length, start + TrialPart.MaxText)];
+        effects.Send(to, new TrialPart(_view, _id, _nextPart[to.Index], PartCount, text));
+    }
+
+    /// <summary>Force would gain nothing against an error, and operators give it for other objections.</summary>
+    private Objection? Judge(NodeId node)
+    {
+        var name = context.Configuration.NameOf(node);
+        return (_results[node.Index], _results[context.Self.Index]) switch
+        {
+            (null, _) => new(
+                $"'{name}' has not answered whether it can run this file; see its log, and try again", true),
+            ({ Error: not "" and var error }, _) => new($"'{name}' cannot run this file: {error}"),
+            ({ Key: var key }, { Error: "", Key: var own }) when key != own => new(
+                $"'{name}' has another key in {file.KeyFiles.FirstOrDefault()} than "
+                + $"'{context.Configuration.NameOf(context.Self)}'; copy one key to all nodes", true),
+            ({ Doubt: not "" and var doubt }, _) => new($"on '{name}', {doubt}", true),
+            _ => null,
+        };
+    }
+}

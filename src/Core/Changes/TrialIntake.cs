@@ -1,0 +1,55 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Answers the <see cref="MemberTrial"/> of other nodes. It keeps one file of each, and has one call for each under
+/// way, so a machine that hangs collects no work.
+/// </summary>
+internal sealed class TrialIntake(ChangeContext context)
+{
+    private readonly List<Trial> _trials = [];
+
+    public void OnPart(NodeId from, TrialPart part, Effects effects)
+    {
+        if (part.View != context.View?.Id || context.Level < FeatureLevel.MemberTrials) return;
+        var trial = _trials.Find(each => each.From == from);
+        if (trial is { Call: not 0, Result: null }) return;
+        if (trial is null || trial.View != part.View || trial.Id < part.Trial)
+        {
+            _trials.RemoveAll(each => each.From == from);
+            _trials.Add(trial = new Trial(from, part.View, part.Trial));
+        }
+
+        if (trial.Id != part.Trial) return;
+        if (trial.Result is { } result)
+        {
+            effects.Send(from, result);
+            return;
+        }
+
+        if (part.Index == trial.Parts.Count) trial.Parts.Add(part.Text);
+        if (trial.Parts.Count < part.Count)
+            effects.Send(from, new TrialPartWanted(part.View, part.Trial, trial.Parts.Count));
+        else effects.Ask(new TryFile(trial.Call = context.NextId(), string.Concat(trial.Parts)));
+    }
+
+    public void OnTried(FileTried tried, Effects effects)
+    {
+        if (_trials.Find(each => each.Call == tried.Id) is not { } trial) return;
+        trial.Parts.Clear();
+        trial.Result = new TrialResult(trial.View, trial.Id, tried.Error, tried.Doubt, tried.Key);
+        if (context.Present.Contains(trial.From)) effects.Send(trial.From, trial.Result);
+    }
+
+    private sealed record Trial(NodeId From, ViewId View, long Id)
+    {
+        public List<string> Parts { get; } = [];
+
+        public long Call { get; set; }
+
+        public TrialResult? Result { get; set; }
+    }
+}

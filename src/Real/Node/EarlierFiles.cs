@@ -1,0 +1,43 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Digests of the cluster files that the cluster has run, in the data directory. By these a node recognises a file that
+/// configuration management has put back, before any peer is up. Comment lines and empty lines do not count.
+/// </summary>
+internal sealed class EarlierFiles(string dataDirectory)
+{
+    /// <summary>The first ones always stay, because the file of the installation is the likeliest to return.</summary>
+    private const int KeptFirst = 24;
+
+    private const int KeptLast = 1000;
+
+    private readonly string _path = Path.Combine(dataDirectory, "earlier-configurations");
+
+    public static bool AreAlike(ReadOnlySpan<byte> one, ReadOnlySpan<byte> other) =>
+        one.SequenceEqual(other) || DigestOf(one) == DigestOf(other);
+
+    public bool Contains(ReadOnlySpan<byte> content) => Read().Contains(DigestOf(content));
+
+    public void Add(params IEnumerable<byte[]> contents)
+    {
+        var known = Read();
+        string[] all = [.. known.Union(contents.Select(each => DigestOf(each)))];
+        if (all.SequenceEqual(known)) return;
+        var kept = all.Take(KeptFirst).Union(all.TakeLast(KeptLast));
+        DurableFile.Replace(_path, Encoding.UTF8.GetBytes(string.Join('\n', kept)));
+    }
+
+    public void Clear() => DurableFile.Delete(_path);
+
+    private static string DigestOf(ReadOnlySpan<byte> content)
+    {
+        var lines = Encoding.UTF8.GetString(content).TrimStart('\uFEFF').Split('\n')
+            .Where(line => line.TrimStart() is [not '#', ..]).Select(line => line.TrimEnd());
+        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))), 0, 16);
+    }
+
+    private string[] Read() => File.Exists(_path) ? File.ReadAllLines(_path) : [];
+}
