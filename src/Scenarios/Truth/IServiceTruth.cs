@@ -47,6 +47,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Its processor, clock or disk has a fault that outlasts a boot.</summary>
     bool IsDegraded(NodeId node);
 
+    /// <summary>The access to its cluster file hangs or fails.</summary>
+    bool HasFileFault(NodeId node);
+
     /// <summary>The nodes whose agents will ask for the promoted role; all, for a group without data.</summary>
     NodeSet Candidates(ResourceGroup group);
 

@@ -267,6 +267,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool MayHaveLostState => world.Truth.MayHaveLostState;
 
+    public bool HasFileFault(NodeId node) =>
+        world.Nodes[node.Index].Disk.Fault is DiskFaultKind.ConfigStall or DiskFaultKind.ConfigError;
+
     public bool IsDegraded(NodeId node) =>
         world.Nodes[node.Index].IsHampered || !world.Truth.Machines[node.Index].IsDiskHealthy;
 

@@ -20,6 +20,18 @@ internal static class PortFeatures
         {
             Excludes = ["a node that never starts"],
         },
+        new("a node that cannot follow a change", 16, draft =>
+        {
+            draft.AddStep($"at: 6s, for: 10s..30s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: config-stall}}");
+            // A lesser setting, or a vital one that moves nothing.
+            var setting = (draft.Cluster.Find("properties") as YamlMapping)?.Find("node-health-strategy") is null
+                ? draft.OneOf("batch-limit=4", "node-health-strategy=migrate-on-red")
+                : "batch-limit=4";
+            draft.AddStep($"at: 7s..9s, edit: property set {setting}");
+        })
+        {
+            Excludes = ["a node that never starts"], IsLate = true,
+        },
         new("an agent that cannot be started", 10, AddUnstartableAgent) { IsLate = true },
         new("a fence agent that acts and fails", 8, draft =>
             BreakDevices(draft, isWatchdog: false, "at: 3s..25s, for: 5s..20s", "partial, count: 1"))

@@ -36,13 +36,14 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         foreach (var node in truth.Cluster.MemberNodes)
             if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = DiskOf(node);
-        var healthy = FindHealthy();
+        var (healthy, lagging) = (FindHealthy(), causes.Nodes.Lagging);
         NoteCuts(healthy);
         var (troubled, inDoubt) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = HasLostQuorum(node);
             if (!truth.HasStorage(node) || (hasLostQuorum && _troubled.InForce.Contains(node))
+                || (!lagging.IsEmpty && LeavesLaggingNodes(node) && MayLoseQuorum(node, healthy - lagging))
                 || ((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, healthy))) troubled += node;
             else if (hasLostQuorum && QuorumDoubts(node, healthy).FirstOrDefault(truth.Exemptions.Allows) is { } why)
                 (_lostQuorumBy[node.Index], inDoubt) = (why, inDoubt + node);
@@ -130,6 +131,10 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     private bool LeavesWithQuorum(NodeId node) =>
         truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeavingWithQuorum)
         && truth.Cluster.WatchdogOf(node) is { IsPoisonPill: false };
+
+    /// <summary>A node with the newest revision leaves before the nodes without it take its quorum.</summary>
+    private bool LeavesLaggingNodes(NodeId node) =>
+        truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeaveAloneRequired);
 
     /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority, or win by a rule.</summary>
     private bool MayLoseQuorum(NodeId node, NodeSet healthy)

@@ -15,6 +15,7 @@ internal sealed class NodeCauses(IExactTruth truth)
     private readonly RecentNodes _present = new(truth.Exemptions.Settling);
     private readonly RecentNodes _arrived = new(truth.Exemptions.Settling);
     private readonly RecentNodes _degraded = new(truth.Exemptions.Settling);
+    private readonly RecentNodes _lagging = new(truth.Exemptions.Settling);
 
     // By node: the members of its view while it has quorum.
     private readonly NodeSet[] _peers = new NodeSet[truth.Cluster.Nodes.Count];
@@ -31,10 +32,13 @@ internal sealed class NodeCauses(IExactTruth truth)
     public NodeSet Present => _present.Nodes;
 
     /// <summary>Those of them that may have just become available.</summary>
-    public NodeSet Arrived => (_arrived.Nodes | Degraded | truth.Exemptions.Commands.Freed) & Present;
+    public NodeSet Arrived => (_arrived.Nodes | Degraded | Lagging | truth.Exemptions.Commands.Freed) & Present;
 
     /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
     public NodeSet Degraded => _degraded.Nodes;
+
+    /// <summary>The nodes that a fault of their cluster file has kept from a revision which another runs.</summary>
+    public NodeSet Lagging => _lagging.Nodes;
 
     /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
     public NodeSet Unsteady => _unsteady;
@@ -63,6 +67,7 @@ internal sealed class NodeCauses(IExactTruth truth)
         _arrived.Mark((present - _present.InForce) | (_unsteady - unsteady) | (_lost.InForce & (present - unhealthy)));
         _unsteady = unsteady;
         NoteLateAnswers();
+        NoteLags();
         _present.Set(present);
         _lost.Set((truth.Cluster.AllNodes - present) | unhealthy);
         var handover = truth.Cluster.Properties.SickNodeHandover;
@@ -86,6 +91,17 @@ internal sealed class NodeCauses(IExactTruth truth)
             _unanswered -= node;
             _arrived.Mark(NodeSet.Of(node));
         }
+    }
+
+    /// <summary>A node lags beyond its fault, until its next attempt.</summary>
+    private void NoteLags()
+    {
+        var lagging = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+            if (truth.ChangeOn(node) < (int)truth.Cluster.Agreed.Number && truth.IsUp(node)
+                && (_lagging.InForce.Contains(node) || (truth as IServiceTruth)?.HasFileFault(node) == true))
+                lagging += node;
+        _lagging.Set(lagging);
     }
 
     private bool IsUnsteady(NodeId node)

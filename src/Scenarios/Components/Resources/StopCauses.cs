@@ -64,7 +64,7 @@ internal sealed class StopCauses(IExactTruth truth)
             && _groups[truth.Cluster.FindGroupWith(each.Resource)].Places.Contains(node));
 
     /// <summary>Whether all resources may leave the node, because of its failures.</summary>
-    public bool IsShunned(NodeId node) => Nodes.Degraded.Contains(node) || CallsForFencing(node)
+    public bool IsShunned(NodeId node) => (Nodes.Degraded | Nodes.Lagging).Contains(node) || CallsForFencing(node)
         || (Nodes.Unsteady.Contains(node) && IsStirred)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
 
