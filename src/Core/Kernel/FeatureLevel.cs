@@ -66,6 +66,7 @@ internal static class FeatureLevel
     public const int TicketHandovers = 4; // A site that cannot use a ticket, or shuts down, hands it over
     public const int TicketRelays = 4; // A member reaches the arbiters of a ticket through another one
     public const int MemberWarnings = 4; // The status and the forecast count the warnings of every member
+    public const int MemberTrials = 4; // All members check a change first, and one that cannot follow hands over
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
