@@ -76,6 +76,7 @@ internal static class CommandLine
         };
         var given = Array.FindAll(Commands, each => each.Name == only);
         foreach (var (_, create) in given is [] ? Commands : given) program.Add(create(terminal));
+        DryRunOptions.AddTo(program);
         return program;
     }
 
@@ -94,7 +95,7 @@ internal static class CommandLine
         if (parsed.GetValue(NoColor)) terminal.UseColor = false;
         try
         {
-            return await parsed.InvokeAsync(new InvocationConfiguration
+            return await DryRunOptions.InvokeAsync(parsed, terminal, new InvocationConfiguration
             {
                 Output = terminal.Output,
                 Error = terminal.Error,

@@ -27,24 +27,41 @@ internal static class StopCommand
                     ExitCode.Usage, $"{Name}: add --all to stop every node, or stop one with 'ocf node leave'");
             var path = LocalNode.PathOf(parsed.GetValue(socket));
             var status = await LocalNode.StatusAsync(path, stop);
-            if (parsed.GetValue(dryRun)) return ChangeCommand.Foretell(Name, [.. StepsOf(status)], terminal);
+            if (parsed.GetValue(dryRun)) return await PreviewAsync(status, path, terminal, stop);
             await StopAsync(path, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             return Report(status, terminal);
         });
         return command;
     }
 
-    private static IEnumerable<string> StepsOf(ClusterStatus status) =>
-    [
-        .. from each in InstancesOf(status) select each.Stays ? $"leave {each.Name} running" : $"stop {each.Name}",
-        .. from node in status.Nodes where node.IsMember select $"stop node {node.Name}",
-    ];
+    private static async Task<int> PreviewAsync(
+        ClusterStatus status, string socket, Terminal terminal, CancellationToken stop)
+    {
+        var tickets = await LocalNode.CallAsync(socket, (node, limit) => node.Tickets.ListAsync(limit), stop);
+        PreviewStep[] steps =
+        [
+            .. from each in InstancesOf(status) where !each.Stays select new PreviewStep("stop", each.Id, each.Node),
+            .. from it in status.Nodes where it.IsMember select new PreviewStep(PreviewStep.StopNode, "", it.Name),
+        ];
+        Consequence[] consequences =
+        [
+            .. from each in InstancesOf(status)
+               where each.Stays
+               select new Consequence("node", $"leave {each.Id} on {each.Node} running", false),
+            .. from each in tickets
+               where each.State == TicketStatus.Granted
+               select Consequences.OfLostTickets(each.Ticket),
+            Consequences.OfAllClients(),
+        ];
+        Previews.Print(Name, new Previewed(OperatorOutcome.Done, "", steps, consequences, false, ""), terminal);
+        return ExitCode.Success;
+    }
 
-    private static IEnumerable<(string Name, bool Stays)> InstancesOf(ClusterStatus status) =>
+    private static IEnumerable<(string Id, string Node, bool Stays)> InstancesOf(ClusterStatus status) =>
         from resource in status.Resources
         from node in status.Nodes
         where resource.MayBeOn(node.Name)
-        select ($"{resource.Id} on {node.Name}", !resource.IsManaged || node.IsInMaintenance || node.IsDetached);
+        select (resource.Id, node.Name, !resource.IsManaged || node.IsInMaintenance || node.IsDetached);
 
     private static async Task StopAsync(string socket, TimeSpan timeout, CancellationToken stop)
     {
@@ -67,8 +84,8 @@ internal static class StopCommand
     private static int Report(ClusterStatus before, Terminal terminal)
     {
         terminal.Output.WriteLine($"{Name}: stopped {Names(node => node.IsMember)}");
-        foreach (var (instance, _) in InstancesOf(before).Where(each => each.Stays))
-            terminal.Output.WriteLine($"  left running: {instance}");
+        foreach (var (id, node, _) in InstancesOf(before).Where(each => each.Stays))
+            terminal.Output.WriteLine($"  left running: {id} on {node}");
         if (Names(node => node.IsUnclean) is not "" and var lost)
             throw new CommandFailure(
                 ExitCode.Indeterminate, $"{Name}: could not reach {lost}; run 'systemctl stop ocf' there");

@@ -22,8 +22,10 @@ internal static class ConfigCommand
             check,
             Make("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
                 terminal.Output.Write(Show(await cluster.ReadAsync(), parsed.GetValue(format)))),
-            Make("diff", "Show what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
-                ApplyFileAsync(parsed, cluster, isDryRun: true)),
+            Make(
+                "diff", "Show what a cluster file would change, and what forbids it",
+                [file, new DryRunOptions.Format()],
+                (parsed, cluster) => ApplyFileAsync(parsed, cluster, isDryRun: true)),
             Make(
                 "apply", "Apply a cluster file to the running cluster",
                 [file, force, dryRun, noWait],

@@ -58,6 +58,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         terminal.Output.WriteLine(
             $"refused: Pacemaker runs on {nodes}, and only one manager may fence and run resources; "
             + "first stop Pacemaker on all nodes");
+        terminal.DryRun.Refusals.Add($"Pacemaker runs on {nodes}");
         if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
     }
 
@@ -65,6 +66,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     {
         var now = Read(running.File, "the running configuration");
         if (!Manages(now.Cluster) && Manages(next.Cluster)) await RefuseBesidePacemakerAsync();
+        if (terminal.MayAsk && !options.IsDryRun)
+            await ChangePreview.ConfirmAsync(cluster, file, expected, options, terminal);
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
         string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
@@ -88,9 +91,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             terminal.Output.WriteLine($"{(objection.CanBeForced ? "only with --force" : "refused")}: {objection.Why}");
         if (options.IsDryRun)
         {
-            if (isUnchanged) return null;
-            var steps = await cluster.Client.Configuration.PreviewAsync(sent.File, sent.Decided, cluster.Stop);
-            ChangeCommand.Foretell("with this change", [.. steps.Select(step => $"{step}")], terminal);
+            await ChangePreview.PrintAsync(cluster, sent.File, sent.Decided, options, terminal);
             return null;
         }
 

@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// <summary>The running cluster, for one command with one timeout.</summary>
 internal sealed class RunningCluster(string? socket, TimeSpan timeout, CancellationToken stop)
 {
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private long _began = Stopwatch.GetTimestamp();
 
     public Cluster Client => field ??= new Cluster(LocalNode.PathOf(socket));
 
@@ -19,6 +19,9 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
 
     /// <summary>What is left of the timeout, but enough for one more answer.</summary>
     public TimeSpan Rest => new(Math.Max(TimeSpan.TicksPerSecond, (timeout - Stopwatch.GetElapsedTime(_began)).Ticks));
+
+    /// <summary>The time that a person has taken for an answer does not count.</summary>
+    public void RestartTimeout() => _began = Stopwatch.GetTimestamp();
 
     public Task<ConfigurationRevision> ReadAsync() => CallAsync(ReadAsync);
 

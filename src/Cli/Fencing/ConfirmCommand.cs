@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -22,12 +23,22 @@ internal static class ConfirmCommand
                 if (parsed.GetValue(dryRun))
                 {
                     terminal.Output.WriteLine($"{target}: would count as off, unless it is a member");
+                    await PreviewAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
                     return;
                 }
 
                 await cluster.Fencing.ConfirmOffAsync(target, incarnation, LocalNode.Operator(), stop);
                 terminal.Output.WriteLine($"{target}: counts as off, by your word");
             }).With(dryRun);
+    }
+
+    private static async Task PreviewAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
+    {
+        var (status, what) = (await LocalNode.StatusAsync(socket, stop), $"confirm {target}");
+        if (status.HasMember(status.Spell(target))) terminal.DryRun.Refusals.Add($"{target} is a member");
+        else if (status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false })
+            Previews.Print(
+                what, await new Previews(what, socket, terminal, stop).GetAsync(new PreviewLoss(target)), terminal);
     }
 
     private static async Task<string> RiskAsync(Cluster cluster, string self, string target, CancellationToken stop)

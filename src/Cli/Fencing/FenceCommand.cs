@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -28,7 +29,11 @@ internal static class FenceCommand
 
                 await cluster.Fencing.FenceAsync(target, LocalNode.Operator(), stop);
                 terminal.Output.WriteLine($"{target}: off");
-            });
+            },
+            (parsed, stop) => parsed.GetValue(node) is { } target && !parsed.GetValue(dryRun)
+                ? new Previews($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop)
+                    .GuardAsync(new PreviewLoss(target))
+                : Task.CompletedTask);
         command.Add(dryRun);
         command.Add(ConfirmCommand.Create(terminal));
         command.Add(History(terminal));

@@ -1,5 +1,6 @@
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -19,12 +20,14 @@ internal static class FenceTrial
             throw new CommandFailure(ExitCode.Unsatisfied, "this is the node itself: run the command on another one");
         if (levels.Count == 0) throw new CommandFailure(ExitCode.Unsatisfied, "no fence device reaches that node");
         var what = $"fence {target}";
-        var preview = new Cluster(LocalNode.PathOf(socket)).Preview.LossAsync(target, stop);
-        var steps = await ChangeCommand.StepsOfAsync(what, preview);
+        var preview = await new Previews(what, socket, terminal, stop).GetAsync(new PreviewLoss(target));
         var ways = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
-        var policy = cluster.Properties.NoQuorumPolicy.ToString().ToLowerInvariant();
-        if (!KeepsQuorum(cluster, status, target)) steps = [$"lose its quorum, and act by no-quorum-policy: {policy}"];
-        ChangeCommand.Foretell(what, [$"{what} by {string.Join(", or else by ", ways)}", .. steps], terminal);
+        // An earlier release knows no consequences, and takes quorum for granted.
+        if (preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target))
+            preview = preview with { Steps = [], Consequences = [Consequences.OfLostQuorum(cluster)] };
+        Previews.Print(
+            what, preview with { Steps = [new(PreviewStep.Fence, "", target), .. preview.Steps], IsSoAlready = false },
+            terminal, [$"{what} by {string.Join(", or else by ", ways)}", .. preview.Steps.Select(step => $"{step}")]);
     }
 
     public static bool KeepsQuorum(ClusterConfiguration cluster, ClusterStatus status, string lost) =>

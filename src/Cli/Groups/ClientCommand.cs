@@ -7,8 +7,10 @@ namespace Ocf.Cli;
 internal static class ClientCommand
 {
     /// <param name="run">Is given the cluster, and ends when the command does.</param>
+    /// <param name="confirm">Comes before the timeout begins, because it may wait for a person.</param>
     public static Command Create(
-        string name, string description, Argument[] arguments, Func<ParseResult, Cluster, CancellationToken, Task> run)
+        string name, string description, Argument[] arguments, Func<ParseResult, Cluster, CancellationToken, Task> run,
+        Func<ParseResult, CancellationToken, Task>? confirm = null)
     {
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
@@ -16,6 +18,7 @@ internal static class ClientCommand
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction(async (parsed, stop) =>
         {
+            if (confirm is not null) await confirm(parsed, stop);
             using var waitTimeout = Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             return await RunAsync(
                 async () =>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -39,8 +40,9 @@ internal static class AttributeCommand
                 if (parsed.GetValue(dryRun) && (wanted is not null || parsed.GetValue(remove)))
                 {
                     var what = $"attribute {meant.Name} of {owner}";
-                    var preview = cluster.Preview.AttributeAsync(Checked(meant), wanted, stop);
-                    ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
+                    var preview = await new Previews(what, parsed.GetValue<string?>("--socket"), terminal, stop)
+                        .GetAsync(new PreviewAttribute(Checked(meant).Key, wanted));
+                    Previews.Print(what, preview, terminal);
                 }
                 else if (wanted is not null)
                     await cluster.State.SetAsync(Checked(meant).Key, wanted, stop);
@@ -59,6 +61,7 @@ internal static class AttributeCommand
     private static async Task ShowAsync(
         Cluster cluster, AttributeName meant, Terminal terminal, CancellationToken stop)
     {
+        terminal.DryRun.Changes = false;
         var found = new HashSet<string>();
         foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
         {

@@ -61,8 +61,8 @@ internal static class TicketCommand
                 await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
             if (parsed.GetValue(dryRun))
             {
-                var preview = cluster.Preview.AttributeAsync(ticket, state, stop);
-                ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
+                var previews = new Previews(what, socket, terminal, stop);
+                Previews.Print(what, await previews.GetAsync(new PreviewAttribute(ticket.Key, state)), terminal);
                 return;
             }
 
@@ -73,7 +73,15 @@ internal static class TicketCommand
             if (isArbitrated && !isAccepted)
                 await WaitAsync(tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
             terminal.Output.WriteLine($"{what}: {(isAccepted ? "accepted" : "done")}");
-        }).With(isGrant ? [dryRun, noWait, force] : state is null ? [dryRun, noWait] : [dryRun]);
+        }, ConfirmAsync).With(isGrant ? [dryRun, noWait, force] : state is null ? [dryRun, noWait] : [dryRun]);
+
+        async Task ConfirmAsync(ParseResult parsed, CancellationToken stop)
+        {
+            var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
+            if (parsed.GetValue(dryRun) || state is not null || !ticket.IsValid) return;
+            await new Previews($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
+                .GuardAsync(new PreviewAttribute(ticket.Key, state));
+        }
     }
 
     private static async Task WaitAsync(ClusterTickets tickets, string id, string state, CancellationToken stop)

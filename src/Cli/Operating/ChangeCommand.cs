@@ -43,7 +43,8 @@ internal static class ChangeCommand
         var lifetime = LifetimeOption.Create();
         if (kind.HasLifetime) command.Add(lifetime);
         var force = new Option<bool>("--force") { Description = "Let no client veto it" };
-        if (kind.Action == OperatorAction.Leave) command.Add(force);
+        if (kind.Action == OperatorAction.Move) force.Description = "Keep the move even if it cannot happen now";
+        if (kind.Action is OperatorAction.Leave or OperatorAction.Move) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
             string? Given(Argument<string?> argument) =>
@@ -63,42 +64,22 @@ internal static class ChangeCommand
     public static Option<bool> DryRunOption() =>
         new("--dry-run") { Description = "Print what the cluster would do, and change nothing" };
 
-    /// <param name="what">The command, with which the message of a failure begins.</param>
-    public static async Task<string[]> StepsOfAsync(string what, Task<IReadOnlyList<PreviewStep>> preview)
-    {
-        try
-        {
-            return [.. (await preview).Select(step => step.ToString())];
-        }
-        catch (Exception fault) when (((fault as CommandFailure)?.ExitCode ?? LocalNode.ExitCodeOf(fault)) is { } code)
-        {
-            throw new CommandFailure(code, code == ExitCode.NotConnected ? fault.Message : $"{what}: {fault.Message}");
-        }
-    }
-
-    /// <summary>Prints the result of a dry run.</summary>
-    /// <param name="what">The command, such as "move vip bob".</param>
-    public static int Foretell(string what, IReadOnlyList<string> steps, Terminal terminal)
-    {
-        terminal.Output.WriteLine($"{what}: the cluster would {(steps.Count == 0 ? "do nothing" : "do this:")}");
-        foreach (var step in steps) terminal.Output.WriteLine($"  {step}");
-        return ExitCode.Success;
-    }
-
     public static async Task SendAsync(
         ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
     {
         var commands = await ImpliedCommands.OfAsync(asked, socket, stop);
         if (commands.Length == 0) terminal.Output.WriteLine($"{asked}: nothing to change");
+        terminal.DryRun.Changes ??= false;
         foreach (var each in commands)
         {
+            var previews = new Previews($"{each}", socket, terminal, stop);
             if (isDryRun)
             {
-                var preview = LocalNode.CallAsync(socket, (node, end) => node.Preview.CommandAsync(each, end), stop);
-                Foretell($"{each}", await StepsOfAsync($"{each}", preview), terminal);
+                Previews.Print($"{each}", WithOptions(each, await previews.GetAsync(PreviewOf(each))), terminal);
                 continue;
             }
 
+            if (MayHarm(each.Action)) await previews.GuardAsync(PreviewOf(each));
             Report(each, await RunAsync(each, socket, stop), terminal);
             if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
@@ -108,6 +89,30 @@ internal static class ChangeCommand
 
         await PacemakerPresence.WarnAsync(asked, socket, terminal, stop);
     }
+
+    /// <summary>The others take nothing away, or only what they name and what needs that.</summary>
+    private static bool MayHarm(OperatorAction action) => action is OperatorAction.Leave or OperatorAction.Lock
+        or OperatorAction.Standby or OperatorAction.Move or OperatorAction.Ban or OperatorAction.Unmove
+        or OperatorAction.Unmaintenance or OperatorAction.Manage;
+
+    private static PreviewCommand PreviewOf(ClusterCommand command)
+    {
+        try
+        {
+            var order = command.ToRequest();
+            return new PreviewCommand(order.Action, order.Node, order.Subject);
+        }
+        catch (RequestRefusedException unknown)
+        {
+            throw new CommandFailure(ExitCode.NoSuchObject, $"{command}: {unknown.Message}");
+        }
+    }
+
+    private static Previewed WithOptions(ClusterCommand command, Previewed preview) => preview with
+    {
+        IsSoAlready = preview.IsSoAlready && command.Lifetime == TimeSpan.Zero,
+        Objection = command is { Action: OperatorAction.Move, Force: true } ? "" : preview.Objection,
+    };
 
     private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)
     {
@@ -127,6 +132,8 @@ internal static class ChangeCommand
         {
             throw new CommandFailure(code, code switch
             {
+                ExitCode.Unsatisfied when fault.Message.StartsWith(MoveOutcome.Withdrawn, StringComparison.Ordinal) =>
+                    $"{asked}: {fault.Message}",
                 ExitCode.Unsatisfied => $"{asked}: refused, nothing was changed: {fault.Message}",
                 ExitCode.Indeterminate => $"{asked}: not known to be done: {fault.Message}; see 'ocf status'",
                 ExitCode.NoSuchObject => $"{asked}: {fault.Message}",

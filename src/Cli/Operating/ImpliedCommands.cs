@@ -23,8 +23,9 @@ internal static class ImpliedCommands
                 ];
             case { Action: OperatorAction.Move or OperatorAction.Ban, Resource: { } id, Node: null }:
                 var node = NodeOf(asked, await PartsOfAsync(id, socket, stop));
-                var ban = asked with { Action = OperatorAction.Ban, Node = node };
-                if (asked.Action == OperatorAction.Move) await CheckMovesAsync(asked, ban, id, socket, stop);
+                var isMove = asked is { Action: OperatorAction.Move, Force: false };
+                var ban = asked with { Action = OperatorAction.Ban, Node = node, IsMove = isMove, Force = false };
+                if (isMove) await CheckMovesAsync(asked, ban, id, socket, stop);
                 return [ban];
             case { Action: OperatorAction.Restart, Resource: { } id }
                 when await PartsOfAsync(id, socket, stop) is [_, ..] parts && parts.All(each => each.IsDisabled):

@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class Terminal(TextWriter output, TextWriter error)
 {
-    public TextWriter Output { get; } = output;
+    public TextWriter Output { get; set; } = output;
 
     public TextWriter Error { get; } = error;
 
@@ -17,6 +17,11 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     public bool OutputIsLive { get; init; }
 
     public bool ErrorIsLive { get; init; }
+
+    /// <summary>A person sees a question and can answer it, and has not given <c>--yes</c>.</summary>
+    public bool MayAsk { get; set; }
+
+    public DryRunReport DryRun { get; set; } = new();
 
     /// <summary>How often a line of progress is written where <see cref="Error"/> is a file; null: never.</summary>
     public TimeSpan? LogsEvery { get; init; }
@@ -49,6 +54,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         {
             Testbed = testbed,
             OutputIsLive = live,
+            MayAsk = !Console.IsInputRedirected && !Console.IsOutputRedirected && !Console.IsErrorRedirected,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
             LogsEvery = TimeSpan.FromSeconds(30),
             UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),

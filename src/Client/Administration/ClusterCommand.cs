@@ -17,8 +17,11 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
     /// <summary>After which a move or ban ends by itself; zero for never.</summary>
     public TimeSpan Lifetime { get; init; }
 
-    /// <summary>No client can veto that the node leaves.</summary>
+    /// <summary>No client can veto that the node leaves. A move stays in force even if it cannot happen.</summary>
     public bool Force { get; init; }
+
+    /// <summary>See <see cref="OrderGiven"/>.</summary>
+    internal bool IsMove { get; init; }
 
     /// <summary>As on the command line, such as <c>move vip bob</c>.</summary>
     public override string ToString() =>
@@ -26,7 +29,7 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
 
     internal OrderGiven ToRequest() => new(
         Action, Whole(Node, Nodes.MemberTold.MaxName), Whole(Resource, OrderGiven.MaxSubject), Timeout, !NoWait,
-        Lifetime: Lifetime, IsForced: Force, IsForAnyLife: true);
+        Lifetime: Lifetime, IsForced: Force, IsForAnyLife: true, IsMove: IsMove);
 
     /// <summary>The encoder would cut a longer name, which could then mean something else.</summary>
     private static string Whole(string? name, int maxBytes) =>

@@ -22,7 +22,7 @@ public sealed class ClusterPreview : IClusterPreview
         return AskAsync(new PreviewCommand(order.Action, order.Node, order.Subject), cancellation);
     }
 
-    /// <summary>If another node were fenced, and the rest kept quorum.</summary>
+    /// <summary>If another node were fenced.</summary>
     public Task<IReadOnlyList<PreviewStep>> LossAsync(string node, CancellationToken cancellation = default) =>
         AskAsync(new PreviewLoss(node), cancellation);
 
@@ -42,14 +42,21 @@ public sealed class ClusterPreview : IClusterPreview
             : throw new OutcomeUnknownException(Previewed.NotKnown);
     }
 
-    private async Task<IReadOnlyList<PreviewStep>> AskAsync(PreviewRequest request, CancellationToken cancellation)
+    /// <summary>The parts of an answer as one, whatever its outcome.</summary>
+    internal async Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken cancellation)
     {
         var (parts, _) = await _cluster.CallAsync<Previewed>(request, cancellation).ConfigureAwait(false);
-        return parts[0].Outcome switch
+        return parts[0] with { Steps = [.. parts.SelectMany(part => part.Steps)] };
+    }
+
+    private async Task<IReadOnlyList<PreviewStep>> AskAsync(PreviewRequest request, CancellationToken cancellation)
+    {
+        var answer = await ReadAsync(request, cancellation).ConfigureAwait(false);
+        return answer.Outcome switch
         {
-            OperatorOutcome.Done => [.. parts.SelectMany(part => part.Steps)],
-            OperatorOutcome.Refused => throw new RequestRefusedException(parts[0].Why) { IsNotFound = true },
-            _ => throw new OutcomeUnknownException(parts[0].Why),
+            OperatorOutcome.Done => answer.Steps,
+            OperatorOutcome.Refused => throw new RequestRefusedException(answer.Why) { IsNotFound = true },
+            _ => throw new OutcomeUnknownException(answer.Why),
         };
     }
 }

@@ -69,7 +69,7 @@ public sealed class Orders : IOrders
     public Task<bool> DisableAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Disable, resource, null, cancellation);
 
-    /// <summary>Prefers a node for a resource or group, until <see cref="UnmoveAsync"/>.</summary>
+    /// <summary>Moves a resource or group until <see cref="UnmoveAsync"/>. Refused if it cannot run there.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where to.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>

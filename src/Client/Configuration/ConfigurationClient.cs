@@ -71,7 +71,12 @@ public sealed class ConfigurationClient : IConfigurationClient
     /// <summary>The steps that the cluster would take with that file, given the answer to its dry run.</summary>
     /// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
     public async Task<IReadOnlyList<PreviewStep>> PreviewAsync(
-        ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation = default)
+        ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation = default) =>
+        (await ForeseeAsync(file, dryRun, cancellation).ConfigureAwait(false)).Steps;
+
+    /// <summary>The same with its consequences.</summary>
+    internal async Task<Previewed> ForeseeAsync(
+        ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation)
     {
         var request = new PreviewChange(PayloadOf(file), dryRun.Reloadable);
         var timeout = TimeSpan.FromMinutes(1);
@@ -79,7 +84,8 @@ public sealed class ConfigurationClient : IConfigurationClient
             .ConfigureAwait(false);
         return await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false) switch
         {
-            [{ Outcome: OperatorOutcome.Done }, ..] parts => [.. parts.SelectMany(part => part.Steps)],
+            [{ Outcome: OperatorOutcome.Done }, ..] parts =>
+                parts[0] with { Steps = [.. parts.SelectMany(part => part.Steps)] },
             [{ Outcome: OperatorOutcome.Refused } refused] => throw new RequestRefusedException(refused.Why),
             _ => throw new OutcomeUnknownException(Previewed.NotKnown),
         };

@@ -148,7 +148,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 && !context.Present.Contains(_now.MemberNodes))
                 yield return new Objection("with 'two-node' a node is removed only while both members are there");
         }
-        else if (context.IsQuorate && WouldLoseQuorum())
+        else if (context.IsQuorate && QuorumForecast.IsLostByChange(_now, next, context.Quorum, context.Present))
         {
             yield return new Objection(
                 $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
@@ -173,16 +173,6 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             yield return new Objection(
                 $"{string.Join(", ", (uninformed & next.MemberNodes).Select(next.NameOf))} may not know the quorum "
                 + "rules in force, and would have a majority of the new votes; first bring back or remove one of them");
-    }
-
-    /// <summary>An added node has an empty disk, so its vote counts only where no node is missing.</summary>
-    private bool WouldLoseQuorum()
-    {
-        var staying = _now.MemberNodes & next.MemberNodes;
-        var members = staying & context.Present;
-        var last = context.Quorum?.InForce[^1] ?? Electorate.PlainOf(next);
-        return members != staying && (last.Decide(members, _now).IsLost
-            || Electorate.Of(next, members).Succeeding(last, members).Decide(members, next).IsLost);
     }
 
     private IEnumerable<Objection> JudgeFencing()

@@ -29,8 +29,6 @@ public sealed partial record PreviewChange(
             where index < 0 || !each.HasSameDefinition(next.Resources[index])
             select each.Id;
         var attributes = Host.Stack.Of<IAttributes>().All;
-        var change = Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]);
-        return Previewed.Of(change?.Before.Select(step => PreviewStep.Of(step, cluster))
-            .Concat(change.After.Select(step => PreviewStep.Of(step, next))));
+        return Describe(Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
     }
 }

@@ -60,6 +60,9 @@ internal static class FeatureLevel
     public const int Provenance = 4; // Witnesses tell a cluster from its copies
     public const int TicketLessees = 4; // Arbiters of tickets tell a site from its copies
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
+    public const int CheckedMoves = 4; // A move that does not happen is refused or withdrawn
+    public const int Countdowns = 4; // Lifetimes need no wall clock, and members compare their clocks
+    public const int SharedClaimants = 4; // A dry run on any member knows which members reach the witness
     public const int Complaints = 4; // A node that sends invalid messages is excluded
     public const int ArmedWatchdogs = 4; // Nodes report the watchdogs that they have armed
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing

@@ -190,6 +190,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
             _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
+        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(ClockComparisonWanted))))
+            Pump.PostCommand(new ClockComparisonWanted());
         Network.Start(Pump.Poller);
         _carrier.Start();
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(DiskMeasured)))) _space.Start();

@@ -125,7 +125,8 @@ internal sealed class ControlCommands
         if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
         return RunAsync(new OrderGiven(
             kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? UsualSeconds), !request.NoWait,
-            Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForced: request.Force, IsForAnyLife: true)
+            Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForAnyLife: true,
+            IsForced: request.Force || kind.Action == OperatorAction.Move) // These clients expect a move to stay.
         {
             Caller = caller,
         });

@@ -45,7 +45,7 @@ internal sealed class CommandHistory(Settling settling)
     public void Check(ITruth truth)
     {
         if (_leaves.Count > 0 && truth is IExactTruth exact) EndLeaves(exact);
-        if (_lifetimes.Count > 0 && truth is IExactTruth dated) EndLifetimes(dated);
+        if (_lifetimes.Count > 0 && truth is IServiceTruth dated) EndLifetimes(dated);
     }
 
     /// <param name="incarnation">The present one of the node.</param>
@@ -131,15 +131,14 @@ internal sealed class CommandHistory(Settling settling)
         _leaving.Set(_leaves.Aggregate(NodeSet.Empty, (all, each) => all + each.Node));
     }
 
-    /// <summary>The coordinator's clock ends a lifetime, and any node may coordinate.</summary>
-    private void EndLifetimes(IExactTruth truth)
+    private void EndLifetimes(IServiceTruth truth)
     {
         for (var i = _lifetimes.Count - 1; i >= 0; i--)
         {
             var (group, until) = _lifetimes[i];
-            var over = truth.Nodes.Those(node => truth.DateOn(node) >= until);
-            if (!over.IsEmpty) Of(group).ChangedAt = settling.Now;
-            if (over != truth.Nodes) continue;
+            var (mayBeOver, isOver) = truth.LifetimeOf(group, until);
+            if (mayBeOver) Of(group).ChangedAt = settling.Now;
+            if (!isOver) continue;
             if (Of(group).MoveEnds == until) Of(group).Moved.Set(NodeSet.Empty);
             _lifetimes.RemoveAt(i);
         }

@@ -140,6 +140,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     {
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
             NoteFencing(target, isConfirmation: fence.IsOff);
+        world.Truth.DryRuns.OnDisturbed();
         if (request is TerminateNode { Life: not null }) NoteFencing(node, isConfirmation: false);
         foreach (var each in request is StopCluster ? world.Configuration.AllNodes : NodeSet.Empty)
             world.Truth.Orders.Add(OperatorAction.Leave, each, 0);

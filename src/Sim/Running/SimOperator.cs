@@ -21,8 +21,9 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         matter.Open.RemoveAll(given => given.IsOver);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
         if (OperatorActionKind.Of(action).Change is not null) facts.Lost.OnGiven(about);
-        var until = lifetime == default ? 0 : world.Nodes[node.Index].Date + (long)Math.Ceiling(lifetime.TotalSeconds);
-        var order = new Order(new OperatorCommand(action, node, subject) { Until = until }, matter);
+        var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
+        var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
+        var order = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, matter);
         foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))
         {
             matter.Wanted.Remove(earlier);
@@ -49,7 +50,9 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
             var (command, matter) = (order.Command, order.Matter);
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
             var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
-            var given = world.Operators.Give(listener, command.Action, command.Node, command.Resource, command.Until);
+            // An operator whose move has failed forces it.
+            var isMove = command.Action == OperatorAction.Move && order.Last is null;
+            var given = world.Operators.Give(listener, command with { IsMove = isMove });
             (given.IsRetry, order.Last) = (order.Last is not null, given);
             matter.Open.Add(given);
             overtaken.RemoveAll(each => each.Command == given.Command);

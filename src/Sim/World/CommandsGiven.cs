@@ -50,6 +50,7 @@ internal sealed class CommandsGiven(World world)
     /// <summary>An edit of the configuration may restart a group, or move those whose place it bears on.</summary>
     public void Add(ClusterConfiguration now, ClusterConfiguration next)
     {
+        world.Truth.DryRuns.OnDisturbed();
         History.OnFileChanged(All);
         foreach (var (one, other) in now.Groups.Zip(next.Groups))
             if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
@@ -65,6 +66,7 @@ internal sealed class CommandsGiven(World world)
     /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
     public void Add(OperatorAction action, NodeId node, int subject, long until = 0)
     {
+        world.Truth.DryRuns.OnDisturbed();
         var (cluster, about) = (world.Configuration, OperatorActionKind.Of(action).Subject);
         if (about == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);

@@ -47,10 +47,11 @@ internal sealed class ConfirmedDecisions(World world)
         each.Command.Action == action && each.Command.Resource == group
         && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
 
-    /// <summary>Whether a ban without an outcome yet replaces that one, with a lifetime that is over by then.</summary>
-    public bool MayEndBan(int group, NodeId node, long date) => _undoing.Exists(each =>
+    /// <summary>Whether a ban without an outcome yet replaces that one, with a lifetime that is over by now.</summary>
+    public bool MayEndBan(int group, NodeId node) => _undoing.Exists(each =>
         each.Command is { Action: OperatorAction.Ban } ban && (ban.Resource, ban.Node) == (group, node)
-        && ban.Until <= date && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
+        && world.Truth.Lifetimes.MayBeOver(group, ban.Until)
+        && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
 
     /// <summary>A node that is still in an earlier view cannot know of the order; fencing sees to that node.</summary>
     public void OnStart(NodeId node, int resource)

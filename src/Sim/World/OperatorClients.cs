@@ -25,8 +25,13 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The first answer that did not come, or came without having been asked for, in a sentence.</summary>
     public string? Offence { get; private set; }
 
-    public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject, long until = 0)
+    public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject) =>
+        Give(listener, new OperatorCommand(action, node, subject));
+
+    public GivenCommand Give(SimNode listener, OperatorCommand wanted)
     {
+        var (action, node, subject) = wanted;
+        var isCalm = _open.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsCalm();
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
@@ -34,18 +39,20 @@ internal sealed class OperatorClients(World world) : IWorldPart
             _ => world.Configuration.Groups[subject].Id,
         };
         // A node leaves as if its service manager had stopped it.
-        var command = new OperatorCommand(action, node, subject)
+        var command = wanted with
         {
             Subject = id,
             Patience = Timeout,
-            Until = until,
+            IsMove = wanted.IsMove && isCalm,
             IsForced = action == OperatorAction.Leave,
         };
         var given = new GivenCommand(command, listener, listener.IncarnationCount);
         AnyGiven = true;
         _open.Add(command, given);
         Confirmed.OnGiven(given);
-        world.Truth.Orders.Add(action, node, subject, until);
+        world.Truth.Orders.Add(action, node, subject, command.Until);
+        world.Truth.Lifetimes.OnGiven(given);
+        world.Truth.DryRuns.OnGiven(given, isCalm);
         listener.Schedule(0, NodeInput.Command, 0, command);
         ExpectHearing(given);
         return given;
@@ -61,6 +68,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
         given.Outcome = answer.Outcome;
         Confirmed.OnAnswered(given);
+        world.Truth.DryRuns.OnAnswered(given);
         Report(given, answer);
         if (answer.Outcome != OperatorOutcome.Done || given.IsAwaited) world.Truth.Changed |= Aspect.Operators;
     }

@@ -36,6 +36,8 @@ internal sealed class PhysicalTruth
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
         Orders = new CommandsGiven(world);
+        Lifetimes = new GivenLifetimes(world);
+        DryRuns = new DryRunChecker(world);
     }
 
     /// <summary>What changed since the flags were last taken down.</summary>
@@ -51,6 +53,10 @@ internal sealed class PhysicalTruth
     public FencingHistory Fencing { get; }
 
     public CommandsGiven Orders { get; }
+
+    public GivenLifetimes Lifetimes { get; }
+
+    public DryRunChecker DryRuns { get; }
 
     public Prohibitions Prohibitions { get; }
 
@@ -92,7 +98,11 @@ internal sealed class PhysicalTruth
     /// <summary>Null for a resource without data.</summary>
     public SimDatabase? Database(int resource) => _databases[resource];
 
-    public void FaultChanged() => LastFaultAt = _world.Simulation.Now;
+    public void FaultChanged()
+    {
+        DryRuns.OnDisturbed();
+        LastFaultAt = _world.Simulation.Now;
+    }
 
     public int Outdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
         | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
@@ -142,6 +152,7 @@ internal sealed class PhysicalTruth
     {
         Changed |= Aspect.Machines | Aspect.Views;
         Beliefs.Forget(node);
+        DryRuns.OnDaemonChanged(node, isRunning);
         RefreshTroubles();
         _world.Report(node, new DaemonChanged(isRunning, why));
     }
@@ -188,6 +199,7 @@ internal sealed class PhysicalTruth
         if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
+        if (stops) DryRuns.OnStop(call.Resource, node);
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
         Touch(call.Resource);
         NewlyBegun.Add(Prohibitions.Describe(node, call));

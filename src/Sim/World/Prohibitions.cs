@@ -119,11 +119,11 @@ internal sealed class Prohibitions(World world)
             && !commands.MayTakeEffect(OperatorAction.Enable, group.Index))
             yield return Forbid($"{group.Id} is disabled", isTicket: false, disable.Commit);
         if (_decisions.TryGetValue((group.Id, place), out var ban)
-            && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
+            && (ban.Until == 0 || !world.Truth.Lifetimes.MayBeOver(group.Index, ban.Until))
             && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
             yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit) with
             {
-                MayBeReplaced = commands.MayEndBan(group.Index, place, world.Nodes[order.From.Index].Date),
+                MayBeReplaced = commands.MayEndBan(group.Index, place),
             };
         foreach (var (_, banned, nodes, commit) in _promotionBans)
             if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(place))

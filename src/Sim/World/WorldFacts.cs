@@ -181,6 +181,11 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
+    public (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until) =>
+        (world.Truth.Lifetimes.MayBeOver(group, until), world.Truth.Lifetimes.IsOver(group, until));
+
+    public IChecker DryRuns => world.Truth.DryRuns;
+
     public NodeSet Detached => world.Truth.Beliefs.Detached;
 
     public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);

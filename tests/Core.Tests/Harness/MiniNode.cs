@@ -65,7 +65,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     /// <summary>What its wall clock is set to at each boot; zero leaves it alone.</summary>
     public long StartDate { get; set; }
 
-    private long DateOffset { get; set; }
+    /// <summary>By how many seconds its wall clock is ahead.</summary>
+    public long DateOffset { get; set; }
 
     /// <summary>The protocol level by which it sends and writes.</summary>
     public int Level

@@ -37,12 +37,12 @@ banned() { ocf n3 status -o xml | sed -n 's/.*<ban id="drbd.* node="\([^"]*\)".*
 
 exercise() {
     await is 'n1 n2 n3' running n3
-    ocf n3 resource move db n1
+    ocf n3 resource move db n1 --force
     say 'n1 outdates n2, which cannot return the favour'
     expect 4 handle n1 fence 0x5 DUnknown
     expect 1 handle n2 fence 0x2 DUnknown
     expect n2 banned
-    ocf n3 resource move db n2 --no-wait
+    ocf n3 resource move db n2 --no-wait --force
     lose n3 n1
     await is n3 promoted n3
     expect 7 handle n3 fence 0x4 DUnknown

@@ -64,7 +64,7 @@ public sealed class AdministratorTests : ChangingCluster
         Assert.Contains("* cli-prefer-web\tkeeps web on alice until 2", status);
         await RefusesAsync(64, "--lifetime needs a time from 1s", "resource ban web bob --lifetime soon");
         await RunAsync("resource", "ban", "web", "bob", "--lifetime", "1s");
-        await RunAsync("resource", "move", "web", "bob");
+        await RunAsync("resource", "move", "web", "bob", "--force");
         await UntilStatusSaysAsync("Started bob");
     }
 
@@ -91,6 +91,8 @@ public sealed class AdministratorTests : ChangingCluster
             "would do this:\n  stop web on bob\n  start web on alice\n",
             await TryAsync("node", "attribute", "hot", "yes", "--node", "bob"));
         Assert.Contains("would do this:\n  fence bob by pdu\n  lose its quorum", await TryAsync("fence", "bob"));
+        Assert.Contains("\"kind\": \"quorum\"", await TryAsync("node", "leave", "bob", "-o", "json"));
+        Assert.Contains("\"changed\": false", await TryAsync("node", "unstandby", "bob", "-o", "json"));
         await RefusesAsync(113, "this is the node itself", "fence alice --dry-run");
         Assert.Contains("- constraints.location.web if", await TryAsync("config", "rollback", "1"));
         await File.WriteAllTextAsync(Folder.At("next.yaml"), file.Replace("bob: 100", "alice: 100"));

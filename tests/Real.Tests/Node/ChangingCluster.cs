@@ -105,7 +105,8 @@ public abstract class ChangingCluster : IDisposable
     private protected async Task<string> RunAsync(params string[] arguments)
     {
         using var program = await OcfProgram.RunAsync(90, [.. arguments, "--socket", Socket]);
-        Assert.True(program.Error == "", $"{program}\n{string.Join('\n', Nodes.Values)}");
+        var errors = program.Error.Split('\n').Where(line => line != "" && !line.Contains(": the cluster will "));
+        Assert.True(!errors.Any(), $"{program}\n{string.Join('\n', Nodes.Values)}");
         return program.Output;
     }
 

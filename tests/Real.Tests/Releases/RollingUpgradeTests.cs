@@ -75,7 +75,7 @@ public sealed class RollingUpgradeTests : IDisposable
         _cluster.Program = client;
         await _cluster.RunAsync("a", "node standby c"); // Ends when the cluster has settled.
         string[] varying = ["version", "update", "answered", "warning:"];
-        string[] added = ["* Last change:", "<last_change "];
+        string[] added = ["* Last change:", "<last_change ", "of any clients on", " on no node"];
         var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
         var sections = output.Split("\n\n").Where(each => each.Split('\n')[0] != "If One Node Fails:");
         var lines = string.Join("\n\n", sections).Split('\n');

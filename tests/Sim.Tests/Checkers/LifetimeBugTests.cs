@@ -8,12 +8,12 @@ public sealed class LifetimeBugTests
 {
     [Theory]
     [InlineData(30, "stays")]
-    [InlineData(-3600, "returns")]
+    [InlineData(3600, "returns")]
     public void A_lifetime_that_is_counted_wrongly_is_noticed(int seconds, string claim)
     {
         var scenario = ScenarioTexts.File(
             Path.Combine(MuseumSwarm.Root, "scenarios", "resources", "a-move-ends-with-its-lifetime.yaml"));
-        var wrong = Planting.Hears<LifetimeDue>("manager", due => due with { Date = due.Date + seconds });
+        var wrong = Planting.Hears<OperatorRequest>("manager", move => move with { Lifetime = seconds });
         Assert.Equal(Verdict.Held, ScenarioRunner.Run(scenario, 1).Verdict);
         var failed = ScenarioRunner.Run(scenario, 1, wrong with { StopAtFailure = false }).Claims
             .Where(each => each.Verdict == Verdict.Failed);

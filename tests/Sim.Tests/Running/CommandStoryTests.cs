@@ -12,7 +12,7 @@ public sealed class CommandStoryTests
     [InlineData("power-off: [n2, n3]", "grant: {ticket: a, node: n1}", "'ticket grant a' has no effect: n1 reaches")]
     [InlineData("power-off: [n2, n3]", "fence: n2", "'fence n2' has no effect: no other healthy node has quorum")]
     [InlineData("power-off: n2", "attribute: {node: n2, name: a}", "has no effect: n2 is down")]
-    [InlineData("standby: n2", "move: {resource: vip, to: n2}", "'move vip n2' is done, but vip does not run there")]
+    [InlineData("standby: n2", "move: {resource: vip, to: n2}", "'move vip n2' has no effect: n2 is in standby")]
     [InlineData("config: {disable: vip}", "standby: owner(vip)", "'standby' has no effect: no node fits the step")]
     [InlineData("heal: all", "fence-confirm: n2", "'fence confirm n2' has no effect: the operator sees")]
     [InlineData("heal: all", "fence-confirm: {node: n2, how: lie}", "has no effect: n2 is a member")]

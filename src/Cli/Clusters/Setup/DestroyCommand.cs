@@ -30,7 +30,14 @@ internal static class DestroyCommand
             string[] paths = [data, .. here.KeysOf(file), here.Config + ".revision", here.Config];
             terminal.Output.WriteLine($"This stops node {node.Name} of cluster {cluster}, and deletes:");
             foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
-            if (parsed.GetValue(dryRun)) return;
+            if (parsed.GetValue(dryRun))
+            {
+                if (await here.StatusOfAsync(node.Name) is { IsQuorate: true, IsOfEarlierRelease: false })
+                    await ChangeCommand.SendAsync(
+                        new(OperatorAction.Leave), here.SocketOf(node.Name), isDryRun: true, terminal, default);
+                return;
+            }
+
             if (!parsed.GetValue(yes)) Confirm(cluster, terminal);
             await StopAsync(here, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
             if (here.IsService) await DisableServiceAsync(terminal);

@@ -112,6 +112,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     public bool IsCongested => _requests.IsCongested;
 
+    /// <summary>The keys that clients on those nodes hold, such as those of elections.</summary>
+    internal IEnumerable<string> HeldOn(NodeSet nodes) =>
+        from each in _machine.Select("", isPrefix: true)
+        where each.Holder is { } holder && nodes.Contains(holder.Node)
+        select each.Key;
+
     /// <summary>The log of this node, for a backup.</summary>
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 

@@ -8,9 +8,20 @@ namespace Ocf.Nodes;
 /// that its witness works.
 /// </summary>
 /// <param name="Rules">The electorates of the view, if it has any.</param>
-/// <param name="Claimants">See <see cref="WitnessReached"/>; null on all but the coordinator.</param>
+/// <param name="Claimants">See <see cref="WitnessReached"/>; null on a member that has not asked.</param>
 internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claimants)
 {
+    /// <summary>An added node has an empty disk, so its vote counts only where no node is missing.</summary>
+    public static bool IsLostByChange(
+        ClusterConfiguration now, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
+    {
+        var staying = now.MemberNodes & next.MemberNodes;
+        var members = staying & present;
+        var last = rules?.InForce[^1] ?? Electorate.PlainOf(next);
+        return members != staying && (last.Decide(members, now).IsLost
+            || Electorate.Of(next, members).Succeeding(last, members).Decide(members, next).IsLost);
+    }
+
     public bool WouldWin(ClusterConfiguration cluster, NodeSet nodes)
     {
         if (Rules is null && cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
@@ -18,4 +29,7 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claim
             ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
         return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);
     }
+
+    /// <summary>The same if the other members leave cleanly.</summary>
+    public bool WouldWinAfterLeave(ClusterConfiguration cluster, NodeSet staying) => WouldWin(cluster, staying);
 }

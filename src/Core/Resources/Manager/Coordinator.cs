@@ -38,7 +38,7 @@ internal sealed class Coordinator
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, decisions, SendReport);
         Grants = new DepartureGrants(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
-        Requests = new OperatorRequests(view, Reports, decisions, Spread);
+        Requests = new OperatorRequests(view, Reports, decisions, Spread, WhyNotMoved);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
@@ -227,9 +227,9 @@ internal sealed class Coordinator
         if (!_decisions.IsBeingLogged) Replan(effects);
     }
 
-    public void OnLifetimeDue(LifetimeDue due, Effects effects)
+    /// <summary>This node has changed the decisions without a command.</summary>
+    public void OnDecided(Effects effects)
     {
-        if (!_decisions.TryExpire(due, Reports.AreComplete, effects)) return;
         Spread(effects);
         Replan(effects);
     }
@@ -377,6 +377,8 @@ internal sealed class Coordinator
     public MemberReport Report(ViewId view) => new(
         view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
         _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty);
+
+    private string? WhyNotMoved(OperatorRequest move) => MoveCheck.WhyRefused(Observe(Reports), _decisions.State, move);
 
     private void SendReport(Effects effects)
     {

@@ -70,7 +70,7 @@ public interface IManager : IComponent
     /// <param name="state">Null if the ticket is revoked.</param>
     (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, TicketState? state);
 
-    /// <summary>The same for another node that is fenced, if the rest keeps its quorum.</summary>
+    /// <summary>The same for another node that is fenced.</summary>
     IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node);
 
     /// <summary>The same for another configuration.</summary>

@@ -18,6 +18,19 @@ public abstract record PreviewRequest : HostedRequest
 
     /// <summary>The parts of the answer, once the reports are complete or overdue.</summary>
     internal abstract IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster);
+
+    /// <summary>Null if this node cannot plan, and with the manager of a plug-in, which gives only steps.</summary>
+    private protected Situation? Now => (Manager as ResourceManager)?.Picture.Now;
+
+    private protected Previewed[] Describe(DryRun run, bool isSoAlready) =>
+        Previewed.Of(run.Steps, Consequences.Of(run, Host.Stack), isSoAlready);
+
+    private protected Previewed[] Describe(
+        ForeseenChange? change, ClusterConfiguration present, ClusterConfiguration next, bool isSoAlready = false) =>
+        Previewed.Of(
+            change?.Before.Select(step => PreviewStep.Of(step, present))
+                .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
+            change?.Run is { } run ? Consequences.Of(run, Host.Stack) : [], isSoAlready);
 }
 
 /// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
@@ -30,25 +43,48 @@ public sealed partial record PreviewCommand(
         var kind = OperatorActionKind.Of(Action);
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.Refusal($"there is no node '{Node}'");
-        return CommandSubjects.Takes(kind, Subject, cluster)
-            ? Previewed.Of(Foresee()?.Select(step => PreviewStep.Of(step, cluster)))
-            : Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
+        string[] subjects = CommandSubjects.Takes(kind, Subject, cluster) ? [Subject]
+            : Action == OperatorAction.Move ? []
+            : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
+        if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
+        if (Now is not { } now)
+            return Previewed.Of(CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
+                ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
+                : null);
+        var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
+        var parts = Describe(run, subjects.All(each => IsSoAlready(now, node, each)));
+        return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
+    }
 
-        IReadOnlyList<PlannedAction>? Foresee() =>
-            CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
-                ? Manager.Foresee(kind, node, subject)
-                : (Manager as ResourceManager)?.Foresee(kind, node, Subject);
+    private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch
+    {
+        OperatorAction.Move when (Manager as ResourceManager)?.View.Current?.Level >= FeatureLevel.CheckedMoves =>
+            MoveCheck.WhyRefused(now, Manager.Decisions, new OperatorRequest(default, 0, Action, node, subject)),
+        OperatorAction.Restart when now.Configuration.Properties.MaintenanceMode
+            || !now.IsManaged[now.Configuration.FindGroupWith(subject)] => OperatorCommands.Unmanaged,
+        OperatorAction.Leave when !(now.Members | now.KnownOff | now.Away).Contains(node) =>
+            "that node is no member of this node's view",
+        _ => null,
+    };
+
+    private bool IsSoAlready(Situation now, NodeId node, string subject)
+    {
+        var (kind, before) = (OperatorActionKind.Of(Action), Manager.Decisions);
+        if (kind.Change is null) return Action == OperatorAction.Leave && !now.Members.Contains(node);
+        var after = before.After(before.Epoch, Action, node, subject);
+        return (after.Pruned(now.Configuration) ?? after).DecidesAs(before, subject);
     }
 }
 
-/// <summary>What would the cluster do if another node were fenced, and the rest kept quorum?</summary>
+/// <summary>What would the cluster do if another node were fenced, or confirmed to be off?</summary>
 [Wire(7, 41), Since(3)]
 public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster) =>
-        cluster.FindNode(Node) is { } lost && lost != Host.Stack.Context.Self
-            ? Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)))
-            : Previewed.Refusal($"there is no other node '{Node}'");
+        cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self
+            ? Previewed.Refusal($"there is no other node '{Node}'")
+        : Now is { } now ? Describe(DryRun.OfFencing(now, lost), isSoAlready: now.KnownOff.Contains(lost))
+        : Previewed.Of(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
 }
 
 /// <summary>What would the cluster do if a node attribute or a ticket had another value?</summary>
@@ -65,37 +101,55 @@ public sealed partial record PreviewAttribute(
         if (cluster.FindNode(name.Owner) is null) return Previewed.Refusal("there is no such node");
         var present = Host.Stack.Of<IAttributes>().All;
         var supposed = present with { Changes = [.. present.Changes, new AttributeValue(name, Value)] };
-        return Previewed.Of(Manager.Foresee(cluster, supposed, Host.Date, []) is { } change
-            ? change.Before.Concat(change.After).Select(step => PreviewStep.Of(step, cluster))
-            : null);
+        return Describe(Manager.Foresee(cluster, supposed, Host.Date, []), cluster, cluster, IsSoAlready(name));
     }
+
+    private bool IsSoAlready(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
+        .Where(each => each.Name == name).Select(each => each.Value).LastOrDefault();
 
     private Previewed[] OfTicket(string ticket, ClusterConfiguration cluster)
     {
-        if (cluster.Tickets.All(each => each.Ticket != ticket))
+        var isSoAlready = IsSoAlready(AttributeName.Ticket(ticket));
+        var isArbitrated = cluster.FindArbitrated(ticket) is not null;
+        if (!isArbitrated && (isSoAlready || Value is not null) && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.Refusal($"no constraint of the cluster names the ticket '{ticket}'");
         var next = Value is null
             ? null
             : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
-        return Previewed.Of(Manager.Foresee(ticket, next) is var (fenced, steps)
-            ? fenced.Select(node => new PreviewStep("fence", "", cluster.NameOf(node)))
-                .Concat(steps.Select(step => PreviewStep.Of(step, cluster)))
-            : null);
+        // To stop the resources of its ticket is what the command is for.
+        var parts = Now is { } now && DryRun.OfTicket(now, ticket, next) is var run
+            ? Previewed.Of(
+                run.Steps,
+                Consequences.Of(run, Host.Stack).Where(it => it.Kind is not (Consequence.Outage or Consequence.Site)),
+                isSoAlready)
+            : Previewed.Of(Manager.Foresee(ticket, next) is var (fenced, steps)
+                ? fenced.Select(node => new PreviewStep(PreviewStep.Fence, "", cluster.NameOf(node)))
+                    .Concat(steps.Select(step => PreviewStep.Of(step, cluster)))
+                : null);
+        if (isArbitrated) parts[0] = Consequences.AtOtherSites(parts[0], ticket, next is not null, Host.Stack);
+        return parts;
     }
 }
 
 /// <summary>The next steps that the cluster would take.</summary>
 /// <param name="Outcome">Refused if the request names what does not exist; unknown if the node cannot plan.</param>
 /// <param name="Why">A clause for people, unless the outcome is done.</param>
-[Wire(7, 43), Since(3)]
+/// <param name="Consequences">In the first part, as are the next fields. Some are known without a plan.</param>
+/// <param name="IsSoAlready">The command would change nothing.</param>
+/// <param name="Objection">Unless it is empty: why the command would be refused, if it is not forced.</param>
+[Wire(7, 43), Since(3), ReleasedAt(3)]
 public sealed partial record Previewed(
     OperatorOutcome Outcome,
     [Max(WireBounds.Text)] string Why,
-    [Max(Previewed.MaxSteps)] IReadOnlyList<PreviewStep> Steps) : ClientAnswer
+    [Max(Previewed.MaxSteps)] IReadOnlyList<PreviewStep> Steps,
+    [Since(4), Max(Previewed.MaxConsequences)] IReadOnlyList<Consequence> Consequences,
+    [Since(4)] bool IsSoAlready,
+    [Since(4), Max(400)] string Objection) : ClientAnswer
 {
     public const string NotKnown = "not known without quorum, or while a member does not answer";
 
     private const int MaxSteps = 1000;
+    private const int MaxConsequences = 20;
 
     internal override bool IsObservation => true;
 
@@ -104,18 +158,14 @@ public sealed partial record Previewed(
     internal static Previewed[] Of(IEnumerable<PreviewStep>? steps) => steps is null
         ? [new(OperatorOutcome.Unknown, NotKnown, [])]
         : [.. steps.Chunk(MaxSteps).DefaultIfEmpty([]).Select(some => new Previewed(OperatorOutcome.Done, "", some))];
-}
 
-/// <summary>One step of a preview.</summary>
-/// <param name="Action">That of an agent, such as <c>start</c>; or <c>fence</c>, which has no resource.</param>
-[Wire]
-public sealed partial record PreviewStep(
-    [Max(WireBounds.Id)] string Action, [Max(WireBounds.Id)] string Resource, [Max(MemberTold.MaxName)] string Node)
-{
-    public static PreviewStep Of(PlannedAction step, ClusterConfiguration cluster) =>
-        new(step.Action.Word(), cluster.Resources[step.Resource].Id, cluster.NameOf(step.Node));
-
-    public override string ToString() => Resource == "" ? $"{Action} {Node}" : $"{Action} {Resource} on {Node}";
+    internal static Previewed[] Of(
+        IEnumerable<PreviewStep>? steps, IEnumerable<Consequence> consequences, bool isSoAlready)
+    {
+        var parts = Of(steps);
+        parts[0] = parts[0] with { Consequences = [.. consequences], IsSoAlready = isSoAlready };
+        return parts;
+    }
 }
 
 /// <summary>The configuration and state of the cluster as a CIB of Pacemaker, for a client's own planning.</summary>

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -36,7 +37,11 @@ internal sealed class ReportIntake(
                 break;
             case MemberReportWanted wanted when view.IsFromMember(input.From, wanted.View):
                 if (input.From == view.Coordinator) coordinator.Confined.Report(effects);
+                else ShareClaimants(input.From, effects);
                 effects.Send(input.From, coordinator.Report(wanted.View));
+                break;
+            case WitnessClaimants claimants when view.IsFromCoordinator(input.From, claimants.View):
+                view.TryUpdateQuorum(new WitnessReached(claimants.View, claimants.Nodes));
                 break;
             case ActionsRevoked revoked:
                 coordinator.Reports.OnRevoked(input.From, revoked);
@@ -49,6 +54,14 @@ internal sealed class ReportIntake(
                 coordinator.Replan(effects);
                 break;
         }
+    }
+
+    /// <summary>A dry run on that member would otherwise count on a witness that is down.</summary>
+    private void ShareClaimants(NodeId to, Effects effects)
+    {
+        if (view is { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants, Quorum.Claimants: { } nodes }
+            && view.Configuration.Quorum.Witness is not null)
+            effects.Send(to, new WitnessClaimants(view.Id, nodes));
     }
 
     /// <summary>Such a report would end an action that is yet to come.</summary>

@@ -25,7 +25,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Messages =
         [
             PreviewCommand.Wire, PreviewLoss.Wire, PreviewAttribute.Wire, Previewed.Wire, GetCib.Wire, CibPart.Wire,
-            AwaitSettled.Wire, OrphanReport.Wire, GetConfiguredCib.Wire,
+            AwaitSettled.Wire, OrphanReport.Wire, GetConfiguredCib.Wire, WitnessClaimants.Wire,
+            MoveOutcomeWanted.Wire, MoveOutcome.Wire, ClockWanted.Wire, ClockReport.Wire,
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
@@ -39,6 +40,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(ElectorateEstablished), typeof(WitnessReached), typeof(DeviceCheckEnded), typeof(LeaseChanged),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
+            typeof(ClockComparisonWanted),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
             typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
             typeof(DetachRecorded), typeof(TicketLeasesChanged), typeof(StorageChanged), typeof(StorageUnused),
@@ -54,13 +56,19 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
         ],
-        Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted), typeof(DiskMeasured)],
+        Commands =
+        [
+            typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted), typeof(DiskMeasured),
+            typeof(ClockComparisonWanted),
+        ],
     };
 
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
     private readonly OperatorCommands _commands;
     private readonly Coordinator _coordinator;
+    private readonly OpenMoves _moves;
+    private readonly ClockComparison _clocks;
     private readonly ClusterPicture _picture;
     private readonly StatusCalls _status;
     private readonly ReportIntake _reports;
@@ -77,6 +85,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _decisions = new OperatorDecisions(_view);
         _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
+        _moves = new OpenMoves(_view, _decisions, _coordinator);
+        _clocks = new ClockComparison(_view);
         _picture = new ClusterPicture(_view, _coordinator);
         _status = new StatusCalls(_view, _picture);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
@@ -106,6 +116,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             foreach (var warning in _coordinator.Disks.WarningsOn(_view.Self, _view.Members)) yield return warning;
             foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
             foreach (var warning in _quorumLoss.Warnings) yield return warning;
+            foreach (var warning in _clocks.Warnings) yield return warning;
             foreach (var node in _coordinator.Grants.Awaited)
                 yield return $"holds back leaving nodes until {Configuration.NameOf(node)} is ready to leave too";
             foreach (var node in _coordinator.Detached)
@@ -141,6 +152,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public OperatorState Decisions => _decisions.State;
 
+    internal Countdowns Countdowns => _decisions.Countdowns;
+
+    internal ManagerView View => _view;
+
     public bool KnowsAll => _picture.IsWhole;
 
     internal ClusterPicture Picture => _picture;
@@ -170,13 +185,13 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         });
 
     internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
-        _picture.Now is { } now ? Foresight.Of(now, _decisions.State, command, node, subject) : null;
+        _picture.Now is { } now ? DryRun.OfCommand(now, Decisions, command.Action, node, [subject]).Actions : null;
 
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state) =>
-        _picture.Now is { } now ? Foresight.OfTicket(now, id, state) : null;
+        _picture.Now is { } now && DryRun.OfTicket(now, id, state) is var run ? (run.Fenced, run.Actions) : null;
 
     public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
-        _picture.Now is { } now ? Foresight.OfLoss(now, NodeSet.Of(node)) : null;
+        _picture.Now is { } now ? DryRun.OfFencing(now, node).Actions : null;
 
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
@@ -241,11 +256,11 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
-            case ActionsRevoked or OrphanReport or ConfinedNodes:
+            case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants:
                 _reports.Step(input, effects);
                 break;
             case OperatorCommand or OrderGiven or AwaitSettled or StopCluster:
-            case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue:
+            case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
                 _commands.Step(input, effects);
                 break;
             case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
@@ -271,7 +286,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _leaveCommands.OnDecided(decided, effects);
                 break;
             case LifetimeDue due:
-                _coordinator.OnLifetimeDue(due, effects);
+                if (_decisions.TryExpire(input.Now, due, _coordinator.Reports.AreComplete, effects))
+                    _coordinator.OnDecided(effects);
+                break;
+            case MoveOutcomeWanted wanted:
+                _moves.OnWanted(input.From, wanted);
+                break;
+            case ClockComparisonWanted or ClockRoundDue or ClockReadDue or ClockWanted or ClockReport:
+                _clocks.Step(input, effects);
                 break;
             case DecisionsLogged logged:
                 _coordinator.OnLogged(logged, effects);
@@ -336,6 +358,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             && _coordinator.Departure.TryFinish(
                 _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
+        _moves.Advance(effects);
         _commands.Calls.Advance(now, effects);
         _status.AnswerDue(now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);
@@ -346,6 +369,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         if (_view.Take(decided))
         {
             _decisions.Begin(effects);
+            _clocks.OnView(effects);
             _coordinator.Begin(decided.View, effects);
             _picture.Forget();
         }

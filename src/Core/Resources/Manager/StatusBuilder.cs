@@ -206,5 +206,6 @@ public sealed class StatusBuilder
     }
 
     private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
-        .Where(each => each.Group == group && each.Banned == banned).Select(each => each.Until).FirstOrDefault();
+        .Where(each => each.Group == group && each.Banned == banned)
+        .Select(each => (_manager as ResourceManager)?.Countdowns.EndOf(each) ?? each.Until).FirstOrDefault();
 }

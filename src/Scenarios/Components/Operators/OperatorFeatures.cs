@@ -18,6 +18,11 @@ internal static class OperatorFeatures
             draft.AddStep("at: 15s..35s, unmove: g1");
             draft.AddStep("at: 15s..35s, heal: all");
         }),
+        new("commands in a calm cluster", 8, draft => draft.AddStep(
+            "at: 70s, for: 40s, chaos: {mean-gap: 8s, mix: [ban, disable, leave, move, standby], then: nothing}"))
+        {
+            IsLate = true, Fits = draft => draft.Members.Length > 1,
+        },
         new("configuration changes", 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 6s, mix: [reconfigure], then: nothing}")),
         new("parameter changes", 5, draft =>

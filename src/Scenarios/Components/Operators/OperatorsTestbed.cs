@@ -24,10 +24,22 @@ public static class OperatorsTestbed
         ],
     };
 
+    internal static Promise TrueDryRun { get; } = new(
+        "L9",
+        "true-dry-run",
+        FailureKind.Liveness,
+        "in a calm cluster a command does what its dry run said",
+        "A command had an effect that its dry run lacked, or the reverse. Look for a rule of the nodes that the "
+        + "forecast does not have.",
+        static truth => (truth as IServiceTruth)?.DryRuns)
+    {
+        WhyUnknown = "no report shows whether the cluster was calm",
+    };
+
     public static TestbedSlice Slice { get; } = new("operators")
     {
         Features = OperatorFeatures.All,
-        Promises = [Answered],
+        Promises = [Answered, TrueDryRun],
         Observes = [typeof(OrderTaken), typeof(ProgramTalked)],
         Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],
         Facts = LiveFacts.Operators,

@@ -62,8 +62,8 @@ public sealed class ForesightTests
         Assert.Equal([0], Started(OperatorAction.Cleanup, "r0"));
         Assert.Equal([1], Started(OperatorAction.Manage, "g1"));
 
-        int[] Started(OperatorAction action, string subject) => [.. Foresight.Of(
-            table.Situation, unmanaged, OperatorActionKind.Of(action), default, subject).Select(step => step.Resource)];
+        int[] Started(OperatorAction action, string subject) => [.. DryRun.OfCommand(
+            table.Situation, unmanaged, action, default, [subject]).Actions.Select(step => step.Resource)];
     }
 
     [Fact]

@@ -45,6 +45,43 @@ public sealed class LifetimeTests
         Assert.Equal(Set(0), _cluster.Run(5).Agents.ActiveOn(0));
     }
 
+    [Theory]
+    [InlineData(0, 3600)]
+    [InlineData(1, 3600)]
+    public void No_wall_clock_shortens_or_prolongs_a_lifetime(int node, long ahead)
+    {
+        _cluster[node].DateOffset = ahead;
+        MoveFor(20);
+        _cluster.Run(5)[0].DateOffset += 100;
+        Assert.Equal(Set(2), _cluster.Run(14).Agents.ActiveOn(0));
+        Assert.Equal(Set(0), _cluster.Run(4).Agents.ActiveOn(0));
+    }
+
+    [Fact]
+    public void After_a_blackout_the_count_goes_on_from_its_last_record()
+    {
+        MoveFor(40);
+        _cluster.Run(25);
+        foreach (var node in _cluster.World.Nodes) node.PowerOff();
+        _cluster.Run(1).World.BootAll();
+        Assert.Equal(Set(2), _cluster.Run(14).Agents.ActiveOn(0));
+        Assert.Equal(Set(0), _cluster.Run(10).Agents.ActiveOn(0));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public void Every_member_reports_a_wrong_clock_until_it_is_set(int wrong)
+    {
+        _cluster[wrong].DateOffset = 3600;
+        foreach (var node in _cluster.World.Nodes) node.Raise(new ClockComparisonWanted());
+        var managers = _cluster.Run(4).World.Nodes.Select(ResourceCluster.Manager).ToList();
+        Assert.All(managers, each => Assert.Contains($"n{wrong} is 3600 s ahead", Assert.Single(each.Warnings)));
+        _cluster[wrong].DateOffset = 3;
+        _cluster.Run(33);
+        Assert.All(managers, each => Assert.Empty(each.Warnings));
+    }
+
     /// <summary>Every member would keep such a date, and fail at it in each of its incarnations.</summary>
     [Theory]
     [InlineData(long.MinValue, false)]
@@ -80,6 +117,9 @@ public sealed class LifetimeTests
         cluster[1].Raise(new OperatorCommand(OperatorAction.Ban, new NodeId(1), 209) { Until = 1L << 31 });
         Assert.Contains("'ocf resource clear'", cluster[1].Raised.OfType<OperatorAnswer>().Last().Why);
     }
+
+    private void MoveFor(int seconds) => _cluster[1].Raise(new OrderGiven(
+        OperatorAction.Move, "n2", "g0", TimeSpan.FromSeconds(5), true, Lifetime: TimeSpan.FromSeconds(seconds)));
 
     private void Give(OperatorAction action, int node, long until) =>
         _cluster[1].Raise(new OperatorCommand(action, new NodeId((byte)node), 0) { Until = until });

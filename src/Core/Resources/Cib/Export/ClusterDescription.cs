@@ -20,7 +20,7 @@ public static class ClusterDescription
     public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
     {
         var idle = Idle(configuration, configuration.AllNodes) with { Date = date };
-        return Of(Foresight.Play(idle, (_, _) => { }));
+        return Of(Foresight.Rounds(idle, (_, _) => { }).Last());
     }
 
     /// <summary>Those members run nothing yet, and no operator has given a command.</summary>

@@ -46,6 +46,8 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             Life = order.Life,
             IsForced = order.IsForced,
             Until = seconds == 0 ? 0 : order.Host.Date + seconds,
+            Lifetime = seconds,
+            IsMove = order is { Action: OperatorAction.Move, IsForced: false } || (order.IsMove && !isBatch),
             Call = order.Call,
         };
         if (isBatch) _batches.Add(new Batch(order.Call, command, instances, now + order.Patience));
@@ -125,14 +127,17 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
             ? $"'{kind.Word}' takes no key, but the incarnation of the node"
         : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
         : !IsTimeout(order.Patience) ? BadTimeout
-        : order.IsForced && order.Action != OperatorAction.Leave ? "only 'leave' can be forced"
+        : order is { IsForced: true, Action: not (OperatorAction.Leave or OperatorAction.Move) }
+            ? "only 'leave' and 'move' can be forced"
+        : order is { IsMove: true, Action: not OperatorAction.Ban } ? "only a ban can stand for a move"
         : order.Lifetime != TimeSpan.Zero && !(kind.HasLifetime && IsLifetime(order.Lifetime))
             ? "only a move or a ban has a lifetime, and that is from a second to 1000 days"
         : null;
 
     private static bool IsTimeout(TimeSpan time) => time > TimeSpan.Zero && time <= OrderGiven.MaxPatience;
 
-    private static bool IsLifetime(TimeSpan time) => time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromDays(1000);
+    private static bool IsLifetime(TimeSpan time) =>
+        time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromSeconds(Lifetime.MaxSeconds);
 
     private sealed record Batch(ClientCall Call, OperatorCommand Command, Queue<string> Rest, Instant Due)
     {

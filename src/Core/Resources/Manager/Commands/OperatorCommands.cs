@@ -9,6 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decisions)
 {
+    public const string Unmanaged = "it is unmanaged or in maintenance mode; manage it again first";
+
     private readonly List<WaitingCommand> _waiting = [];
     private (ViewId View, NodeSet Nodes) _ended;
     private long _lastRequestId;
@@ -44,6 +46,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             case ClusterSettled settled:
                 OnSettled(input.From, settled, effects);
                 break;
+            case MoveOutcome outcome when view.IsFromCoordinator(input.From, outcome.View):
+                OnMoveOutcome(outcome, effects);
+                break;
             case ForwardAgainDue:
                 OnForwardAgainDue(effects);
                 break;
@@ -58,7 +63,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         var subject = SubjectOf(command);
         var why = !IsKnown(command.Action, command.Node, subject) ? "there is no such node, resource or group"
             : command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)
-            ? "it is unmanaged or in maintenance mode; manage it again first"
+            ? Unmanaged
             : !decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until)
             ? "too many commands are in force; remove moves and bans with 'ocf resource clear'"
             : _waiting.Count == OperatorCommand.MaxWaiting
@@ -103,7 +108,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         // In the order in which they were given: the coordinator takes a lower number for a repetition.
         foreach (var waiting in _waiting.ToArray()) Forward(waiting, effects);
-        if (view.Current is not null && _waiting.Exists(each => each.IsKept && !each.IsLeave))
+        if (view.Current is not null && _waiting.Exists(each => each.AwaitsSettling))
             effects.Send(view.Current.Coordinator, new ClusterSettledWanted(view.Id));
         ArmForward(effects);
     }
@@ -118,15 +123,25 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         if (done.Veto != "")
             End(kept, kept.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
         else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
+        else if (kept.IsChecked) Forward(kept, effects);
         else if (!kept.IsLeave)
             effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
+    }
+
+    private void OnMoveOutcome(MoveOutcome outcome, Effects effects)
+    {
+        if (_waiting.Find(each => each.Id == outcome.Id) is not { IsChecked: true } move) return;
+        // What an earlier coordinator has accepted and not confirmed may still be committed.
+        var isInDoubt = !move.IsKept && move.FirstSentIn != outcome.View;
+        var failure = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
+        End(move, outcome.Failure == "" ? OperatorOutcome.Done : failure, outcome.Failure, effects);
     }
 
     /// <summary>The coordinator has nothing left to do for any command that it had confirmed before.</summary>
     private void OnSettled(NodeId from, ClusterSettled settled, Effects effects)
     {
         if (!view.IsFromCoordinator(from, settled.View)) return;
-        foreach (var waiting in _waiting.FindAll(each => each.IsKept && !each.IsLeave))
+        foreach (var waiting in _waiting.FindAll(each => each.AwaitsSettling))
             End(waiting, OperatorOutcome.Done, "", effects);
     }
 
@@ -191,6 +206,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     private void Forward(WaitingCommand waiting, Effects effects)
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
+        else if (waiting is { IsKept: true, IsChecked: true, Command: var move } && view.IsQuorate)
+            effects.Send(view.Coordinator, new MoveOutcomeWanted(
+                view.Id, waiting.Id, waiting.Subject, move.Node, IsAway: move.Action == OperatorAction.Ban));
         else if (waiting.IsKept || !view.IsQuorate) return;
         else if (view.Current?.Level < LevelOf(waiting))
             GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
@@ -244,6 +262,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That(!waiting.IsKept);
         var (command, subject) = (waiting.Command, waiting.Subject);
         waiting.FirstSentIn ??= view.Id;
+        waiting.IsChecked = command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves;
         if (command.Once != "") waiting.KeyBefore ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
@@ -252,7 +271,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         effects.Send(to, new OperatorRequest(
             view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until,
             waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0, command.IsRetry,
-            waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore));
+            waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore,
+            view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0, waiting.IsChecked));
     }
 
     /// <summary>What was passed on may have been done; what was not certainly was not.</summary>
@@ -288,6 +308,11 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         public bool IsSent => FirstSentIn is not null;
 
         public ViewId? FirstSentIn { get; set; }
+
+        /// <summary>It is a move that ends with a <see cref="MoveOutcome"/>.</summary>
+        public bool IsChecked { get; set; }
+
+        public bool AwaitsSettling => IsKept && !IsLeave && !IsChecked;
 
         /// <summary>See <see cref="OperatorRequest"/>.</summary>
         public string? KeyBefore { get; set; }

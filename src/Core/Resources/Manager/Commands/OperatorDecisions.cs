@@ -43,6 +43,11 @@ internal sealed class OperatorDecisions
 
     public OperatorState State { get; private set; } = OperatorState.Initial;
 
+    public Countdowns Countdowns { get; } = new();
+
+    /// <summary>Some group is <see cref="GroupOverride.Moving"/>.</summary>
+    public bool HasOpenMoves { get; private set; }
+
     /// <summary>By group: whether it is to run, by the configuration or by an operator's word.</summary>
     public IReadOnlyList<bool> IsWanted => _isWanted;
 
@@ -149,9 +154,15 @@ internal sealed class OperatorDecisions
 
     public void Change(OperatorRequest request, Effects effects)
     {
-        var next = State.After(
-            _view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until);
+        var next = State.After(_view.Id.Packed, request);
         Decide(next.Pruned(_view.Configuration) ?? next, effects);
+    }
+
+    /// <summary>Keeps the move of a group that is <see cref="GroupOverride.Moving"/>, or withdraws it.</summary>
+    public void EndMove(GroupOverride word, bool hasSucceeded, Effects effects)
+    {
+        var next = State.Numbered(_view.Id.Packed, "").Overriding(word with { Moving = null });
+        Decide(hasSucceeded ? next : next.Without(word.Group, word.IsMovingAway ? word.Moving : null), effects);
     }
 
     /// <summary>As <see cref="IsKept"/>, for decisions of earlier views too. The log is asked if need be.</summary>
@@ -200,19 +211,22 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>
-    /// Takes back the moves and bans whose lifetime is over; true if there were any. That is a decision like any other,
-    /// so a clock that is set back revives nothing. Every member keeps the timer, because it may become coordinator.
+    /// Takes back the moves and bans whose lifetime is over, or records what is left; true if it has done either. That
+    /// is a decision like any other, so nothing revives. Every member counts, because it may become coordinator.
     /// </summary>
     /// <param name="isNewest">All members have reported, so none of them holds a newer state.</param>
-    public bool TryExpire(LifetimeDue due, bool isNewest, Effects effects)
+    public bool TryExpire(Instant now, LifetimeDue due, bool isNewest, Effects effects)
     {
-        if ((due.Epoch, due.Change) != State.Number || State.Lifetimes.Count == 0) return false;
-        var left = State.Lifetimes.Min(each => each.Until) - due.Date;
-        var ends = left <= 0 && _view.IsCoordinator && isNewest;
-        if (ends) Decide(State.At(_view.Id.Packed, due.Date), effects);
+        if (State.Lifetimes.Count == 0) return false;
+        Countdowns.Follow(State.Lifetimes, now, due.Date);
+        if ((due.Epoch, due.Change) != State.Number) return false;
+        var left = State.Lifetimes.Min(Countdowns.LeftOf);
+        // A record alone must not give a state that is not agreed on a newer number.
+        var decides = _view.IsCoordinator && isNewest
+            && (left <= 0 || (State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects)));
+        if (decides) Decide(Countdowns.Apply(State.Numbered(_view.Id.Packed, "")), effects);
         else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
-        Invariant.That(!ends || State.Lifetimes.All(each => each.Until > due.Date));
-        return ends;
+        return decides;
     }
 
     /// <summary>Has the state kept, once all members have reported; true if that has to be repeated.</summary>
@@ -297,6 +311,7 @@ internal sealed class OperatorDecisions
 
     private void Index()
     {
+        HasOpenMoves = State.Overrides.Any(each => each.Moving is not null);
         var groups = _view.Configuration.Groups.Count;
         if (_isWanted.Length != groups)
             (_isWanted, _enabledMembers, _isManaged, _preferred, _banned) =

@@ -11,8 +11,10 @@ namespace Ocf.Resources;
 /// earlier could outlive the command, and the next coordinator would confirm what no node has done.
 /// </remarks>
 /// <param name="spread">Has the newest operator state kept.</param>
+/// <param name="whyNotMoved">Null if the move is expected to succeed.</param>
 internal sealed class OperatorRequests(
-    ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> spread)
+    ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> spread,
+    Func<OperatorRequest, string?> whyNotMoved)
 {
     /// <summary>No more can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
@@ -51,7 +53,6 @@ internal sealed class OperatorRequests(
         if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
         // The one before it came too early to be taken, and will come again.
         if (request.After > _takenUpTo[from.Index]) return false;
-        var isKept = OperatorActionKind.Of(request.Action).Change is not null;
         var isNew = request.Id > _takenUpTo[from.Index];
         var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
         var isKnown = first is not null || decisions.HasTaken(request.Once);
@@ -68,20 +69,31 @@ internal sealed class OperatorRequests(
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
         if (isNew) _takenUpTo[from.Index] = request.Id;
-        var before = decisions.State;
+        // The refusal is sent reliably, so it arrives before the confirmation of a repetition.
+        if (isToBeDone && request.IsMove && whyNotMoved(request) is { } why)
+            effects.Send(from, new MoveOutcome(view.Id, request.Id, why));
+        else isDecision = Accept(from, request, isToBeDone, first, effects);
+        return true;
+    }
+
+    /// <param name="first">An unconfirmed command with the same key.</param>
+    /// <returns>Whether it has changed the state that is to be kept.</returns>
+    private bool Accept(NodeId from, OperatorRequest request, bool isToBeDone, Unconfirmed? first, Effects effects)
+    {
+        var isKept = OperatorActionKind.Of(request.Action).Change is not null;
+        var (before, isDecision) = (decisions.State, isToBeDone && isKept);
         var resources = OperatorActionKind.Of(request.Action).ResourcesOf(request.Subject, view.Configuration);
         if (isToBeDone)
         {
-            isDecision = isKept;
             if (isKept) decisions.Change(request, effects);
             foreach (var each in resources)
                 effects.Send(view.Members,
-                    OrderFor(request, each.Id, view.Current.Level < FeatureLevel.CommandKeys ? 0 : ++_lastWish));
+                    OrderFor(request, each.Id, view.Current?.Level < FeatureLevel.CommandKeys ? 0 : ++_lastWish));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
         Invariant.That(!isDecision || request.Once == "" || decisions.HasTaken(request.Once));
-        if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return true;
+        if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return isDecision;
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {
             OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
@@ -99,7 +111,7 @@ internal sealed class OperatorRequests(
             WasSoAlready = isDecision && decisions.State.DecidesAs(before, request.Subject),
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
-        return true;
+        return isDecision;
     }
 
     /// <summary>A member may have heard what it was told, such as to forget failures.</summary>

@@ -2,13 +2,18 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
 /// <summary>What the cluster would do under another configuration.</summary>
 /// <param name="Before">What has to stop by the present configuration, with what depends on it.</param>
 /// <param name="After">What follows by the next one, whose resources these steps count.</param>
-public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOnlyList<PlannedAction> After);
+public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOnlyList<PlannedAction> After)
+{
+    /// <summary>The source of <see cref="After"/>; null from the manager of a plug-in.</summary>
+    internal DryRun? Run { get; init; }
+}
 
 /// <summary>Foresees a change of the configuration as <see cref="Foresight"/> does an operator's command.</summary>
 /// <param name="now">By the present configuration.</param>
@@ -24,18 +29,21 @@ internal sealed class ConfigurationForesight(
     {
         Invariant.That(now.Quorate && now.Reported.Contains(now.Members));
         Invariant.That(said.IsWhole);
-        var settled = Foresight.Settled(now);
-        var before = Foresight.Play(
-            now with
-            {
-                IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !IsDisabled(group))],
-            },
-            settled);
-        var table = Carry(settled, toStop);
-        return new ForeseenChange([.. before, .. StopsOfDeleted(settled)], Foresight.Play(Describe(table), table));
+        var before = DryRun.Of(now with
+        {
+            IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !IsDisabled(group))],
+        });
+        var settled = before.After.Table;
+        var after = DryRun.Of(Describe(Carry(settled, toStop)), KeepsQuorum());
+        return new ForeseenChange([.. before.Actions, .. StopsOfDeleted(settled)], after.Actions) { Run = after };
 
         bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _present.FindResource(group.Id) < 0;
     }
+
+    /// <summary>The same rule as that by which such a change needs force.</summary>
+    private bool KeepsQuorum() => _present.Quorum.TwoNode || next.Quorum.TwoNode
+        || !VoteChange.IsBetween(_present, next)
+        || !QuorumForecast.IsLostByChange(_present, next, now.Quorum.Rules, now.Members);
 
     private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled) =>
         from resource in _present.Resources.Reverse()

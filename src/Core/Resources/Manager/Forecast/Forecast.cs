@@ -24,6 +24,9 @@ internal sealed class Forecast(Situation initial)
 
     public Situation Initial { get; } = initial;
 
+    /// <summary>Whether these members have quorum; null if their votes decide as after a failure.</summary>
+    public Func<NodeSet, bool>? HasQuorum { get; init; }
+
     public Situation Now => _now;
 
     public void Join(NodeSet nodes)
@@ -54,7 +57,8 @@ internal sealed class Forecast(Situation initial)
         // Each round but the last one takes nodes out.
         while (true)
         {
-            var isQuorate = hasQuorum ?? _now.Quorum.WouldWin(_configuration, _now.Members);
+            var isQuorate = hasQuorum ?? HasQuorum?.Invoke(_now.Members)
+                ?? _now.Quorum.WouldWin(_configuration, _now.Members);
             if (Readiness is not null && ResetByWatchdog(isQuorate, Readiness) is { IsEmpty: false } reset) Lose(reset);
             if (!_now.Members.Overlaps(_configuration.MemberNodes)
                 || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))

@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -14,34 +13,27 @@ internal static class Foresight
     /// <summary>More steps than that are no plan any more: the planner would go in a cycle.</summary>
     private const int MaxRounds = 1000;
 
-    /// <param name="decisions">What operators have decided until now.</param>
-    /// <param name="subject">The group or resource that the command is about, if it is about one.</param>
-    public static IReadOnlyList<PlannedAction> Of(
-        in Situation now, OperatorState decisions, OperatorActionKind command, NodeId node, string subject)
+    /// <summary>The situation just after a command such as a restart or a cleanup. It changes the table.</summary>
+    public static Situation After(OperatorActionKind command, string subject, in Situation now)
     {
-        Invariant.That(now.Quorate && now.Reported.Contains(now.Members));
-        Invariant.That(subject != "" || command.Subject == OperatorSubject.Node);
-        var groups = now.Configuration.Groups;
-        var decided = command.Change?.Invoke(decisions, node, subject) ?? decisions;
-        var (table, bans) = (Settled(now), now.FailedBefore?.ToArray());
+        if (command.Subject != OperatorSubject.Resource) return now;
+        var (groups, table, bans) = (now.Configuration.Groups, now.Table, now.FailedBefore?.ToArray());
+        var forgets = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
         foreach (var resource in command.ResourcesOf(subject, now.Configuration).Select(each => each.Index))
         {
             if (command.Action == OperatorAction.Restart)
                 foreach (var each in table.RunningOn(resource))
                     table.Set(each, resource, table[each, resource] with { Demands = OnFail.Restart });
-            if (command.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) continue;
+            if (!forgets) continue;
             ForgetFailures(table, resource, now.Members);
             bans?[resource] = NodeSet.Empty;
         }
 
-        return Play(Under(decided, now) with
+        return now with
         {
-            Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
-                ? [.. now.Locks.Where(each => !groups[each.Group].Has(subject))]
-                : now.Locks,
-            Leaving = command.Action == OperatorAction.Leave ? now.Leaving + node : now.Leaving,
+            Locks = forgets ? [.. now.Locks.Where(each => !groups[each.Group].Has(subject))] : now.Locks,
             FailedBefore = bans,
-        }, table);
+        };
     }
 
     /// <summary>The situation with those commands in force.</summary>
@@ -59,54 +51,8 @@ internal static class Foresight
         };
     }
 
-    /// <summary>The same for a ticket that is granted, put in standby or revoked.</summary>
-    /// <param name="state">Null if it is revoked.</param>
-    /// <returns>The members that are fenced for it, and what follows.</returns>
-    public static (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps) OfTicket(
-        in Situation now, string ticket, TicketState? state)
-    {
-        Invariant.That(state is null || state.Id == ticket);
-        var next = now with { Tickets = [.. now.Tickets.Where(each => each.Id != ticket)] };
-        if (state is not null) next = next with { Tickets = [.. next.Tickets, state] };
-        var fenced = Planner.Make(next).Fence & now.Members;
-        return (fenced, OfLoss(next, fenced));
-    }
-
-    /// <summary>What follows when those nodes are off, and the others keep their quorum.</summary>
-    public static IReadOnlyList<PlannedAction> OfLoss(in Situation now, NodeSet fenced)
-    {
-        Invariant.That(!fenced.Contains(now.Members)); // One has to do it.
-        var next = now with
-        {
-            Members = now.Members - fenced,
-            Reported = now.Reported - fenced,
-            Condemned = now.Condemned - fenced,
-            Leaving = now.Leaving - fenced,
-            KnownOff = now.KnownOff | fenced,
-        };
-        return Play(next, Settled(next));
-    }
-
-    /// <summary>Takes step after step for done.</summary>
-    /// <param name="table">What runs where, which is changed accordingly.</param>
-    internal static List<PlannedAction> Play(Situation next, ResourceTable table)
-    {
-        var steps = new List<PlannedAction>();
-        next = next with { Table = table };
-        // Only its node can find out whether a reload is enough for a change that has waited, so assume a restart.
-        foreach (var group in next.Configuration.Groups)
-        foreach (var index in group.Members.Select(member => member.Index))
-        foreach (var node in next.Reloading(group, index))
-            table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
-        Play(next, (_, plan) => steps.AddRange(plan.Actions));
-        return steps.FindAll(step => step.Action != AgentAction.Expect);
-    }
-
-    /// <summary>Returns the situation at rest, in the same table.</summary>
+    /// <summary>Plans until rest, in the same table, with at most one plan for each element.</summary>
     /// <param name="onOrdered">Gets each plan with actions, before these are taken for done.</param>
-    internal static Situation Play(Situation next, Action<Situation, Plan> onOrdered) => Rounds(next, onOrdered).Last();
-
-    /// <summary>The same, with at most one plan for each element.</summary>
     /// <param name="isRefused">The steps that their node would not take.</param>
     internal static IEnumerable<Situation> Rounds(
         Situation next, Action<Situation, Plan> onOrdered, Predicate<PlannedAction>? isRefused = null)

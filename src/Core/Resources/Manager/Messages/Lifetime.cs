@@ -4,13 +4,21 @@ namespace Ocf.Resources;
 
 /// <summary>When a move or a ban of an operator ends by itself.</summary>
 /// <param name="Banned">The node of a ban; null for the move of the group.</param>
-/// <param name="Until">In seconds since 1970. A date means the same to every later coordinator.</param>
-[Wire]
+/// <param name="Until">In seconds since 1970, by the clock of the node that got the command.</param>
+/// <param name="Left">
+/// The seconds that were left when it was last written. Zero if the date counts instead, as before protocol level 4.
+/// </param>
+/// <param name="Epoch">With <paramref name="Change"/>, the number of the state in which the countdown began.</param>
+[Wire, ReleasedAt(3)]
 public readonly partial record struct Lifetime(
-    [Max(WireBounds.Id)] string Group, NodeId? Banned, [Max(Lifetime.LastDate)] long Until)
+    [Max(WireBounds.Id)] string Group, NodeId? Banned, [Max(Lifetime.LastDate)] long Until,
+    [Since(FeatureLevel.Countdowns), Max(Lifetime.MaxSeconds)] long Left,
+    [Since(FeatureLevel.Countdowns)] ulong Epoch, [Since(FeatureLevel.Countdowns)] ulong Change)
 {
     /// <summary>The last second of the year 9999, after which no status could show the date.</summary>
     internal const long LastDate = 253_402_300_799;
+
+    internal const long MaxSeconds = 1000 * TimeSpan.SecondsPerDay;
 
     /// <summary>A later order about the same thing has its own lifetime, or none.</summary>
     internal bool IsReplacedBy(OperatorAction action, NodeId node, string group) => Group == group && action switch
@@ -22,5 +30,6 @@ public readonly partial record struct Lifetime(
 
     /// <summary>What operators have said about the group, without the order that has this lifetime.</summary>
     internal GroupOverride End(GroupOverride word) =>
-        Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null };
+        (Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null })
+        with { Moving = word.Moving == (Banned ?? word.Preferred) ? null : word.Moving };
 }

@@ -48,7 +48,9 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// Of a command that was sent in an earlier view: the newest key that the sender knew then. Keys are forgotten in their
 /// order, so a coordinator that has this one has not forgotten that of the command.
 /// </param>
-[Wire(7, 2), ReleasedAt(2)]
+/// <param name="Lifetime">In seconds. Unless it is zero, it counts in place of the date.</param>
+/// <param name="IsMove">The move or ban is refused or withdrawn unless it gets the group to run as intended.</param>
+[Wire(7, 2), ReleasedAt(2, 3)]
 public sealed partial record OperatorRequest(
     ViewId View,
     long Id,
@@ -57,15 +59,21 @@ public sealed partial record OperatorRequest(
     [Max(WireBounds.Id)] string Subject,
     [Since(2)] long After = 0,
     [Since(2), Max(OperatorState.MaxOnce)] string Once = "",
-    [Since(2), Max(Lifetime.LastDate)] long Until = 0,
+    [Since(2), Max(Resources.Lifetime.LastDate)] long Until = 0,
     [Since(2)] bool MayBeVetoed = false,
     [Since(2), Max(OperatorRequest.MaxSeconds)] long Seconds = 0,
     [Since(FeatureLevel.CommandRetries)] bool IsRetry = false,
-    [Since(FeatureLevel.CommandRetries), Max(OperatorState.MaxOnce)] string? KeyBefore = null) : Message
+    [Since(FeatureLevel.CommandRetries), Max(OperatorState.MaxOnce)] string? KeyBefore = null,
+    [Since(FeatureLevel.Countdowns), Max(Resources.Lifetime.MaxSeconds)] long Lifetime = 0,
+    [Since(FeatureLevel.CheckedMoves)] bool IsMove = false) : Message
 {
     public const long MaxSeconds = 3600;
 
     public override Channel Channel => Channel.Repeated;
+
+    internal override bool IsPlausible => Action is OperatorAction.Move or OperatorAction.Ban
+        ? Lifetime == 0 || Until != 0
+        : Lifetime == 0 && !IsMove;
 }
 
 /// <summary>

@@ -51,6 +51,12 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }
 
+    /// <summary>See <see cref="OperatorRequest"/>.</summary>
+    internal long Lifetime { get; init; }
+
+    /// <summary>See <see cref="OperatorRequest"/>.</summary>
+    internal bool IsMove { get; init; }
+
     /// <summary>The protocol level since which members can hear and keep the command.</summary>
     internal int Level => Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
 

@@ -8,13 +8,20 @@ namespace Ocf.Resources;
 /// <param name="Preferred">Where the operator moved it: a score of plus infinity for that node; null for none.</param>
 /// <param name="Banned">The nodes on which it must not run.</param>
 /// <param name="IsManaged">Overrides its configured <c>is-managed</c>; null leaves that.</param>
-[Wire]
+/// <param name="Moving">
+/// Of a move that is withdrawn unless it succeeds: its target, or the banned node that the group is to leave.
+/// </param>
+[Wire, ReleasedAt(3)]
 public readonly partial record struct GroupOverride(
     [Max(WireBounds.Id)] string Group,
     bool? IsWanted,
     NodeId? Preferred = null,
     [Since(2)] bool? IsManaged = null,
-    [Since(2)] NodeSet Banned = default);
+    [Since(2)] NodeSet Banned = default,
+    [Since(FeatureLevel.CheckedMoves)] NodeId? Moving = null)
+{
+    internal bool IsMovingAway => Moving is { } node && Banned.Contains(node);
+}
 
 /// <summary>
 /// What operators have decided and what must outlive every node: standby nodes, groups switched off, on or moved. It is
@@ -88,15 +95,29 @@ public sealed partial record OperatorState(
         var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
         if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
-        return change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
+        var next = change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
+        var replacesMove = WordOn(group).Moving is { } moving && (action is OperatorAction.Move or OperatorAction.Unmove
+            || (action == OperatorAction.Ban && node == moving));
+        return replacesMove ? next.Overriding(next.WordOn(group) with { Moving = null }) : next;
+    }
+
+    /// <summary>The same with the countdown and the check that the request asks for.</summary>
+    internal OperatorState After(ulong epoch, OperatorRequest request)
+    {
+        var (action, node, group) = (request.Action, request.Node, request.Subject);
+        var next = After(epoch, action, node, group, request.Once, request.Until);
+        if (request.IsMove) next = next.Overriding(next.WordOn(group) with { Moving = node });
+        if (request.Lifetime == 0) return next;
+        var counted = next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
+        return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), counted] };
     }
 
     /// <summary>Whether an order about that group, or about a node, has left all decisions as they were.</summary>
     internal bool DecidesAs(OperatorState before, string group)
     {
         Invariant.That(IsNewerThan(before));
-        return (Standby, Maintenance, WordOn(group)) == (before.Standby, before.Maintenance, before.WordOn(group))
-            && Locked == before.Locked
+        return (Standby, Maintenance, Locked) == (before.Standby, before.Maintenance, before.Locked)
+            && WordOn(group) with { Moving = null } == before.WordOn(group) with { Moving = null }
             && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
     }
 
@@ -132,15 +153,13 @@ public sealed partial record OperatorState(
         return next;
     }
 
-    /// <summary>The next state: without the moves and bans whose lifetime is over at that date.</summary>
-    internal OperatorState At(ulong epoch, long date)
-    {
-        Invariant.That(Lifetimes.Any(each => each.Until <= date));
-        var next = Numbered(epoch, "") with { Lifetimes = [.. Lifetimes.Where(each => each.Until > date)] };
-        foreach (var over in Lifetimes.Where(each => each.Until <= date))
-            next = next.Overriding(over.End(next.WordOn(over.Group)));
-        return next;
-    }
+    /// <summary>Without a move or ban and its lifetime.</summary>
+    /// <param name="banned">The node of the ban; null for the move.</param>
+    internal OperatorState Without(string group, NodeId? banned) =>
+        Overriding(new Lifetime(group, banned, 0).End(WordOn(group))) with
+        {
+            Lifetimes = [.. Lifetimes.Where(each => (each.Group, each.Banned) != (group, banned))],
+        };
 
     /// <summary>
     /// Without the commands about what is deleted, and those that only repeat the configuration: these would override
@@ -166,7 +185,8 @@ public sealed partial record OperatorState(
                 return new GroupOverride(
                     word.Group, word.IsWanted == group.Started ? null : word.IsWanted,
                     word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
-                    word.IsManaged == group.IsManaged ? null : word.IsManaged, word.Banned & nodes);
+                    word.IsManaged == group.IsManaged ? null : word.IsManaged, word.Banned & nodes,
+                    word.Moving is { } moving && nodes.Contains(moving) ? word.Moving : null);
             var differs = configuration.FindResource(word.Group) is >= 0 and var member
                 && configuration.Resources[member].Started != word.IsWanted;
             return new GroupOverride(word.Group, differs ? word.IsWanted : null);

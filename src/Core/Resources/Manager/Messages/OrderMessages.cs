@@ -26,11 +26,14 @@ namespace Ocf.Resources;
 /// the command out, it does nothing and answers that the outcome is unknown.
 /// </param>
 /// <param name="Lifetime">After which a move or ban ends by itself; zero for never.</param>
-/// <param name="IsForced">Of a command to leave: clients on that node cannot veto it.</param>
+/// <param name="IsForced">
+/// Of a command to leave: clients on that node cannot veto it. Of a move: it stays in force even if it cannot happen.
+/// </param>
 /// <param name="IsForAnyLife">
 /// A command to leave without an incarnation means the first that is found. Never repeat it.
 /// </param>
-[Wire(7, 11), Since(2), ReleasedAt(2)]
+/// <param name="IsMove">Of a ban: it fails as a move does, unless another node then runs the group.</param>
+[Wire(7, 11), Since(2), ReleasedAt(2, 3)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
     [Max(255)] string Node,
@@ -42,7 +45,8 @@ public sealed partial record OrderGiven(
     [Since(3)] bool IsRetry = false,
     [Since(3)] TimeSpan Lifetime = default,
     [Since(3)] bool IsForced = false,
-    [Since(3)] bool IsForAnyLife = false) : HostedRequest
+    [Since(3)] bool IsForAnyLife = false,
+    [Since(FeatureLevel.CheckedMoves)] bool IsMove = false) : HostedRequest
 {
     public const int MaxSubject = WireBounds.Id;
 

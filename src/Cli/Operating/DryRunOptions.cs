@@ -1,0 +1,64 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary>Gives each command that has a dry run its JSON, and <c>--yes</c>, so that none can lack them.</summary>
+internal static class DryRunOptions
+{
+    private const string DryRun = "--dry-run";
+    private const string Yes = "--yes";
+
+    public static void AddTo(Command command)
+    {
+        foreach (var inner in command.Subcommands) AddTo(inner);
+        if (!Has(command, DryRun)) return;
+        command.Add(new Format());
+        if (!Has(command, Yes))
+            command.Add(new Option<bool>(Yes) { Description = "Do not ask on a terminal, only warn" });
+    }
+
+    public static async Task<int> InvokeAsync(
+        ParseResult parsed, Terminal terminal, InvocationConfiguration configuration)
+    {
+        var command = parsed.CommandResult.Command;
+        if (command.Options.OfType<Format>().FirstOrDefault() is not { } format || parsed.Action != command.Action)
+            return await parsed.InvokeAsync(configuration);
+        if (!IsOff(Yes)) terminal.MayAsk = false;
+        if (parsed.GetValue(format) != "json") return await parsed.InvokeAsync(configuration);
+        if (IsOff(DryRun)) throw new CommandFailure(ExitCode.Usage, "only a dry run has JSON; add --dry-run");
+        using var text = new StringWriter();
+        var (output, code) = (terminal.Output, (int?)null);
+        (terminal.Output, terminal.DryRun, terminal.UseColor) = (text, new DryRunReport(), false);
+        try
+        {
+            return (code = await parsed.InvokeAsync(configuration)).Value;
+        }
+        catch (CommandFailure refused) when (refused.ExitCode is ExitCode.Unsatisfied or ExitCode.Exists)
+        {
+            code = refused.ExitCode;
+            terminal.DryRun.Refusals.Add(refused.Message);
+            throw;
+        }
+        finally
+        {
+            terminal.Output = output;
+            if (code is not null) terminal.WriteBytes(stream => terminal.DryRun.Write(stream, text.ToString()));
+        }
+
+        // A command may have an option of the same name as the one before it has.
+        bool IsOff(string name) =>
+            command.Options.OfType<Option<bool>>().Any(each => each.Name == name && !parsed.GetValue(each));
+    }
+
+    private static bool Has(Command command, string option) => command.Options.Any(each => each.Name == option);
+
+    public sealed class Format : Option<string>
+    {
+        public Format()
+            : base("--output-as", "-o")
+        {
+            (Description, HelpName) = ("Of a dry run: text or json", "FORMAT");
+            this.AcceptOnlyFromAmong("text", "json");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>Prints dry runs, and asks or warns before a command whose dry run finds harm.</summary>
+/// <param name="what">The command, such as "move vip bob".</param>
+internal sealed class Previews(string what, string? socket, Terminal terminal, CancellationToken stop)
+{
+    /// <summary>A member that does not answer must not hold up the command that is to fence it.</summary>
+    private static readonly TimeSpan GuardTimeout = TimeSpan.FromSeconds(3);
+
+    /// <param name="lines">In place of the words of the steps.</param>
+    public static void Print(string what, Previewed preview, Terminal terminal, IEnumerable<string>? lines = null)
+    {
+        if (preview.Objection != "")
+            throw new CommandFailure(ExitCode.Unsatisfied, $"{what}: would be refused: {preview.Objection}");
+        var report = terminal.DryRun;
+        report.Changes = report.Changes == true || !preview.IsSoAlready;
+        report.Steps.AddRange(preview.Steps);
+        report.Consequences.AddRange(preview.Consequences);
+        string[] all =
+            [.. lines ?? preview.Steps.Select(step => $"{step}"), .. preview.Consequences.Select(each => each.Text)];
+        terminal.Output.WriteLine($"{what}: the cluster would {(all is [] ? "do nothing" : "do this:")}");
+        foreach (var line in all) terminal.Output.WriteLine($"  {line}");
+    }
+
+    /// <summary>Returns if the command is to go on, which it always does in a script.</summary>
+    public static void Confirm(string what, IEnumerable<Consequence> consequences, Terminal terminal)
+    {
+        var harm = consequences.Where(each => each.IsHarmful).ToList();
+        foreach (var each in harm) terminal.Error.WriteLine($"warning: {what}: the cluster will {each.Text}");
+        if (harm.Count == 0 || !terminal.MayAsk) return;
+        terminal.Error.Write("Continue? [y/N] ");
+        if (terminal.Input.ReadLine()?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+            throw new CommandFailure(
+                ExitCode.Unsatisfied, $"{what}: not confirmed, nothing was changed; --yes skips the question");
+    }
+
+    public async Task<Previewed> GetAsync(PreviewRequest request)
+    {
+        Previewed answer;
+        try
+        {
+            answer = await ReadAsync(request, stop);
+        }
+        catch (CommandFailure fault) when (fault.ExitCode != ExitCode.NotConnected)
+        {
+            throw new CommandFailure(fault.ExitCode, $"{what}: {fault.Message}");
+        }
+
+        var known = string.Concat(answer.Consequences.Select(each => $"; it would {each.Text}"));
+        return answer.Outcome == OperatorOutcome.Done ? answer : throw new CommandFailure(
+            answer.Outcome == OperatorOutcome.Refused ? ExitCode.NoSuchObject : ExitCode.Indeterminate,
+            $"{what}: {answer.Why}{known}");
+    }
+
+    /// <summary>A dry run that fails stops no command: that reports the same fault, or works without quorum.</summary>
+    public async Task GuardAsync(PreviewRequest request)
+    {
+        using var limit = ClientCommand.Limited(GuardTimeout, stop);
+        IReadOnlyList<Consequence> found = [];
+        try
+        {
+            if (await ReadAsync(request, limit.Token) is { Objection: "" } answer) found = answer.Consequences;
+        }
+        catch (CommandFailure)
+        {
+            if (limit.IsCancellationRequested && !stop.IsCancellationRequested)
+                found = [new("", "act without a check of the consequences, as a node does not answer", true)];
+        }
+
+        Confirm(what, found, terminal);
+    }
+
+    private Task<Previewed> ReadAsync(PreviewRequest request, CancellationToken limit) =>
+        LocalNode.CallAsync(socket, (node, end) => node.Preview.ReadAsync(request, end), limit);
+}

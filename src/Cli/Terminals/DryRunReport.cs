@@ -1,0 +1,52 @@
+using System.Text.Json;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>What a dry run has found, for its JSON.</summary>
+internal sealed class DryRunReport
+{
+    /// <summary>Null for a command that always changes something.</summary>
+    public bool? Changes { get; set; }
+
+    public List<PreviewStep> Steps { get; } = [];
+
+    public List<Consequence> Consequences { get; } = [];
+
+    /// <summary>Why the same command without <c>--dry-run</c> would fail.</summary>
+    public List<string> Refusals { get; } = [];
+
+    /// <param name="text">What the dry run has printed for people.</param>
+    public void Write(Stream stream, string text)
+    {
+        using var json = new Utf8JsonWriter(stream, JsonText.Options);
+        json.WriteStartObject();
+        json.WriteBoolean("changed", Changes != false && Refusals.Count == 0);
+        WriteArray("refusals", Refusals, each => json.WriteStringValue(each));
+        WriteArray("steps", Steps, each =>
+        {
+            json.WriteStartObject();
+            json.WriteString("action", each.Action);
+            json.WriteString("resource", each.Resource == "" ? null : each.Resource);
+            json.WriteString("node", each.Node);
+            json.WriteEndObject();
+        });
+        WriteArray("consequences", Consequences, each =>
+        {
+            json.WriteStartObject();
+            json.WriteString("kind", each.Kind);
+            json.WriteBoolean("harmful", each.IsHarmful);
+            json.WriteString("text", each.Text);
+            json.WriteEndObject();
+        });
+        json.WriteString("text", text);
+        json.WriteEndObject();
+
+        void WriteArray<T>(string name, List<T> items, Action<T> write)
+        {
+            json.WriteStartArray(name);
+            items.ForEach(write);
+            json.WriteEndArray();
+        }
+    }
+}

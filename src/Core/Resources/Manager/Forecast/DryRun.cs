@@ -1,0 +1,190 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A <see cref="Forecast"/> of one command in a running cluster, with its steps. L9 holds it equal to what the command
+/// then does.
+/// </summary>
+internal sealed class DryRun : IForecastLog
+{
+    private readonly Forecast _forecast;
+    private readonly bool _isQuorate;
+    private NodeSet _leaving;
+
+    /// <param name="supposed">Just after the command.</param>
+    private DryRun(Situation before, Situation supposed, bool isQuorate = true)
+    {
+        Invariant.That(before.Quorate && before.Reported.Contains(before.Members));
+        (Before, _isQuorate, _leaving) = (before, isQuorate, before.Leaving);
+        var start = Settle(supposed);
+        var table = start.Table;
+        // Only its node can find out whether a reload is enough for a change that has waited, so assume a restart.
+        foreach (var group in Cluster.Groups)
+        foreach (var index in group.Members.Select(member => member.Index))
+        foreach (var node in start.Reloading(group, index))
+            table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
+        _forecast = new Forecast(start) { HasQuorum = HasQuorum };
+    }
+
+    public Situation Before { get; }
+
+    public Situation After => _forecast.Now;
+
+    /// <summary>What agents do.</summary>
+    public List<PlannedAction> Actions { get; } = [];
+
+    /// <summary>The same, and what happens to nodes.</summary>
+    public List<PreviewStep> Steps { get; } = [];
+
+    /// <summary>The members that are fenced or reset, besides the one that the command names.</summary>
+    public NodeSet Fenced { get; private set; }
+
+    /// <summary>The members that end and leave resources running.</summary>
+    public NodeSet Detached { get; private set; }
+
+    public bool KeepsQuorum => HasQuorum(After.Members);
+
+    /// <summary>The members that leave before their watchdogs would reset them, and start again.</summary>
+    public NodeSet Restarted { get; private set; }
+
+    private ClusterConfiguration Cluster => Before.Configuration;
+
+    public static DryRun Of(Situation now, bool isQuorate = true) => new DryRun(now, now, isQuorate).Play();
+
+    /// <param name="subjects">The groups or resources that it is about; one empty id for a node.</param>
+    public static DryRun OfCommand(
+        Situation now, OperatorState decisions, OperatorAction action, NodeId node, IReadOnlyList<string> subjects)
+    {
+        var (kind, next) = (OperatorActionKind.Of(action), Settle(now));
+        foreach (var subject in subjects)
+        {
+            decisions = kind.Change?.Invoke(decisions, node, subject) ?? decisions;
+            next = Foresight.After(kind, subject, next);
+        }
+
+        var run = new DryRun(now, Foresight.Under(decisions, next));
+        if (action == OperatorAction.Leave) run.Leave(node);
+        if (action == OperatorAction.Reload)
+            run.Steps.AddRange(
+                from id in subjects
+                from each in run.After.Table.RunningOn(now.Configuration.FindResource(id)).Select(run.Cluster.NameOf)
+                select new PreviewStep(kind.Word, id, each));
+        return run.Play();
+    }
+
+    /// <param name="state">Null if the ticket is revoked.</param>
+    public static DryRun OfTicket(Situation now, string ticket, TicketState? state)
+    {
+        Invariant.That(state is null || state.Id == ticket);
+        var others = now.Tickets.Where(each => each.Id != ticket);
+        return new DryRun(now, now with { Tickets = state is null ? [.. others] : [.. others, state] }).Play();
+    }
+
+    /// <summary>What follows once that node is known to be off.</summary>
+    public static DryRun OfFencing(Situation now, NodeId node)
+    {
+        var run = new DryRun(now, now with { KnownOff = now.KnownOff + node });
+        run._forecast.Lose(NodeSet.Of(node));
+        return run.Play();
+    }
+
+    void IForecastLog.OnPlacing(in Situation now)
+    {
+    }
+
+    void IForecastLog.NotifyOfLost(in Situation now, NodeSet notKnownOff)
+    {
+    }
+
+    void IForecastLog.Add(PlannedAction action, string reason)
+    {
+        if (action.Action != AgentAction.Monitor) Add(action);
+    }
+
+    void IForecastLog.Add(Situation now, Plan plan) => plan.Actions.ForEach(Add);
+
+    void IForecastLog.Fence(NodeSet nodes, Func<NodeId, string> reason)
+    {
+        Fenced |= nodes & Before.Members;
+        Add(PreviewStep.Fence, nodes);
+    }
+
+    void IForecastLog.Shutdown(NodeSet nodes)
+    {
+        Add(PreviewStep.StopNode, nodes - Restarted);
+        Add(PreviewStep.RestartNode, nodes & Restarted);
+    }
+
+    /// <summary>With a table of its own, in which all that is under way has ended well.</summary>
+    private static Situation Settle(in Situation now) => now with
+    {
+        Table = Foresight.Settled(now), Pending = new PendingAction?[now.Pending.Count], Condemned = NodeSet.Empty,
+    };
+
+    /// <summary>A view keeps the quorum that it has, even if its witness has failed since.</summary>
+    private bool HasQuorum(NodeSet members)
+    {
+        var gone = (Before.Members & Cluster.MemberNodes) - members;
+        return _isQuorate && (gone.IsEmpty || (_leaving.Contains(gone)
+            ? Before.Quorum.WouldWinAfterLeave(Cluster, members & Cluster.MemberNodes)
+            : Before.Quorum.WouldWin(Cluster, members)));
+    }
+
+    private NodeSet WithWatchdogs(NodeSet nodes) =>
+        nodes.Those(node => Cluster.WatchdogOf(node) is { IsPoisonPill: false });
+
+    /// <summary>See <see cref="QuorumEnding"/>.</summary>
+    private void Leave(NodeId node)
+    {
+        _leaving += node;
+        var staying = After.Members - _leaving;
+        if (!HasQuorum(staying)) Restarted = WithWatchdogs(staying);
+        _forecast.Leave(Restarted + node);
+    }
+
+    private DryRun Play()
+    {
+        if (!KeepsQuorum && WithWatchdogs(After.Members - After.Leaving) is { IsEmpty: false } reset)
+        {
+            Fenced |= reset;
+            Add(PreviewStep.ResetNode, reset);
+            _forecast.Lose(reset);
+        }
+
+        Rest();
+        foreach (var node in Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance)
+        {
+            if (!After.Members.Contains(node) || GroupsOn(node).Any() || !HasQuorum(After.Members - node)) continue;
+            _forecast.Leave(NodeSet.Of(node));
+            Rest();
+        }
+
+        Detached = After.Leaving.Those(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
+            || GroupsOn(node).All(group => !After.IsManaged[group.Index]));
+        if (Detached.IsEmpty) return this;
+        Add(PreviewStep.DetachNode, Detached);
+        _forecast.Lose(Detached);
+        // With quorum nothing follows: the others neither fence a detached node nor recover from it.
+        if (!KeepsQuorum) Rest();
+        return this;
+    }
+
+    private IEnumerable<ResourceGroup> GroupsOn(NodeId node) => Cluster.Groups.Where(
+        group => group.Members.Any(each => After.Table[node, each.Index].State != ResourceState.Stopped));
+
+    private void Rest() => _ = _forecast.Rounds(steps: this).Last();
+
+    private void Add(PlannedAction action)
+    {
+        if (action.Action == AgentAction.Expect) return;
+        Actions.Add(action);
+        Steps.Add(PreviewStep.Of(action, Cluster));
+    }
+
+    private void Add(string action, NodeSet nodes) =>
+        Steps.AddRange(nodes.Select(node => new PreviewStep(action, "", Cluster.NameOf(node))));
+}

@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Whether a move gets a group to run where the operator wants it.</summary>
+internal static class MoveCheck
+{
+    /// <summary>Null if the move is to be tried.</summary>
+    public static string? WhyRefused(Situation now, OperatorState decisions, OperatorRequest move)
+    {
+        var (word, isAway) = (decisions.WordOn(move.Subject), move.Action == OperatorAction.Ban);
+        // An earlier view has accepted it, so it has to be withdrawn.
+        if (word.Moving == move.Node && word.IsMovingAway == isAway) return null;
+        // Its withdrawal would else end a ban that was there before.
+        if (word.Banned.Contains(move.Node))
+            return $"it is banned from {now.Configuration.NameOf(move.Node)}; "
+                + $"'ocf resource clear {move.Subject}' ends that";
+        if (now.Currency != StateCurrency.Current) return null;
+        var after = DryRun.OfCommand(now, decisions, move.Action, move.Node, [move.Subject]).After;
+        return WhyNotMoved(after, move.Subject, move.Node, isAway);
+    }
+
+    /// <summary>Null if the group runs as intended.</summary>
+    /// <param name="isAway">It is to run on any other node.</param>
+    public static string? WhyNotMoved(Situation atRest, string id, NodeId node, bool isAway)
+    {
+        var cluster = atRest.Configuration;
+        if (cluster.FindGroup(id) < 0 || !cluster.AllNodes.Contains(node)) return "it or the node has been deleted";
+        var group = cluster.Groups[cluster.FindGroup(id)];
+        var homes = isAway ? atRest.Table.RunningOn(group.Members[0].Index) : atRest.HomesOf(group);
+        if (!homes.IsEmpty && homes.Contains(node) != isAway) return null;
+        if (!atRest.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {id}'";
+        if (!atRest.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return OperatorCommands.Unmanaged;
+        if ((homes & atRest.Maintenance) is { IsEmpty: false } held && group.CloneOptions is null)
+            return $"it runs on {cluster.NameOf(held.Lowest)}, which is in maintenance";
+        var bans = Explanations.Of(atRest).BansOn(group, isAway ? cluster.AllNodes - node : NodeSet.Of(node));
+        if (string.Join("; ", bans) is not "" and var why) return why;
+        var place = isAway ? "another node" : cluster.NameOf(node);
+        return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {place}; see 'ocf why {id}'";
+    }
+}

@@ -1,0 +1,25 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>The sender has a move that is accepted, and wants its outcome once the cluster has settled.</summary>
+/// <param name="Id">That of its <see cref="OperatorRequest"/>.</param>
+/// <param name="IsAway">The group is to leave that node.</param>
+[Wire(7, 34), Since(FeatureLevel.CheckedMoves)]
+internal sealed partial record MoveOutcomeWanted(
+    ViewId View, long Id, [Max(WireBounds.Id)] string Group, NodeId Node, bool IsAway) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>The coordinator has refused a move, has withdrawn it, or has carried it out.</summary>
+/// <param name="Failure">A clause for people; empty after a success.</param>
+[Wire(7, 35), Since(FeatureLevel.CheckedMoves)]
+internal sealed partial record MoveOutcome(ViewId View, long Id, [Max(400)] string Failure) : Message
+{
+    /// <summary>How the failure of a move begins that was tried, and so may have restarted the group.</summary>
+    public const string Withdrawn = "the move has failed, and is withdrawn";
+
+    public override Channel Channel => Channel.Reliable;
+}

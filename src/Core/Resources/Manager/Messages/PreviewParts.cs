@@ -1,0 +1,47 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>One step of a preview.</summary>
+/// <param name="Action">
+/// That of an agent, such as <c>start</c>. These have no resource: <c>fence</c>, <c>stop node</c>, <c>restart node</c>,
+/// <c>reset node</c> and <c>detach node</c>.
+/// </param>
+[Wire]
+public sealed partial record PreviewStep(
+    [Max(WireBounds.Id)] string Action, [Max(WireBounds.Id)] string Resource, [Max(MemberTold.MaxName)] string Node)
+{
+    internal const string Fence = "fence";
+    internal const string StopNode = "stop node";
+    internal const string RestartNode = "restart node";
+    internal const string ResetNode = "reset node";
+    internal const string DetachNode = "detach node";
+
+    public static PreviewStep Of(PlannedAction step, ClusterConfiguration cluster) =>
+        new(step.Action.Word(), cluster.Resources[step.Resource].Id, cluster.NameOf(step.Node));
+
+    public override string ToString() => Resource == "" ? $"{Action} {Node}" : $"{Action} {Resource} on {Node}";
+}
+
+/// <summary>What a command would mean beyond its steps.</summary>
+/// <param name="Kind">One of quorum, outage, fencing, site, clients and node.</param>
+/// <param name="Text">For people. It completes "the cluster would".</param>
+/// <param name="IsHarmful">It is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.</param>
+[Wire]
+public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] string Text, bool IsHarmful)
+{
+    internal const string Quorum = "quorum";
+    internal const string Outage = "outage";
+    internal const string Site = "site";
+    internal const string Clients = "clients";
+}
+
+/// <summary>The coordinator to a member that gathers reports: which members reach the witness.</summary>
+[Wire(7, 39), Since(FeatureLevel.SharedClaimants)]
+internal sealed partial record WitnessClaimants(ViewId View, NodeSet Nodes) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}

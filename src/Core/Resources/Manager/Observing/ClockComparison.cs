@@ -1,0 +1,120 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Finds members whose wall clocks differ, which shifts date rules and confuses logs. The head of the view asks all of
+/// them in rounds, and sends the offsets of one round with the next question. No decision depends on the result.
+/// </summary>
+internal sealed class ClockComparison(ManagerView view)
+{
+    private const long ToleratedSeconds = 5;
+
+    /// <summary>The error of a reading: dates have whole seconds, and an answer takes up to one more.</summary>
+    private const long ErrorSeconds = 2;
+
+    private static readonly TimeSpan MaxRoundTrip = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
+
+    private readonly SortedDictionary<NodeId, long> _offsets = [];
+    private (long Number, Instant At, long Date) _round;
+    private bool _isOn;
+
+    /// <summary>The median is the reference, so that one wrong clock is blamed and not all others.</summary>
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            var known = _offsets.Where(each => view.Members.Contains(each.Key)).OrderBy(each => each.Value).ToList();
+            foreach (var (node, offset) in known)
+                if (known[known.Count / 2] is var median && offset - median.Value is var skew
+                    && Math.Abs(skew) > ToleratedSeconds)
+                    yield return $"finds a clock skew: {view.Configuration.NameOf(node)} is {Math.Abs(skew)} s "
+                        + $"{(skew > 0 ? "ahead of" : "behind")} {view.Configuration.NameOf(median.Key)}; "
+                        + "synchronize the clocks by NTP";
+        }
+    }
+
+    /// <summary>The pause lets the members install the view.</summary>
+    public void OnView(Effects effects)
+    {
+        foreach (var node in _offsets.Keys.Where(each => !view.Members.Contains(each)).ToList()) _offsets.Remove(node);
+        if (_isOn) effects.After(MaxRoundTrip, new ClockRoundDue(++_round.Number));
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ClockComparisonWanted when !_isOn:
+                _isOn = true;
+                OnView(effects);
+                break;
+            case ClockRoundDue due when due.After == _round.Number:
+                Ask(input.Now, due.Date, effects);
+                break;
+            case ClockWanted wanted when view.IsFromCoordinator(input.From, wanted.View):
+                _offsets.Clear();
+                foreach (var each in wanted.Offsets) _offsets[each.Node] = each.Ahead - each.Behind;
+                effects.After(TimeSpan.Zero, new ClockReadDue(wanted.View, wanted.Round));
+                break;
+            case ClockReadDue due when due.View == view.Id:
+                var date = Math.Clamp(due.Date, 0, Lifetime.LastDate);
+                effects.Send(view.Coordinator, new ClockReport(due.View, due.Round, date));
+                break;
+            case ClockReport report when view.IsReportFor(input.From, report.View) && report.Round == _round.Number:
+                if (input.Now - _round.At <= MaxRoundTrip) Take(input.From, report.Date - _round.Date, effects);
+                break;
+        }
+    }
+
+    private void Ask(Instant now, long date, Effects effects)
+    {
+        if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;
+        _round = (_round.Number + 1, now, Math.Clamp(date, 0, Lifetime.LastDate));
+        // The offsets of an earlier head are relative to another clock.
+        if (_offsets.GetValueOrDefault(view.Self) != 0) _offsets.Clear();
+        _offsets[view.Self] = 0;
+        var offsets = _offsets.Select(it => new ClockOffset(it.Key, Math.Max(0, it.Value), Math.Max(0, -it.Value)));
+        effects.Send(view.Members - view.Self, new ClockWanted(view.Id, _round.Number, [.. offsets]));
+        var unknown = view.Members.Those(node => !_offsets.ContainsKey(node));
+        effects.After(unknown.IsEmpty ? Interval : RetryInterval, new ClockRoundDue(_round.Number));
+    }
+
+    /// <summary>Noise does not change the text of a warning. News brings the next round forward.</summary>
+    private void Take(NodeId node, long offset, Effects effects)
+    {
+        if (_offsets.TryGetValue(node, out var known) && Math.Abs(offset - known) <= ErrorSeconds) return;
+        _offsets[node] = Math.Abs(offset) <= ErrorSeconds ? 0 : offset;
+        effects.After(MaxRoundTrip, new ClockRoundDue(_round.Number));
+    }
+}
+
+/// <summary>From now on this node compares the clocks whenever it heads a view.</summary>
+internal sealed record ClockComparisonWanted : Event;
+
+internal sealed record ClockRoundDue(long After) : DatedAlarm;
+
+internal sealed record ClockReadDue(ViewId View, long Round) : DatedAlarm;
+
+/// <summary>By how many seconds the wall clock of a node differs from that of the head of its view.</summary>
+[Wire]
+internal readonly partial record struct ClockOffset(
+    NodeId Node, [Max(Lifetime.LastDate)] long Ahead, [Max(Lifetime.LastDate)] long Behind);
+
+/// <summary>The head of a view asks for a <see cref="ClockReport"/>, and shares what it has found.</summary>
+[Wire(7, 37), Since(FeatureLevel.Countdowns)]
+internal sealed partial record ClockWanted(
+    ViewId View, long Round, [Max(NodeSet.Capacity)] IReadOnlyList<ClockOffset> Offsets) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>The sender's wall clock, in seconds since 1970.</summary>
+[Wire(7, 38), Since(FeatureLevel.Countdowns)]
+internal sealed partial record ClockReport(ViewId View, long Round, [Max(Lifetime.LastDate)] long Date) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}

@@ -1,0 +1,165 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// L9: in a calm cluster a command does what its dry run said. The dry run is read from the coordinator between two
+/// events, so it changes no run. Whatever else happens before the verdict ends the calm, and with it the comparison.
+/// </summary>
+internal sealed class DryRunChecker(World world) : IChecker
+{
+    /// <summary>For so long before a command nothing has been done to the cluster.</summary>
+    private static readonly long Calm = TimeSpan.FromSeconds(3).Ticks;
+
+    /// <summary>No answer says when all that follows a leave is over, so a difference has to last so long.</summary>
+    private static readonly long Lasting = TimeSpan.FromSeconds(45).Ticks;
+
+    private Comparison? _open;
+    private long _disturbedAt;
+    private long _disturbedBefore;
+    private int _disturbancesNow;
+    private string? _offence;
+
+    public Aspect Judges => Aspect.All & ~Aspect.Raised;
+
+    public bool IsExercised { get; private set; }
+
+    private long Now => world.Simulation.Now;
+
+    private SimNode? Coordinator => world.Nodes.FirstOrDefault(node => ManagerOf(node) is { IsCoordinator: true });
+
+    /// <summary>The step that gives the command has counted as one disturbance.</summary>
+    public bool IsCalm()
+    {
+        var since = _disturbedAt == Now && _disturbancesNow == 1 ? _disturbedBefore : _disturbedAt;
+        if (Now - since < Calm || Coordinator is not { } head
+            || ManagerOf(head) is not { IsStable: true, Decisions.Lifetimes: [], Picture.Now: { } now }
+            || !now.Leaving.IsEmpty || HasTimers(now)) return false;
+        return Enumerable.Range(0, world.Power.Count).All(i => world.Power[i].IsHealthy)
+            && world.Nodes.All(node => node.IsRunning
+                ? now.Members.Contains(node.Id) && IsHealthy(node) && IsKnown(node, now)
+                : !now.Members.Contains(node.Id) && !node.IsBooting);
+    }
+
+    /// <summary>A dry run is made in any state, because none may make it throw.</summary>
+    public void OnGiven(GivenCommand given, bool isCalm)
+    {
+        if (Coordinator is not { Stack: { } stack } head) return;
+        var (command, node) = (given.Command, world.Configuration.NameOf(given.Command.Node));
+        var request = new PreviewCommand(command.Action, node, command.Subject ?? "")
+        {
+            Host = new HostFacts(stack, head.Date, MachineFacts.Simulated),
+        };
+        var answer = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
+        if (command is { Action: OperatorAction.Move, IsMove: false }) answer[0] = answer[0] with { Objection = "" };
+        if (!isCalm || answer[0].Outcome != OperatorOutcome.Done) return;
+        var foreseen = new ForeseenState(world, answer);
+        _open = new Comparison(given, foreseen, Inputs(foreseen)) { ChangedAt = Now };
+    }
+
+    public void OnAnswered(GivenCommand given)
+    {
+        if (_open is not { } open || !ReferenceEquals(open.Given, given)) return;
+        if (given.Outcome == OperatorOutcome.Unknown) _open = null;
+        else if (given.Outcome == OperatorOutcome.Refused != open.Foreseen.IsRefused)
+            Conclude(open, open.Foreseen.IsRefused ? "it is accepted" : "it is refused");
+        else if (open.Foreseen.Ending.IsEmpty) Conclude(open, open.Foreseen.Difference());
+    }
+
+    public void OnStop(int resource, NodeId node)
+    {
+        ConcludeLasting();
+        if (_open is { } open && open.Foreseen.IsUntouched(resource, node))
+            Conclude(open, $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
+    }
+
+    public void OnDaemonChanged(NodeId node, bool isRunning)
+    {
+        if (_open is null || (isRunning && !_open.Foreseen.Restarting.Contains(node))) OnDisturbed();
+    }
+
+    public void OnDisturbed()
+    {
+        ConcludeLasting();
+        if (_disturbedAt != Now) (_disturbedBefore, _disturbedAt, _disturbancesNow) = (_disturbedAt, Now, 0);
+        (_open, _disturbancesNow) = (null, _disturbancesNow + 1);
+    }
+
+    public string? Look()
+    {
+        ConcludeLasting();
+        if (_open is not { Given.IsOver: true } open) return _offence;
+        var isBusy = world.Nodes.Any(node => node.Agents.IsMoving);
+        var difference = isBusy ? null : open.Foreseen.Difference();
+        if (isBusy || difference != open.Difference) (open.Difference, open.ChangedAt) = (difference, Now);
+        IsExercised |= !isBusy && difference is null;
+        return _offence;
+    }
+
+    public string? Missing()
+    {
+        ConcludeLasting();
+        return _open is { Difference: { } difference } ? Describe(_open, difference) : _offence;
+    }
+
+    private static ResourceManager? ManagerOf(SimNode node) =>
+        node.Stack is { } stack && stack.Kinds.Any(kind => kind.Interface == typeof(IManager))
+            ? stack.Of<IManager>() as ResourceManager
+            : null;
+
+    /// <summary>Resources move by themselves at a date, or when a failure or the avoidance of a node ends.</summary>
+    private static bool HasTimers(Situation now) => now.Date != 0 || !now.Unsteady.IsEmpty
+        || now.Configuration.Resources.Any(
+            each => each.FailureTimeout > TimeSpan.Zero && !now.Table.FailedOn(each.Index).IsEmpty);
+
+    private bool IsHealthy(SimNode node) => node is { IsHealthy: true, IsHampered: false, Agents.IsMoving: false }
+        && world.Truth.Machines[node.Id.Index] is { IsDiskHealthy: true, LinksHealthySince: not null }
+        && world.Truth.Beliefs.IsQuorate(node.Id) && world.Power.HasStorage(node.Id);
+
+    /// <summary>No agent is broken there, and no monitor has yet to find a failure.</summary>
+    private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
+        !node.Agents.Faults.IsBroken(each.Index) && world.Truth.IsActive(each.Index, node.Id)
+        == (now.Configuration.FindResource(each.Id) is >= 0 and var index
+            && now.Table[node.Id, index].State.IsRunning()));
+
+    /// <summary>What agents, clients and timers change by themselves, as a node knows it that stays.</summary>
+    private string Inputs(ForeseenState foreseen)
+    {
+        if (world.Nodes.FirstOrDefault(node => node.IsRunning && !foreseen.Ending.Contains(node.Id))?.Stack
+            is not { } stack) return "";
+        var ending = foreseen.Ending.Select(world.Configuration.NameOf);
+        var attributes = stack.Of<IAttributes>().All.Changes.Where(each => !ending.Contains(each.Name.Owner));
+        var tickets = string.Join(' ', stack.StatusOf("tickets")?.Values ?? []);
+        return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
+    }
+
+    private void ConcludeLasting()
+    {
+        if (_open is { Given.IsOver: true } open && Now - open.ChangedAt >= Lasting) Conclude(open, open.Difference);
+    }
+
+    private void Conclude(Comparison open, string? difference)
+    {
+        _open = null;
+        var hasExpired = world.Truth.Lifetimes.MayBeOver(open.Given.Command.Resource, open.Given.Command.Until);
+        if (difference is not null && (hasExpired || Inputs(open.Foreseen) != open.Inputs)) return;
+        IsExercised = true;
+        if (difference is null) return;
+        _offence ??= Describe(open, difference);
+        world.Truth.Changed |= Aspect.Operators;
+    }
+
+    private string Describe(Comparison open, string difference) =>
+        $"'{CommandStory.TextOf(open.Given.Command, world.Configuration)}' differs from its dry run: {difference}";
+
+    private sealed record Comparison(GivenCommand Given, ForeseenState Foreseen, string Inputs)
+    {
+        public string? Difference { get; set; }
+
+        public long ChangedAt { get; set; }
+    }
+}

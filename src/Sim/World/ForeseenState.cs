@@ -1,0 +1,91 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>What the reader of a dry run expects: the physical truth before the command, with the steps done.</summary>
+internal sealed class ForeseenState
+{
+    private readonly World _world;
+    private readonly NodeSet[] _active;
+    private readonly NodeSet[] _promoted;
+    private readonly NodeSet[] _untouched;
+    private readonly bool _losesQuorum;
+    private NodeSet _up;
+
+    public ForeseenState(World world, IReadOnlyList<Previewed> answer)
+    {
+        _world = world;
+        _active = [.. world.Configuration.Resources.Select(each => world.Truth.Resource(each.Index).PresentOn)];
+        _promoted = [.. world.Configuration.Resources.Select(each => world.Truth.Promotion(each.Index).PresentOn)];
+        (_untouched, _up, IsRefused) = ([.. _active], Running, answer[0].Objection != "");
+        if (IsRefused) return;
+        _losesQuorum = answer[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
+        foreach (var step in answer.SelectMany(part => part.Steps))
+            if (world.Configuration.FindNode(step.Node) is { } node)
+                Take(step, node);
+    }
+
+    public bool IsRefused { get; }
+
+    /// <summary>The nodes whose daemons end.</summary>
+    public NodeSet Ending { get; private set; }
+
+    /// <summary>Those of them that start again by themselves.</summary>
+    public NodeSet Restarting { get; private set; }
+
+    private NodeSet Running => _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].IsRunning);
+
+    public bool IsUntouched(int resource, NodeId node) => _untouched[resource].Contains(node);
+
+    /// <summary>How the truth differs now, as a clause; null if it does not.</summary>
+    public string? Difference()
+    {
+        var cluster = _world.Configuration;
+        if (Running != _up) return $"Ocf runs on {Names(Running)}, not on {Names(_up)}";
+        foreach (var node in _up & cluster.MemberNodes)
+            if (_world.Truth.Beliefs.IsQuorate(node) == _losesQuorum)
+                return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
+        foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
+        {
+            if (_world.Truth.Resource(index).PresentOn is var active && active != _active[index])
+                return $"{id} runs on {Names(active)}, not on {Names(_active[index])}";
+            if (_world.Truth.Promotion(index).PresentOn is var promoted && promoted != _promoted[index])
+                return $"{id} is promoted on {Names(promoted)}, not on {Names(_promoted[index])}";
+        }
+
+        return null;
+    }
+
+    private void Take(PreviewStep step, NodeId node)
+    {
+        if (step.Resource == "")
+        {
+            Ending += node;
+            if (step.Action == PreviewStep.RestartNode) Restarting += node;
+            else _up -= node;
+            for (var i = 0; i < _active.Length && step.Action is PreviewStep.Fence or PreviewStep.ResetNode; i++)
+                Stop(i, node);
+            return;
+        }
+
+        var index = _world.Configuration.FindResource(step.Resource);
+        if (Is(AgentAction.Start) || Is(AgentAction.MigrateFrom)) _active[index] += node;
+        else if (Is(AgentAction.Stop) || Is(AgentAction.MigrateTo)) Stop(index, node);
+        else if (Is(AgentAction.Promote)) _promoted[index] += node;
+        else if (Is(AgentAction.Demote)) _promoted[index] -= node;
+
+        bool Is(AgentAction action) => step.Action == action.Word();
+    }
+
+    private void Stop(int resource, NodeId node)
+    {
+        _active[resource] -= node;
+        _promoted[resource] -= node;
+        _untouched[resource] -= node;
+    }
+
+    private string Names(NodeSet nodes) =>
+        nodes.IsEmpty ? "no node" : string.Join(", ", nodes.Select(_world.Configuration.NameOf));
+}

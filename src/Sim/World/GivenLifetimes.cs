@@ -1,0 +1,46 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>When a move or ban may end by itself. Its date names it, and counts only at an earlier level.</summary>
+internal sealed class GivenLifetimes(World world)
+{
+    private readonly List<Attempt> _attempts = [];
+
+    private long Now => world.Simulation.Now;
+
+    public void OnGiven(GivenCommand given)
+    {
+        if (given.Command.Until == 0) return;
+        var isByDate = !(world.Truth.Beliefs.ViewOf(given.Listener.Id)?.Level >= FeatureLevel.Countdowns);
+        _attempts.Add(new Attempt(given, Now, [.. world.Nodes.Select(node => node.Clock.Read(Now))], isByDate));
+
+        // Real nodes always compare their clocks. Other runs are spared the messages.
+        given.Listener.Schedule(0, NodeInput.Command, 0, new ClockComparisonWanted());
+    }
+
+    public bool MayBeOver(int group, long until) => Of(group, until)
+        .Any(each => HasRunOut(each) || (each.IsByDate && world.Nodes.Any(node => node.Date >= until)));
+
+    /// <summary>No coordinator can end it any more.</summary>
+    public bool IsOver(int group, long until) =>
+        MayBeOver(group, until) && Of(group, until).All(each => each.Given.IsOver)
+        && world.Nodes.Select(node => node.Stack?.Of<IManager>()).OfType<IManager>().ToList() is var managers
+        && managers.Exists(each => each.IsCoordinator)
+        && !managers.SelectMany(each => each.Decisions.Lifetimes).Any(each => each.Until == until);
+
+    private IEnumerable<Attempt> Of(int group, long until) =>
+        _attempts.Where(each => (each.Given.Command.Resource, each.Given.Command.Until) == (group, until));
+
+    /// <summary>Nodes take the count over from each other, so the gains of their fast clocks add up.</summary>
+    private bool HasRunOut(Attempt attempt)
+    {
+        var passed = Now - attempt.At;
+        var gained = world.Nodes.Zip(attempt.Clocks, (node, then) => node.Clock.Read(Now) - then - passed)
+            .Sum(gain => Math.Max(0, gain));
+        return passed + gained >= attempt.Given.Command.Lifetime * TimeSpan.TicksPerSecond;
+    }
+
+    private sealed record Attempt(GivenCommand Given, long At, long[] Clocks, bool IsByDate);
+}
