@@ -76,6 +76,7 @@ internal static class CommandLine
         };
         var given = Array.FindAll(Commands, each => each.Name == only);
         foreach (var (_, create) in given is [] ? Commands : given) program.Add(create(terminal));
+        DryRunOptions.AddTo(program);
         return program;
     }
 
@@ -95,7 +96,7 @@ internal static class CommandLine
         terminal.Command = AuditedWords.Of(parsed);
         try
         {
-            return await parsed.InvokeAsync(new InvocationConfiguration
+            return await DryRunOptions.InvokeAsync(parsed, terminal, new InvocationConfiguration
             {
                 Output = terminal.Output,
                 Error = terminal.Error,
