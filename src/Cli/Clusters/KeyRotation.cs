@@ -84,7 +84,9 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
         }
 
         if (old != "") steps.Add($"drop and delete {old}, once all nodes and arbiters have the new key");
-        ChangeCommand.Foretell("rotate-key", steps, terminal);
+        terminal.DryRun.Changes = steps.Count > 0;
+        terminal.Output.WriteLine($"rotate-key: the cluster would {(steps.Count == 0 ? "do nothing" : "do this:")}");
+        foreach (var step in steps) terminal.Output.WriteLine($"  {step}");
     }
 
     private async Task<string> DistributeAsync(ClusterFile file, ulong revision)

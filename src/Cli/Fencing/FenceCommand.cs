@@ -37,6 +37,8 @@ internal static class FenceCommand
         command.Add(dryRun);
         command.Add(ConfirmCommand.Create(terminal));
         command.Add(History(terminal));
+        command.Add(ArmingCommands.Disarm(terminal));
+        command.Add(ArmingCommands.Arm(terminal));
         command.Add(StorageCommand.Create(terminal));
         var edits = new DeviceEditCommands(terminal);
         command.Add(new Command("device", "Configure, show and test the fence devices")

@@ -61,6 +61,7 @@ internal static class RemoveNodeCommand
         foreach (var line in isDryRun ? difference.Lines : []) terminal.Output.WriteLine(line);
         foreach (var each in objections)
             terminal.Output.WriteLine($"{(each.CanBeForced ? "only with --force" : "refused")}: {each.Why}");
+        terminal.DryRun.Refusals.AddRange(from each in objections where !each.CanBeForced || !isForced select each.Why);
         if (!isDryRun && objections.Exists(each => !each.CanBeForced || !isForced))
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         await ChangeCommand.SendAsync(leave, socket, isDryRun, terminal, cluster.Stop);

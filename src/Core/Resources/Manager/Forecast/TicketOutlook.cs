@@ -80,7 +80,7 @@ internal sealed class TicketOutlook(string ticket, Situation now, Plan plan)
             Table = Foresight.Settled(start), PendingTickets = [],
             Tickets = [.. granted.Select(id => new TicketState(id, true, false)).UnionBy(now.Tickets, each => each.Id)],
         };
-        return MissingIn(Foresight.Play(next, static (_, _) => { }).Table);
+        return MissingIn(Foresight.Rounds(next, static (_, _) => { }).Last().Table);
     }
 
     /// <summary>One for each resource that does not run. One instance of a clone is enough.</summary>
