@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -25,13 +26,22 @@ public sealed class HealthBugTests
         Planting.In("tickets", site => new SeesItElsewhere(site.Sound)));
 
     [Fact, Slow]
-    public void The_swarm_finds_a_failure_that_does_not_reach_the_coordinator()
+    public void The_swarm_finds_starts_and_monitors_that_only_seem_to_succeed()
     {
+        var planted = Planting.In("instantiation", site =>
+        {
+            var started = new HashSet<int>();
+            return Planting.Lame<AgentCall>(site.Sound, call =>
+            {
+                if (call.Action == AgentAction.Start) started.Add(call.Resource);
+                return started.Contains(call.Resource) ? call with { Action = AgentAction.Stop } : call;
+            });
+        });
         var swarm = ScenarioTexts.File(
             Path.Combine(ScenarioFilesTests.RootOf(AppContext.BaseDirectory), "scenarios/everything.yaml"));
         Assert.Contains(
-            Enumerable.Range(1, 600),
-            seed => PlantedBugTests.Broken(ScenarioRunner.Run(swarm, (ulong)seed, HidesFailures)).Contains("L8"));
+            Enumerable.Range(1, 100),
+            seed => PlantedBugTests.Broken(ScenarioRunner.Run(swarm, (ulong)seed, planted)).Contains("L8"));
     }
 
     private static void AssertCaught(string text, RunOptions bug)
