@@ -45,6 +45,8 @@ expect:
     - no-fence-loop
     - one-site
     - site-fails-over
+    - no-false-ok
+    - true-dry-run
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:

@@ -174,7 +174,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = new OcfProgram("real", "run", Scenario("crash.yaml"));
         await NodesRun(run);
         run.Interrupt();
-        Assert.Equal(130, await run.EndAsync(90));
+        Assert.True(await run.EndAsync(90) == 130, $"{run}");
         await Polling.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone");
     }
 

@@ -79,7 +79,7 @@ public sealed class RollingUpgradeTests : IDisposable
             ["* Last change:", "<last_change ", "<!-- health: ", "<!-- finding: ", "of any clients on", " on no node"];
         var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
         var sections = output.Split("\n\n").Where(each => each.Split('\n')[0] != "If One Node Fails:");
-        var lines = string.Join("\n\n", sections).Split('\n');
+        var lines = string.Join("\n\n", sections).TrimEnd().Split('\n');
         return [.. lines.Where(line => !varying.Concat(added).Any(line.Contains))];
     }
 
