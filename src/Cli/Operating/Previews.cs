@@ -57,7 +57,8 @@ internal sealed class Previews(string what, string? socket, Terminal terminal, C
     /// <summary>A dry run that fails stops no command: that reports the same fault, or works without quorum.</summary>
     public async Task GuardAsync(PreviewRequest request)
     {
-        using var limit = ClientCommand.Limited(GuardTimeout, stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(GuardTimeout);
         IReadOnlyList<Consequence> found = [];
         try
         {

@@ -24,9 +24,6 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     bool HasProhibitions { get; }
 
-    /// <summary>That of L9, which has to ask a node before each command.</summary>
-    IChecker DryRuns { get; }
-
     /// <summary>Of the move or ban that was given with that date.</summary>
     (bool MayBeOver, bool IsOver) LifetimeOf(int group, long until);
 

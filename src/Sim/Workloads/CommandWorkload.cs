@@ -26,7 +26,8 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             : dice.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
         var once = string.Create(CultureInfo.InvariantCulture, $"{++_last}-{action}-{Id}");
         var order = new OrderGiven(
-            action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once);
+            action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once,
+            IsForced: action == OperatorAction.Move); // The resource may be disabled.
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
         new Client(this, order, dice).GoOn();
     }

@@ -9,7 +9,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The truth in the form in which scenarios, checkers and meters ask for it.</summary>
-internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IServiceTruth, ITransitionTruth
+internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
+    : IServiceTruth, ITransitionTruth, IDryRunTruth
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 

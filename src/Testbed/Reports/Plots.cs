@@ -17,7 +17,9 @@ internal static class Plots
     public static bool HasNoFailover(ScenarioResults results) =>
         results.Report.Metrics.Of(ResourcesTestbed.FailoverSeconds.Name).Count == 0;
 
-    public static bool HasNoResource(ScenarioResults results) => results.Scenario.Cluster.Resources.Count == 0;
+    /// <summary>Generated clusters have no resource in common.</summary>
+    public static bool HasNoResource(ScenarioResults results) =>
+        results.Scenario is { Drawn: not null } or { Cluster.Resources.Count: 0 };
 
     /// <summary>How many of the failovers were over after so long.</summary>
     public static void Failover(ScenarioResults results, Stream stream)

@@ -22,6 +22,7 @@ internal static class OperatorFeatures
             "at: 70s, for: 40s, chaos: {mean-gap: 8s, mix: [ban, disable, leave, move, standby], then: nothing}"))
         {
             IsLate = true, Fits = draft => draft.Members.Length > 1,
+            Excludes = ["a single node that restarts on a slow disk"],
         },
         new("configuration changes", 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 6s, mix: [reconfigure], then: nothing}")),

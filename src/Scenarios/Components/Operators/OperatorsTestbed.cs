@@ -31,7 +31,7 @@ public static class OperatorsTestbed
         "in a calm cluster a command does what its dry run said",
         "A command had an effect that its dry run lacked, or the reverse. Look for a rule of the nodes that the "
         + "forecast does not have.",
-        static truth => (truth as IServiceTruth)?.DryRuns)
+        static truth => (truth as IDryRunTruth)?.DryRuns)
     {
         WhyUnknown = "no report shows whether the cluster was calm",
     };

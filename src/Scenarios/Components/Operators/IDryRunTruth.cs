@@ -1,0 +1,7 @@
+namespace Ocf.Scenarios;
+
+/// <summary>A world that asks a node for a dry run before each command, and so holds the checker of L9.</summary>
+internal interface IDryRunTruth
+{
+    IChecker DryRuns { get; }
+}
