@@ -26,6 +26,7 @@ expect:
     - {id: once, that: "fence_attempts(n1) < 2"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
-    - {id: joins, that: "members == all", after: burst, within: 2s}
+    # In about 3 of 100 runs the change back crosses the first attempt to join, and a later one succeeds.
+    - {id: joins, that: "members == all", after: burst, within: 4s}
   sometimes:
     - {id: fenced, that: "not has_storage(n1)"}

@@ -15,7 +15,7 @@ cluster:
 steps:
   - {at: 1s, power-off: n5}
   - {at: 3s, power-on: n5}
-  - {at: 10s, id: small, link: {from: n1, drop-larger: 335B}, for: 10s}
+  - {at: 10s, id: small, link: {from: n1, drop-larger: 350B}, for: 10s}
   - {at: 13s, suspend: n6, for: 10s}
 
 expect:

@@ -47,6 +47,8 @@ public sealed class ScenarioVerbTests
         ["ticket standby"] = "revoke: {ticket: site, standby: true}",
         ["ticket revoke"] = "revoke: {ticket: site}",
         ["fence"] = "fence: n1",
+        ["fence disarm"] = "edit: property set fencing-disarmed=true",
+        ["fence arm"] = "edit: property set fencing-disarmed=true, for: 1s",
         ["fence confirm"] = "fence-confirm: n1",
         ["config apply"] = "reconfigure: {token: 2s}",
         ["config rollback"] = "reconfigure: {token: 2s}, for: 1s",

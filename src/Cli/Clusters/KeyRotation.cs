@@ -33,6 +33,7 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
         var (key, former) = (file.KeyFile, file.FormerKeyFile);
         if (former != "" && (given ?? key) != key)
             throw Failure($"the rotation to {key} is unfinished; first {Again} without --key");
+        if (former == "" && given != key) await CheckAsync(running, file, given);
         if (isDryRun)
         {
             Foretell(file, given);
@@ -72,6 +73,22 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
         var harm = $"{away} would miss the new key, and could return only by 'ocf cluster destroy' and 'ocf node add'";
         if (!isForced) throw Failure($"nothing was changed: {harm}; start all nodes, or give --force");
         terminal.Error.WriteLine($"warning: {harm}");
+    }
+
+    /// <summary>What would stop the rotation halfway refuses it at once, and so does its dry run.</summary>
+    private async Task CheckAsync(ConfigurationRevision running, ClusterFile file, string? given)
+    {
+        if (!isForced && await FindLaggingArbitersAsync(file.Cluster, running.Revision) is [_, ..] missing)
+            throw Failure(
+                $"nothing was changed: no node reaches the arbiter {string.Join(", ", missing)}, which would miss the "
+                + "new key; start it, or give --force");
+        if (given is null) return;
+        var decided = await cluster.Client.Configuration.ChangeAsync(
+            EditCommand.Change(new SetKeyFiles(given, file.KeyFile), running.File), running.Revision,
+            new ChangeOptions { IsDryRun = true, Timeout = cluster.Rest }, cluster.Stop);
+        foreach (var objection in decided.Objections)
+            if (!(objection.CanBeForced && isForced))
+                throw Failure($"nothing was changed: {objection.Why}");
     }
 
     private void Foretell(ClusterFile file, string? given)
@@ -123,12 +140,9 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
     /// <summary>Only the old key can introduce the new one to an arbiter, which would otherwise refuse us.</summary>
     private async Task AwaitKeysAsync(ClusterConfiguration now, ulong revision, string meanwhile)
     {
-        var arbiters = now.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(now.Quorum.Device?.Arbiter)
-            .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
         // A forced rotation keeps most of its time for the later steps.
         var reserve = isForced ? cluster.Rest * 0.8 : TimeSpan.Zero;
-        while (arbiters.Except((await InspectAsync(revision)).SelectMany(each => each.Arbiters)).ToList()
-            is [_, ..] missing)
+        while (await FindLaggingArbitersAsync(now, revision) is [_, ..] missing)
         {
             await Task.Delay(PollInterval, cluster.Stop);
             if (!cluster.IsOverdue && cluster.Rest > reserve) continue;
@@ -138,6 +152,13 @@ internal sealed class KeyRotation(RunningCluster cluster, Terminal terminal, boo
             terminal.Error.WriteLine($"warning: {fault}; run 'ocf arbiter request', and 'admit' with --force there");
             return;
         }
+    }
+
+    private async Task<string[]> FindLaggingArbitersAsync(ClusterConfiguration now, ulong revision)
+    {
+        var arbiters = now.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Append(now.Quorum.Device?.Arbiter)
+            .OfType<ArbiterAddress>().Select(each => $"{each.Host}:{each.Port}");
+        return [.. arbiters.Except((await InspectAsync(revision)).SelectMany(each => each.Arbiters))];
     }
 
     private async Task DeleteAsync(IEnumerable<string> files, ulong revision)

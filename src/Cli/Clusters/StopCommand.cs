@@ -40,7 +40,9 @@ internal static class StopCommand
         var tickets = await LocalNode.CallAsync(socket, (node, limit) => node.Tickets.ListAsync(limit), stop);
         PreviewStep[] steps =
         [
-            .. from each in InstancesOf(status) where !each.Stays select new PreviewStep("stop", each.Id, each.Node),
+            .. from each in InstancesOf(status).Reverse()
+               where !each.Stays
+               select new PreviewStep("stop", each.Id, each.Node),
             .. from it in status.Nodes where it.IsMember select new PreviewStep(PreviewStep.StopNode, "", it.Name),
         ];
         Consequence[] consequences =

@@ -36,12 +36,14 @@ internal static class ConfigCommand
                 async (parsed, cluster) =>
                 {
                     var wanted = parsed.GetRequiredValue(number);
-                    if (!(await cluster.ReadHistoryAsync()).TryGetValue(wanted, out var change) || change is null)
+                    var history = await cluster.ReadHistoryAsync();
+                    if (!history.TryGetValue(wanted, out var change) || change is null)
                         throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
                     var earlier = RevisionHeader.Split(change.File, $"change {wanted}").File;
+                    // The running file may be an edit that names a retired key.
                     await ApplyAsync(
                         parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}",
-                        running => KeyChanges.KeepKeys(running, earlier, terminal));
+                        running => KeyChanges.KeepKeys(history.Last().Value?.File ?? running, earlier, terminal));
                 }),
         };
 

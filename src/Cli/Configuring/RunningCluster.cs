@@ -30,6 +30,8 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
 
     public Task<ClusterStatus> StatusAsync() => LocalNode.StatusAsync(socket, stop);
 
+    public Task<ClusterStatus> StatusWithFactsAsync() => LocalNode.StatusWithFactsAsync(socket, "", stop);
+
     /// <summary>The changes that the cluster keeps, by number; null where something else was written.</summary>
     public async Task<SortedDictionary<ulong, ConfigurationChange?>> ReadHistoryAsync()
     {

@@ -25,7 +25,7 @@ internal static class ArmingCommands
     /// <summary>The operator pulls the cables at "done", so that needs the word of each node that may run.</summary>
     private static async Task AwaitAllNodesAsync(RunningCluster cluster, bool disarms)
     {
-        while (Lagging(await cluster.StatusAsync(), disarms) is not "" and var nodes)
+        while (Lagging(await cluster.StatusWithFactsAsync(), disarms) is not "" and var nodes)
         {
             if (cluster.IsOverdue)
                 throw new CommandFailure(

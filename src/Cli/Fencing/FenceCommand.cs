@@ -27,7 +27,7 @@ internal static class FenceCommand
                     return;
                 }
 
-                await cluster.Fencing.FenceAsync(target, LocalNode.Operator(), stop);
+                await FenceAsync(cluster, target, TimeSpan.FromSeconds(parsed.GetValue<int>("--timeout")), stop);
                 terminal.Output.WriteLine($"{target}: off");
             },
             (parsed, stop) => parsed.GetValue(node) is { } target && !parsed.GetValue(dryRun)
@@ -47,6 +47,22 @@ internal static class FenceCommand
             edits.Add(), edits.Update(), edits.Delete(),
         });
         return command;
+    }
+
+    /// <summary>The cluster retries a failing device for as long as this command waits.</summary>
+    private static async Task FenceAsync(Cluster cluster, string target, TimeSpan timeout, CancellationToken stop)
+    {
+        var limited = timeout < FenceNode.MaxPatience ? timeout : FenceNode.MaxPatience;
+        try
+        {
+            await new ClusterFencing(cluster) { Patience = limited }.FenceAsync(target, LocalNode.Operator(), stop);
+        }
+        catch (OperationCanceledException)
+        {
+            throw new CommandFailure(
+                ExitCode.Timeout,
+                $"no device has confirmed that {target} is off; an attempt may still succeed: see 'ocf fence history'");
+        }
     }
 
     private static Command History(Terminal terminal) => ClientCommand.Create(

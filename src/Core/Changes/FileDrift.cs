@@ -12,8 +12,9 @@ internal static class FileDrift
         var (path, number) = (file.Path, runs.Number);
         var restore = $"ocf config show > {path}";
         if (runs.VotesBeforeEdit != 0)
-            return $"has drift: it has started with an edited {path} instead of revision {number}; to keep the edit: "
-                + $"ocf config apply --force {path}; to drop it: ocf config rollback --force {number}";
+            return $"has drift: it has started with an edited {path} instead of revision {number}; to keep the edit, "
+                + $"run there: ocf config apply --force {path}; to drop it, restore the file and restart that node, or "
+                + $"run: ocf config rollback --force {number}";
         if (runs is { Number: > 0, Text: "" })
             return $"cannot run change {number} of the configuration, and has started with the file before it; its log "
                 + "says why; fix that, and restart it";

@@ -44,7 +44,9 @@ public sealed record ClusterKey
     {
         if (Directory.Exists(path)) throw new ConfigurationFault($"{path}: this is a directory, not a key file");
         if (!File.Exists(path))
-            throw new ConfigurationFault($"{path}: there is no key file; make one with: ocf node keygen {path}");
+            throw new ConfigurationFault(
+                $"{path}: there is no key file; copy the cluster file and its key from a node of the cluster, or for "
+                + $"a new cluster make one with: ocf node keygen {path}");
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         var mode = File.GetUnixFileMode(path);
         const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute

@@ -99,6 +99,12 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await UntilStartedAsync("web");
         Assert.Contains("done: the key of a, b, c is ../changing.0.", await RunAsync("cluster", "rotate-key"));
         Assert.False(File.Exists(Folder.At("key")));
+        Assert.Contains("done", await RunAsync("fence", "disarm"));
+        Assert.Contains("c has fencing disarmed", await RunAsync("status"));
+        Assert.Contains("done, but web is left as it is", await RunAsync("resource", "disable", "web"));
+        await RunAsync("resource", "enable", "web");
+        Assert.Contains("done", await RunAsync("fence", "arm"));
+        Assert.DoesNotContain("fencing disarmed", await RunAsync("status"));
         using var removal = new OcfProgram(
             "env", new DirectoryInfo(Folder.At("a")),
             ["SUDO_USER=carol", OcfProgram.Tested, "node", "remove", "b", "--socket", Socket]);

@@ -129,7 +129,7 @@ public sealed class NodeStartTests : IDisposable
         File.Delete(_folder.At("key"));
         using var check = await OcfProgram.RunAsync(90, "sim", "validate", _folder.At("cluster.yaml"));
         Assert.Contains("1 good, 0 bad", check.Output);
-        Assert.Contains($"there is no key file; make one with: ocf node keygen {_folder.At("key")}", check.Error);
+        Assert.Contains($"for a new cluster make one with: ocf node keygen {_folder.At("key")}", check.Error);
     }
 
     [Fact]

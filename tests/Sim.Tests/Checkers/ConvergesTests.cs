@@ -63,7 +63,7 @@ public sealed class ConvergesTests
             return Planting.Deaf<AgentReply>(
                 site.Sound, reply => (hasStarted |= reply.ExitCode == 0) ? reply with { ExitCode = 0 } : reply);
         });
-        var result = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug);
+        var result = ScenarioRunner.Run(ScenarioTexts.Read($"{text}\n  invariants: [converges]"), 1, bug);
         Assert.Equal(isDemanded, result.Promises.Any(each => each is { Promise.Id: "L1", Violation: not null }));
     }
 

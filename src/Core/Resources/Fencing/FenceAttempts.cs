@@ -19,6 +19,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
     private FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
+    private Instant[] _orderedAt = new Instant[configuration.Nodes.Count];
     private Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
@@ -52,6 +53,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         (configuration, _doubters, Wanted) = (next, new NodeSet[next.Fencing.Count], Wanted & next.AllNodes);
         next.AllNodes.MakeRoomIn(ref _attempts);
         next.AllNodes.MakeRoomIn(ref _ordered);
+        next.AllNodes.MakeRoomIn(ref _orderedAt);
         next.AllNodes.MakeRoomIn(ref _joinsUntil);
     }
 
@@ -95,7 +97,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     {
         if (!off.IsInCharge || off.View?.Id != ordered.View || !configuration.AllNodes.Contains(ordered.Target)) return;
         Invariant.That(off.IsQuorate);
-        _ordered[ordered.Target.Index] = ordered;
+        (_ordered[ordered.Target.Index], _orderedAt[ordered.Target.Index]) = (ordered, now);
         _terminating = from == ordered.Target ? _terminating + from : _terminating - ordered.Target;
         Reconcile(now, effects);
     }
@@ -118,8 +120,19 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Report(effects);
     }
 
+    /// <summary>
+    /// A command is repeated in each token until it times out, and is not retried after that. It would else switch a
+    /// healthy node off days later, when the device is repaired.
+    /// </summary>
     public void OnDue(Instant now, FenceDue due, Effects effects)
     {
+        if (OrderFor(due.Target) is not null && Current(due.Target, due.Id) is { Number: > 0 }
+            && now - _orderedAt[due.Target.Index] > configuration.Timing.Patience)
+        {
+            _ordered[due.Target.Index] = null;
+            Reconcile(now, effects);
+        }
+
         if (Current(due.Target, due.Id) is { } attempt) Execute(now, attempt, effects);
     }
 

@@ -29,7 +29,7 @@ public sealed class WaitsTests
     }
 
     [Fact]
-    public void A_move_in_vain_is_cancelled()
+    public void A_forced_move_in_vain_is_cancelled()
     {
         Start(Three());
         Run("ocf node standby n2", "ocf resource move g0 n2");
@@ -278,5 +278,6 @@ public sealed class WaitsTests
     };
 
     private static OrderGiven Command(string verb, string node, string id) =>
-        new(OperatorActionKind.All.Single(each => each.Word == verb).Action, node, id, Timeout, false);
+        new(OperatorActionKind.All.Single(each => each.Word == verb).Action, node, id, Timeout, false,
+            IsForced: verb == "move");
 }

@@ -26,14 +26,19 @@ internal static class NodeWarnings
     public static IEnumerable<string> Mismatches(HostFacts host) => host.Stack.Of<IConfigurationComparison>()
         .Differences.Select(each => each.Describe(host.Stack.Context.Configuration)).Concat(host.Machine.Refused);
 
-    /// <summary>Of members with a bad link, disk or processor. A silent one is left to the next view.</summary>
+    /// <summary>
+    /// Of members with a bad link, disk or processor. A dead one counts too, because the view without it may be long in
+    /// coming (fencing-waits-no-longer-than-a-token-for-a-slow-member).
+    /// </summary>
     public static IEnumerable<string> AboutPeers(Stack stack, NodeSet members) =>
         from watch in stack.Components.OfType<LivenessWatch>()
         from peer in watch.Peers
         let cluster = stack.Context.Configuration
-        where peer is { Condition: PeerCondition.Alive, IsWell: false }
+        // The last heartbeat of a peer may predate this node's start. A link that is one-way leaves the peer silent.
+        where peer with { IsOneWay = false } is { Condition: PeerCondition.Alive or PeerCondition.Dead, IsWell: false }
             && cluster.FindNode(peer.Node) is { } node && members.Contains(node)
-        select $"{cluster.NameOf(stack.Context.Self)} finds {peer.Node} impaired but {peer.Verdict}";
+        select $"{cluster.NameOf(stack.Context.Self)} finds {peer.Node} "
+            + $"{(peer.IsHeard ? "impaired but " : "")}{peer.Verdict}";
 
     private static IEnumerable<string> Of(StatusDetails details) =>
     [

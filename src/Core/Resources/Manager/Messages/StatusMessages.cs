@@ -77,6 +77,8 @@ public sealed partial record StatusTold(
         var meant = Resources.Where(
             each => command.Subject != "" ? each.IsPartOf(command.Subject) : node.IsStandby && each.MayBeOn(node.Name));
         if (meant.FirstOrDefault(each => each.Obstacle != "") is { } hindered) return hindered.Obstacle;
+        if (meant.FirstOrDefault(each => IsLeftAlone(each, command.Action, node.Name)) is { } left)
+            return $"{left.Id} is left as it is while it is unmanaged, in maintenance, or fencing is disarmed";
         return command.Action == OperatorAction.Lock && node.IsMember && Details is not { HasLeft: true }
             ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
             : null;
@@ -88,6 +90,21 @@ public sealed partial record StatusTold(
             .Select((some, index) => new StatusTold(index == 0 ? Nodes : [], some)),
         .. (Details?.Split() ?? []).Select(part => new StatusTold([], [], part)),
     ];
+
+    /// <summary>An operator who reads a plain "done" after a standby would reboot the node under its service.</summary>
+    private bool IsLeftAlone(ResourceSummary resource, OperatorAction action, string node)
+    {
+        return action switch
+        {
+            OperatorAction.Standby or OperatorAction.Ban => resource.RunsOn.Contains(node) && IsUnmanagedOn(node),
+            OperatorAction.Disable => resource.RunsOn.Any(IsUnmanagedOn),
+            OperatorAction.Enable => !resource.RunsOn.Any() && Nodes.All(each => IsUnmanagedOn(each.Name)),
+            _ => false,
+        };
+
+        bool IsUnmanagedOn(string name) =>
+            !resource.IsManaged || Nodes.Any(each => each.Name == name && each.IsInMaintenance);
+    }
 }
 
 /// <summary>A configured node, as the resource manager sees it.</summary>
