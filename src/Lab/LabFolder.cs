@@ -79,7 +79,7 @@ public sealed class LabFolder : IDisposable
     /// <summary>All of it but the lock first, so that no other process begins to remove it as well.</summary>
     private static void Remove(string location)
     {
-        foreach (var folder in Directory.GetDirectories(location)) Directory.Delete(folder, recursive: true);
+        foreach (var folder in Directory.GetDirectories(location)) Delete(folder);
         foreach (var file in Directory.GetFiles(location).Where(file => file != LockIn(location))) File.Delete(file);
         try
         {
@@ -88,6 +88,20 @@ public sealed class LabFolder : IDisposable
         catch (IOException)
         {
             // Another run saw it without its lock just now, and removes it.
+        }
+    }
+
+    /// <summary>The nodes of an interrupted lab die a moment after it, and may create a file until then.</summary>
+    private static void Delete(string folder, int attempt = 1)
+    {
+        try
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+        catch (IOException) when (attempt < Attempts)
+        {
+            Thread.Sleep(100 * attempt);
+            Delete(folder, attempt + 1);
         }
     }
 
