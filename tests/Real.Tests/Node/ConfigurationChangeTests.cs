@@ -99,6 +99,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await UntilStartedAsync("web");
         Assert.Contains("done: the key of a, b, c is ../changing.0.", await RunAsync("cluster", "rotate-key"));
         Assert.False(File.Exists(Folder.At("key")));
+        Assert.Contains("neither monitor nor recover", await RunAsync("fence", "disarm", "--dry-run"));
         Assert.Contains("done", await RunAsync("fence", "disarm"));
         Assert.Contains("c has fencing disarmed", await RunAsync("status"));
         Assert.Contains("done, but web is left as it is", await RunAsync("resource", "disable", "web"));

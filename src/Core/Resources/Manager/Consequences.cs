@@ -40,6 +40,15 @@ internal static class Consequences
         return new(Consequence.Quorum, $"lose its quorum, and act by no-quorum-policy: {policy}", true);
     }
 
+    public static IEnumerable<Consequence> OfArming(ClusterProperties now, ClusterProperties next)
+    {
+        if (next.IsFencingDisarmed == now.IsFencingDisarmed) yield break;
+        var text = next.IsFencingDisarmed
+            ? "disarm fencing and watchdogs, and neither monitor nor recover any resource"
+            : "arm fencing and watchdogs again";
+        yield return new("arming", text, IsHarmful: false);
+    }
+
     public static Consequence OfAllClients() =>
         new(Consequence.Clients, "interrupt the locks, elections and groups of any clients on all nodes", true);
 

@@ -30,7 +30,9 @@ public abstract record PreviewRequest : HostedRequest
         Previewed.Of(
             change?.Before.Select(step => PreviewStep.Of(step, present))
                 .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
-            change?.Run is { } run ? Consequences.Of(run, Host.Stack) : [], isSoAlready);
+            (change?.Run is { } run ? Consequences.Of(run, Host.Stack) : [])
+                .Concat(Consequences.OfArming(present.Properties, next.Properties)),
+            isSoAlready);
 }
 
 /// <summary>What would the cluster do after an operator's command? The fields are those of the command.</summary>
