@@ -10,3 +10,6 @@ using System.Runtime.CompilerServices;
 
 // The status formats that the program and the monitor share show the verdict of health.
 [assembly: InternalsVisibleTo("Ocf.Client")]
+
+// The client's sources, as the tests of its races compile them for Coyote.
+[assembly: InternalsVisibleTo("Ocf.Explored")]
