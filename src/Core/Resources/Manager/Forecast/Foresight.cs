@@ -79,6 +79,7 @@ internal static class Foresight
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
             if (plan.Actions.Count == 0) break;
+            if (round < MaxRounds / 2) KeepBatch(next, plan.Actions);
             onOrdered(next, plan);
             var done = plan.Actions.ToArray();
             foreach (var step in done)
@@ -92,6 +93,19 @@ internal static class Foresight
         }
 
         yield return next;
+    }
+
+    /// <summary>
+    /// A stopped instance of a unique clone takes the place of one that is still stopping, unless <c>batch-limit</c>
+    /// holds its start back until that one is free. Elsewhere the limit changes only the time, and would cost rounds.
+    /// </summary>
+    private static void KeepBatch(in Situation now, List<PlannedAction> due)
+    {
+        var (limit, resources) = (now.Configuration.Properties.BatchLimit, now.Configuration.Resources);
+        if (limit == 0 || due.Count <= limit || due.TrueForAll(each => resources[each.Resource].Instance is null))
+            return;
+        var batch = new ActionLimits(now.Configuration, now.Table).InTurn(due).GetRange(0, limit);
+        due.RemoveAll(each => !batch.Contains(each));
     }
 
     /// <summary>
