@@ -105,7 +105,8 @@ internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
         // Either node of a pair is a quorum already.
         var voteless = cluster.Quorum.TwoNode ? NodeSet.Empty : cluster.MemberNodes - survivors;
         var revision = follower.Newest + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
-        return new RecoveryPlan("", survivors, cluster.MemberNodes - view.Nodes, voteless, revision);
+        return new RecoveryPlan(
+            "", survivors, cluster.MemberNodes - view.Nodes, voteless, revision, IsUndated: context.Cluster is null);
     }
 
     private void Begin(RecoverCluster request, RecoveryPlan plan, ParsedFile file, Effects effects)

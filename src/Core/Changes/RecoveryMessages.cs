@@ -23,13 +23,18 @@ internal sealed partial record RecoverCluster(
 /// <param name="Refusal">Why nothing is done; else empty.</param>
 /// <param name="Voteless">The members that lose their votes.</param>
 /// <param name="Revision">That of the configuration afterwards.</param>
+/// <param name="IsUndated">
+/// The survivors have no date from which to count, so only <see cref="RecoverCluster.AfterEpoch"/> makes them pass an
+/// earlier recovery that they know nothing of.
+/// </param>
 [Wire(40, 13), Since(3)]
 internal sealed partial record RecoveryPlan(
     [Max(2000)] string Refusal,
     NodeSet Survivors = default,
     NodeSet Lost = default,
     NodeSet Voteless = default,
-    ulong Revision = 0) : ClientAnswer
+    ulong Revision = 0,
+    [Since(FeatureLevel.Ancestry)] bool IsUndated = false) : ClientAnswer
 {
     internal override string Audited => Refusal == "" ? "done" : $"refused: {Refusal}";
 }

@@ -12,6 +12,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
     private const string NoAnswer = "the node ended before it answered";
 
     private (List<BackupPart> Parts, SimFile File)? _backup;
+    private NodeSet _recovered;
 
     public bool HasBackup => _backup is not null;
 
@@ -30,8 +31,12 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, Script scri
             var running = world.Nodes[node.Index].Program.File;
             var file = world.Drafts.Add(
                 Recovery.WithoutVotes(running, plan.Voteless), next => applied.AddRevived(next, running.Agreed.Number));
+
+            // The command asks an operator for that only if the survivors cannot estimate it.
+            var after = plan.IsUndated && _recovered.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
+            _recovered += node;
             Ask<RecoveryPlan>(
-                node, new RecoverCluster(lost, file.Content, ""),
+                node, new RecoverCluster(lost, file.Content, "", after),
                 done => then(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
         });
 

@@ -26,6 +26,9 @@ internal sealed class Beliefs(World world)
     /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
     public NodeSet Detached { get; private set; }
 
+    /// <summary>The highest epoch in the log of any node.</summary>
+    public ulong LastEpoch { get; private set; }
+
     public View? ViewOf(NodeId node) => _views[node.Index];
 
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
@@ -108,6 +111,7 @@ internal sealed class Beliefs(World world)
         world.Watcher.Installed(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
         _views[node.Index] = decided.View;
         _quorate[node.Index] = decided.Quorate;
+        LastEpoch = Math.Max(LastEpoch, decided.View.Id.Epoch);
         NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
         world.Truth.Changed |= Aspect.Views;
         world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNew));

@@ -69,6 +69,11 @@ internal static class RecoverCommand
             $"The survivors may lack what was committed without them: the configuration after change {revision}, "
             + "operators' commands, attributes, tickets and applications' state. A replica that they promote may lack "
             + "writes. A lost node that still runs causes a split brain.");
+        if (plan.IsUndated)
+            output.WriteLine(
+                "If a lost node was itself recovered or restored, add --after-epoch with the last view in its log, or "
+                + "fencing tokens will repeat. Ocf cannot estimate that view, as the survivors have never had quorum "
+                + "at protocol level 4.");
 
         string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
     }
