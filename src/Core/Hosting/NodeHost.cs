@@ -119,7 +119,7 @@ public sealed class NodeHost
         var yielded = records.OfType<YieldRecord>().FirstOrDefault(it => it.Generation == (generation?.Number ?? 0));
         var started = StoreOwner.StartOf(_boot) with
         {
-            Boot = machine, Date = date, Speaks = Speaks, Level = level,
+            Boot = machine, Date = date, Speaks = Speaks, Level = level, BootNotes = _ports.BootNotes?.Recovered ?? [],
             Generation = generation, YieldsTo = yielded?.To ?? NodeSet.Empty, Entropy = Entropy, Evidence = Evidence,
             Cluster = records.OfType<IdentityRecord>().SingleOrDefault()?.Cluster,
             History = records.OfType<IViewHistory>().SingleOrDefault(),
@@ -292,6 +292,9 @@ public sealed class NodeHost
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.IsObservation: true }:
                 Emit(component, effect);
+                break;
+            case EffectKind.Ask when effect.Event is BootNote note:
+                _ports.BootNotes?.Write(note);
                 break;
             case EffectKind.Ask when effect.Event is ExpediteCall expedite:
                 Expedite(component, expedite.Id);

@@ -4,7 +4,7 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// The whole boundary between a node and the world, on one page. The simulator and the real world implement these
-/// nine and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
+/// ten and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
 /// </summary>
 public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
@@ -15,6 +15,9 @@ public sealed record Ports(
 
     /// <summary>Without it no arbiter or quorum disk ever answers.</summary>
     internal IWitnesses? Witnesses { get; init; }
+
+    /// <summary>Without it a node that loses its store forgets what it has started.</summary>
+    internal IBootNotes? BootNotes { get; init; }
 
     internal Alarm Dated(Alarm timer) => timer is DatedAlarm dated ? dated with { Date = Clock.Date } : timer;
 
@@ -84,6 +87,22 @@ public interface IDisk
     /// <summary>Starts to delete records: a write like any other, in order with those around it.</summary>
     void Delete(long sequence, RecordRange range);
 }
+
+/// <summary>
+/// Records that last as long as what runs on the machine: they end with <see cref="Started.Boot"/>, but outlive the
+/// loss of the store. A port that cannot write forgets them all.
+/// </summary>
+internal interface IBootNotes
+{
+    /// <summary>What earlier incarnations have noted, in order.</summary>
+    IReadOnlyList<Record> Recovered { get; }
+
+    void Write(BootNote note);
+}
+
+/// <summary>Adds to the <see cref="IBootNotes"/>. It waits for no disk, and has no reply.</summary>
+/// <param name="IsWhole">It replaces all earlier notes. The first one of each incarnation does.</param>
+internal sealed record BootNote(IReadOnlyList<Record> Records, bool IsWhole) : Request;
 
 /// <summary>Fencing devices; answered through <see cref="NodeHost.OnReply"/>.</summary>
 public interface IPowerSwitch

@@ -137,6 +137,9 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     internal Evidence Evidence { get; init; }
 
+    /// <summary>What earlier incarnations of this boot have noted outside the store, in order.</summary>
+    internal IReadOnlyList<Record> BootNotes { get; init; } = [];
+
     /// <summary>The store is empty, and the cluster file is from a history that the peers may not share.</summary>
     internal bool HasLeftoverFile =>
         Cluster is null && Evidence.Cluster != 0 && Generation?.Role != GenerationRole.Founder;

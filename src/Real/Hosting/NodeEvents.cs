@@ -211,6 +211,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _strangers.Of(refusal));
 
+    public void OnNotesLost(string why) => log.Warning("store", why);
+
     private static string Word<T>(T value)
         where T : struct, Enum =>
         value.ToString().ToLowerInvariant();

@@ -66,6 +66,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly NodeHost _host;
     private readonly ChildRunner _children;
     private readonly FileDisk _disk;
+    private readonly BootNotesFile? _bootNotes;
     private readonly SpaceWatch _space;
     private readonly SharedDisks? _sharedDisks;
     private readonly AgentCommands _commands;
@@ -125,6 +126,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         {
             Time = place.Time, Hosts = place.Hosts, Disks = _sharedDisks,
         };
+        _bootNotes = place.Socket == "" ? null : new(place.Socket, Codec) { Failed = why => events?.OnNotesLost(why) };
         _host = CreateHost(place);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
@@ -280,7 +282,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public Task<StatusTold> ReadStatusAsync() => AskAsync(_ => StatusBuilder.Read(_host.Facts, Clock.Now));
 
     /// <summary>The node has left: what its agents said for as long as it was a member is over.</summary>
-    public void ForgetBoot() => _commands.ForgetBoot();
+    public void ForgetBoot()
+    {
+        _bootNotes?.Forget();
+        _commands.ForgetBoot();
+    }
 
     /// <summary>Ends this incarnation as a crash does: what waits is forgotten, only what is durable stays.</summary>
     public void Dispose()
@@ -295,6 +301,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _power.Dispose();
         _sharedDisks?.Dispose();
         _space.Dispose();
+        _bootNotes?.Dispose();
         _disk.Dispose();
     }
 
@@ -309,7 +316,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var pinger = new IcmpPinger(Pump.PostReply);
         var ports = new Ports(Clock, Network, _disk, _power, recorder.Instances, Clients, pinger)
         {
-            ClusterFile = this, Witnesses = Witnesses,
+            ClusterFile = this, Witnesses = Witnesses, BootNotes = _bootNotes,
         };
         return new NodeHost(Self, Stack, ports, recorder)
         {

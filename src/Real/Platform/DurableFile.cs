@@ -99,7 +99,8 @@ internal static class DurableFile
         Check(Libc.Close(descriptor), directory, "close");
     }
 
-    private static FileStream OpenNew(string path)
+    /// <summary>Opens a new file without a buffer, which only its owner can read.</summary>
+    public static FileStream OpenNew(string path)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         return new FileStream(path, new FileStreamOptions
@@ -171,7 +172,7 @@ internal static class DurableFile
         }
     }
 
-    private static void Undo(Action undo)
+    public static void Undo(Action undo)
     {
         try
         {

@@ -18,10 +18,6 @@ internal static class StandardExcuses
         + "count it out of a quorum that waits for all. Covers S6 and S8 to S13 only in a pair, and ends when the "
         + "switch is repaired and all nodes have been at rest.";
 
-    private const string DefinitionLost =
-        "An instance runs on that no reachable node can describe, so no probe finds it. It was changed or deleted "
-        + "and its node's disk is replaced without a reboot, or it was deleted while unmanaged and its node has left.";
-
     public static IReadOnlyList<Excuse> All { get; } =
     [
         new(LyingDisk, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)
@@ -111,16 +107,8 @@ internal static class StandardExcuses
             When = truth => truth.Exemptions.Settling.WholeHorizon <= truth.Exemptions.Unseen.OverlookedAt,
         },
         new(
-            DefinitionLost,
-            verb => verb is DiskFault { ChangesDisk: true },
-            invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst
-                || invariant == ResourcesTestbed.Converges || invariant == TicketsTestbed.OneSite)
-        {
-            Name = "definition-lost",
-            When = truth => truth.Exemptions.Quorums.HasLostDefinition,
-        },
-        new(
-            DefinitionLost,
+            "An instance runs on that no reachable node can describe, so no probe finds it: it was deleted while "
+            + "unmanaged, and its node has left.",
             verb => verb is MaintenanceMode or Unmanage,
             invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst)
         {

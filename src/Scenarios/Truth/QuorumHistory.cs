@@ -42,9 +42,6 @@ internal sealed class QuorumHistory(StateCopies copies)
         || Winners is { HasLostWriteQuorum: true }
         || (cluster.Quorum.TwoNode && copies.Replaced.Overlaps(copies.WereAlone));
 
-    /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
-    public bool HasLostDefinition { get; set; }
-
     /// <summary>A node has left the cluster while it ran an instance of a deleted resource.</summary>
     public bool HasLeftWithDeleted { get; set; }
 

@@ -25,11 +25,6 @@ internal sealed class RunningCopies(PhysicalTruth truth)
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
         .Those(node => !On(configured, node).TrueForAll(each => AreEqual(each, configured)));
 
-    /// <summary>Whether the node runs a copy that no probe by that file would find.</summary>
-    public bool HasUnknownTo(ClusterConfiguration file, NodeId node) => _copies.Any(each =>
-        each.Key.Node == node && truth.IsActive(each.Key.Resource, node) && !each.Value.TrueForAll(copy =>
-            file.FindResource(copy.Id) is >= 0 and var index && AreSameCopy(copy, file.Resources[index])));
-
     /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
     public bool HasDeleted(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
         && truth.IsActive(each.Key.Resource, node) && each.Value.Exists(copy => file.FindResource(copy.Id) < 0));

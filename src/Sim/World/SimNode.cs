@@ -17,6 +17,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly MachineSleep _sleep;
     private readonly NodeTimers _timers;
     private readonly Dice _dice;
+    private readonly SimBootNotes _notes = new();
     private int _departures;
     private ulong _refusedUpTo;
     private bool _isRestarting;
@@ -210,6 +211,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
         {
             ClusterFile = ClusterFile,
+            BootNotes = _notes.In(Boots),
             Witnesses = new SimWitnessPort(_world, this),
         };
         var (now, stack) = (_world.Simulation.Now, _world.BuildStack(Id));
@@ -246,7 +248,6 @@ internal sealed class SimNode : IWorldPart, IClock
         Disk.Replace(isRolledBack);
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
         if (how == DiskFaultKind.Reinstalled) Program.Evidence = default;
-        _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
         _world.Report(Id, new PartChanged(
             MachinePart.Disk,

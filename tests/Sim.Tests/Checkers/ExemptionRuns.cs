@@ -68,10 +68,6 @@ internal static class ExemptionRuns
             "{at: 5s, power-off: n3}, {at: 15s, power-off: n2}, {at: 25s, power-off: n1}, "
             + "{at: 26s, power-on: [n2, n3]}"),
         ["definition-lost"] = Text(Trio,
-            "{at: 3s, for: 20s, maintenance-mode: true}, "
-            + "{at: 7s, edit: resource update app port=2}, {at: 14s, disk: {node: n1, how: replaced}}",
-            app: "prefer: {n1: 100}"),
-        ["definition-lost/absent-node"] = Text(Trio,
             "{at: 3s, for: 20s, maintenance-mode: true}, {at: 7s, for: 12s, reconfigure: {remove: app}}, "
             + "{at: 10s, leave: n1}",
             app: "prefer: {n1: 100}", more: $"{{id: web, {Dummy}, prefer: {{n2: 100}}}}"),

@@ -95,6 +95,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         ForgetNode();
         // The kernel's boot id stays, and the node must not take a power cycle for a restart of its process.
         if (folder.At("data/agents/boot") is var boot && File.Exists(boot)) File.Delete(boot);
+        File.Delete(BootNotesFile.PathOf(folder.Socket));
         Directory.Delete(folder.Run, recursive: true);
     }
 

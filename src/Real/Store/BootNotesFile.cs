@@ -1,0 +1,108 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The boot notes, in a file beside the node's socket: the kernel's boot id, then each record after its length. It is
+/// never synced, because what it describes ends with the power too.
+/// </summary>
+/// <remarks>Parameters may be secret, and agents run with them. So only this user's own file counts.</remarks>
+internal sealed class BootNotesFile : IBootNotes, IDisposable
+{
+    private readonly string _path;
+    private readonly string _boot = File.ReadAllText("/proc/sys/kernel/random/boot_id");
+    private readonly WireWriter _writer = new() { Level = ProtocolLevel.Newest };
+    private FileStream? _file;
+
+    public BootNotesFile(string socket, Codec codec)
+    {
+        _path = PathOf(socket);
+        Recovered = Read(codec);
+    }
+
+    public IReadOnlyList<Record> Recovered { get; }
+
+    /// <summary>Gets the reason when the notes cannot be written, and are given up.</summary>
+    public Action<string>? Failed { get; init; }
+
+    public static string PathOf(string socket) => socket + ".notes";
+
+    public void Write(BootNote note)
+    {
+        try
+        {
+            if (note.IsWhole)
+            {
+                Dispose();
+                _file = TemporaryFile.Create(_path, DurableFile.OpenNew);
+                _file.Write(Encode(note));
+                File.Move(_file.Name, _path, overwrite: true);
+            }
+            else
+            {
+                _file?.Write(Encode(note));
+            }
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // Notes that have missed a change would overrule the store.
+            if (_file is not null) Delete(_file.Name);
+            Dispose();
+            Forget();
+            Failed?.Invoke($"cannot write {_path} ({fault.Message}); reboot this node if you empty its data directory");
+        }
+    }
+
+    public void Forget() => Delete(_path);
+
+    public void Dispose()
+    {
+        _file?.Dispose();
+        _file = null;
+    }
+
+    private static void Delete(string path) => DurableFile.Undo(() => File.Delete(path));
+
+    private byte[] Encode(BootNote note)
+    {
+        using var bytes = new MemoryStream();
+        using var output = new BinaryWriter(bytes);
+        if (note.IsWhole) output.Write(_boot);
+        foreach (var record in note.Records)
+        {
+            _writer.Clear();
+            Codec.Encode(record, _writer);
+            output.Write(_writer.Written.Length);
+            output.Write(_writer.Written);
+        }
+
+        return bytes.ToArray();
+    }
+
+    /// <summary>A damaged file counts as none, which leaves the store.</summary>
+    private List<Record> Read(Codec codec)
+    {
+        try
+        {
+            using var file = File.OpenRead(_path);
+            using var input = new BinaryReader(file);
+            var owner = Libc.OwnerOf($"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
+            if (owner?.User != Libc.EffectiveUser() || input.ReadString() != _boot) return [];
+            List<Record> records = [];
+            while (file.Position < file.Length)
+            {
+                var length = input.ReadInt32();
+                if (length < 0 || length > file.Length - file.Position
+                    || codec.DecodeRecord(input.ReadBytes(length)) is not { } record) return [];
+                records.Add(record);
+            }
+
+            return records;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatException)
+        {
+            return [];
+        }
+    }
+}
