@@ -2,6 +2,9 @@ using System.Security.Cryptography;
 using System.Text;
 using Medallion.Threading;
 using Ocf.Locks;
+using static Ocf.Client.DistributedLock.TimedAttempts;
+using IHandle = Medallion.Threading.IDistributedSynchronizationHandle;
+using IUpgradeable = Medallion.Threading.IDistributedLockUpgradeableHandle;
 
 namespace Ocf.Client.DistributedLock;
 
@@ -17,87 +20,76 @@ internal sealed class NamedLock(ILockScope locks, string name)
 
     public string Name { get; } = SafeName(name);
 
-    public IDistributedSynchronizationHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(Write, timeout, cancellationToken).GetAwaiter().GetResult();
+    public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
+        TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
-    public async ValueTask<IDistributedSynchronizationHandle?> TryAcquireAsync(
+    public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new(TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+
+    public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        new(TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+
+    public IHandle? TryAcquireWriteLock(TimeSpan timeout, CancellationToken cancellationToken) =>
+        TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle?> TryAcquireWriteLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new(TryTakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+
+    public IHandle AcquireWriteLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle> AcquireWriteLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        new(TakeAsync<IHandle>(Write, Checked(timeout), cancellationToken));
+
+    public IHandle? TryAcquireReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
+        TryTakeAsync<IHandle>(Read, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle?> TryAcquireReadLockAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new(TryTakeAsync<IHandle>(Read, Checked(timeout), cancellationToken));
+
+    public IHandle AcquireReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        TakeAsync<IHandle>(Read, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle> AcquireReadLockAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        new(TakeAsync<IHandle>(Read, Checked(timeout), cancellationToken));
+
+    public IUpgradeable? TryAcquireUpgradeableReadLock(TimeSpan timeout, CancellationToken cancellationToken) =>
+        TryTakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IUpgradeable?> TryAcquireUpgradeableReadLockAsync(
         TimeSpan timeout, CancellationToken cancellationToken) =>
-        await TryTakeAsync(Write, timeout, cancellationToken).ConfigureAwait(false);
+        new(TryTakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken));
 
-    public IDistributedSynchronizationHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(Write, timeout, cancellationToken).GetAwaiter().GetResult();
+    public IUpgradeable AcquireUpgradeableReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        TakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken).GetAwaiter().GetResult();
 
-    public async ValueTask<IDistributedSynchronizationHandle> AcquireAsync(
+    public ValueTask<IUpgradeable> AcquireUpgradeableReadLockAsync(
         TimeSpan? timeout, CancellationToken cancellationToken) =>
-        await TakeAsync(Write, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedSynchronizationHandle? TryAcquireWriteLock(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(Write, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedSynchronizationHandle?> TryAcquireWriteLockAsync(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        await TryTakeAsync(Write, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedSynchronizationHandle AcquireWriteLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(Write, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedSynchronizationHandle> AcquireWriteLockAsync(
-        TimeSpan? timeout, CancellationToken cancellationToken) =>
-        await TakeAsync(Write, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedSynchronizationHandle? TryAcquireReadLock(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(Read, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedSynchronizationHandle?> TryAcquireReadLockAsync(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        await TryTakeAsync(Read, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedSynchronizationHandle AcquireReadLock(TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(Read, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedSynchronizationHandle> AcquireReadLockAsync(
-        TimeSpan? timeout, CancellationToken cancellationToken) =>
-        await TakeAsync(Read, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedLockUpgradeableHandle? TryAcquireUpgradeableReadLock(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        TryTakeAsync(Upgradeable, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedLockUpgradeableHandle?> TryAcquireUpgradeableReadLockAsync(
-        TimeSpan timeout, CancellationToken cancellationToken) =>
-        await TryTakeAsync(Upgradeable, timeout, cancellationToken).ConfigureAwait(false);
-
-    public IDistributedLockUpgradeableHandle AcquireUpgradeableReadLock(
-        TimeSpan? timeout, CancellationToken cancellationToken) =>
-        TakeAsync(Upgradeable, timeout, cancellationToken).GetAwaiter().GetResult();
-
-    public async ValueTask<IDistributedLockUpgradeableHandle> AcquireUpgradeableReadLockAsync(
-        TimeSpan? timeout, CancellationToken cancellationToken) =>
-        await TakeAsync(Upgradeable, timeout, cancellationToken).ConfigureAwait(false);
+        new(TakeAsync<IUpgradeable>(Upgradeable, Checked(timeout), cancellationToken));
 
     /// <summary>Providers accept any name. One that the cluster would refuse is replaced by its hash.</summary>
-    private static string SafeName(string name)
+    public static string SafeName(string name, string reserved = "")
     {
         ArgumentNullException.ThrowIfNull(name);
         var bytes = Encoding.UTF8.GetBytes(name);
-        return bytes.Length is > 0 and <= LockLimits.Name && !name.Any(char.IsControl)
+        return bytes.Length is > 0 and <= LockLimits.Name && !name.Any(char.IsControl) && !name.Any(reserved.Contains)
             ? name
             : $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
     }
 
-    private async Task<OcfDistributedLockHandle> TakeAsync(
-        LockMode mode, TimeSpan? timeout, CancellationToken cancellation) =>
-        await TryTakeAsync(mode, timeout, cancellation).ConfigureAwait(false)
-        ?? throw TimedAttempts.TimedOut(Name, timeout);
+    private async Task<T> TakeAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
+        where T : class, IHandle =>
+        await TryTakeAsync<T>(mode, timeout, cancellation).ConfigureAwait(false) ?? throw TimedOut(Name, timeout);
 
-    private async Task<OcfDistributedLockHandle?> TryTakeAsync(
-        LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
+    private async Task<T?> TryTakeAsync<T>(LockMode mode, TimeSpan? timeout, CancellationToken cancellation)
+        where T : class, IHandle
     {
         ILockHold? hold = null;
-        await TimedAttempts.RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
-        return hold is null ? null : new OcfDistributedLockHandle(hold);
+        await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
+        return hold is null ? null : (T)(IHandle)new OcfDistributedLockHandle(hold);
 
         async Task<bool> AttemptAsync(TimeSpan? rest)
         {

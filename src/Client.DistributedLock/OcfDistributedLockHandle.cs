@@ -3,21 +3,29 @@ using Ocf.Locks;
 
 namespace Ocf.Client.DistributedLock;
 
-/// <summary>What the provider's locks return. Cast a handle to this type for its fencing token.</summary>
+/// <summary>What the provider's locks and semaphores return. Cast a handle to it for its fencing token.</summary>
 public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
 {
-    private readonly ILockHold _hold;
+    private readonly IAsyncDisposable _hold;
+    private readonly ulong _permitToken;
     private readonly CancellationTokenSource _lost = new();
     private readonly CancellationTokenRegistration _watch;
     private bool _isDisposed;
 
     internal OcfDistributedLockHandle(ILockHold hold) => (_hold, _watch) = (hold, hold.Lost.Register(_lost.Cancel));
 
+    internal OcfDistributedLockHandle(IHold permit) =>
+        (_hold, _permitToken, _watch) = (permit, permit.Token, permit.Lost.Register(_lost.Cancel));
+
+    /// <summary>A forgotten handle frees its lock, as with other providers. To its token that is a loss.</summary>
+    ~OcfDistributedLockHandle() => Task.Run(() => _hold.DisposeAsync().AsTask());
+
     /// <inheritdoc cref="LockHold.Token"/>
-    public ulong FencingToken => _hold.Token;
+    public ulong FencingToken => (_hold as ILockHold)?.Token ?? _permitToken;
 
     /// <summary>Cancelled when the lock is lost, but not when it is released.</summary>
-    public CancellationToken HandleLostToken => _lost.Token;
+    public CancellationToken HandleLostToken =>
+        _isDisposed ? throw new ObjectDisposedException(nameof(OcfDistributedLockHandle)) : _lost.Token;
 
     /// <inheritdoc/>
     public bool TryUpgradeToWriteLock(TimeSpan timeout = default, CancellationToken cancellationToken = default) =>
@@ -33,11 +41,14 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
         UpgradeToWriteLockAsync(timeout, cancellationToken).AsTask().GetAwaiter().GetResult();
 
     /// <inheritdoc/>
-    public async ValueTask UpgradeToWriteLockAsync(
-        TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    public ValueTask UpgradeToWriteLockAsync(TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
-        if (!await TryUpgradeAsync(timeout, cancellationToken).ConfigureAwait(false))
-            throw TimedAttempts.TimedOut(_hold.Name, timeout);
+        return AwaitAsync(Upgradeable().Name, TryUpgradeAsync(timeout, cancellationToken));
+
+        async ValueTask AwaitAsync(string name, Task<bool> upgrade)
+        {
+            if (!await upgrade.ConfigureAwait(false)) throw TimedAttempts.TimedOut(name, timeout);
+        }
     }
 
     /// <inheritdoc cref="DisposeAsync"/>
@@ -47,17 +58,24 @@ public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
     public ValueTask DisposeAsync()
     {
         _isDisposed = true;
+        GC.SuppressFinalize(this);
         _watch.Unregister();
         return _hold.DisposeAsync();
     }
 
-    private Task<bool> TryUpgradeAsync(TimeSpan? timeout, CancellationToken cancellation)
+    private ILockHold Upgradeable()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        if (_hold.Mode != NamedLock.Upgradeable)
-            throw new InvalidOperationException($"'{_hold.Name}' is no upgradeable read lock, or is upgraded already");
+        return _hold is ILockHold { Mode: NamedLock.Upgradeable } hold
+            ? hold
+            : throw new InvalidOperationException("the handle is of no upgradeable read lock, or is upgraded already");
+    }
+
+    private Task<bool> TryUpgradeAsync(TimeSpan? timeout, CancellationToken cancellation)
+    {
+        var hold = Upgradeable();
         return TimedAttempts.RunAsync(
-            rest => _hold.ConvertAsync(LockMode.Exclusive, wait: rest, cancellation: cancellation), timeout,
-            cancellation);
+            rest => hold.ConvertAsync(LockMode.Exclusive, wait: rest, cancellation: cancellation),
+            TimedAttempts.Checked(timeout), cancellation);
     }
 }

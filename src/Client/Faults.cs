@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Ocf.Client;
 
 /// <summary>No node answers on this machine. It may be starting, or have left the cluster.</summary>
@@ -23,6 +25,13 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 
     internal static RequestRefusedException ByEarlierRelease() =>
         new("the node runs an earlier release; restart it with this one, or use the 'ocf' of its release");
+}
+
+/// <summary>The bodies of members that an interface has gained since its release.</summary>
+internal static class LaterMember
+{
+    public static NotSupportedException MissingIn(object implementation, [CallerMemberName] string member = "") =>
+        new($"{implementation.GetType().Name} does not implement this form of {member}");
 }
 
 /// <summary>A watch cannot go on without a gap: the node does not have the next changes any more.</summary>

@@ -29,7 +29,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     public TimeSpan WaitLimit =>
         options.ConnectTimeout is null && (IsKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
 
-    private bool IsKnown => Answers > 0 || options.Socket is null && NodeSocket.IsOfInstalledNode;
+    /// <summary>A node runs here, or will: the path is not wrong.</summary>
+    public bool IsKnown => Answers > 0 || options.Socket is null && NodeSocket.IsOfInstalledNode;
 
     public static TimeSpan Longer(TimeSpan pause) => Min(Max(pause * 2, FirstPause), LongestPause);
 

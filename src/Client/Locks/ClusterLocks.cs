@@ -9,11 +9,12 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterLocks : LockScope, IClusterLocks
 {
-    private readonly Cluster _cluster;
     private readonly SemaphoreSlim _connecting = new(1);
     private LockLine? _line;
 
-    internal ClusterLocks(Cluster cluster) => _cluster = cluster;
+    internal ClusterLocks(Cluster cluster) => Cluster = cluster;
+
+    private protected override Cluster Cluster { get; }
 
     /// <summary>Opens a lockspace, and creates it if no client has it open.</summary>
     /// <param name="name">1 to 64 bytes.</param>
@@ -52,7 +53,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     public async Task<LockList> FindAsync(LockFilter filter, CancellationToken cancellation = default)
     {
         var all = new List<LockEntry>();
-        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        using var connection = await Cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         for (var after = ""; ;)
         {
             await connection.AskAsync(new ListLocks(after, filter), cancellation).ConfigureAwait(false);
@@ -76,7 +77,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     {
         cancellation.ThrowIfCancellationRequested();
         if (_line is { } line && line.TryUse()) return new(line);
-        var node = _cluster.Node;
+        var node = Cluster.Node;
         var limit = wait == Timeout.InfiniteTimeSpan ? node.WaitLimit : node.LimitOfTry(wait);
         return new(node.RetryAsync(ConnectOnceAsync, limit, cancellation));
     }
@@ -87,7 +88,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         try
         {
             if (_line?.TryUse() != true)
-                _line = new LockLine(await _cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
+                _line = new LockLine(await Cluster.Node.OpenSessionAsync(cancellation).ConfigureAwait(false));
             return _line;
         }
         finally
@@ -104,7 +105,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
             var line = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
             var hold = new LockHold(line, open.Name, LockOptions.Default);
             var outcome = await hold.TakeAsync(open, cancellation).ConfigureAwait(false);
-            if (outcome == LockOutcome.Granted) return new Lockspace(hold);
+            if (outcome == LockOutcome.Granted) return new Lockspace(Cluster, hold);
             if (outcome == LockOutcome.NotFound) return null;
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }

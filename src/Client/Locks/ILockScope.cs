@@ -23,4 +23,7 @@ public interface ILockScope
     /// <inheritdoc cref="LockScope.PurgeAsync"/>
     Task<int> PurgeAsync(
         string name = "", string node = "", string program = "", CancellationToken cancellation = default);
+
+    /// <inheritdoc cref="LockScope.Semaphore"/>
+    IClusterSemaphore Semaphore(string name, int limit) => throw LaterMember.MissingIn(this);
 }

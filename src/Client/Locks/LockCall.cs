@@ -11,6 +11,9 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
 
     public ulong Number => number;
 
+    /// <summary>A node of an earlier release cannot read the request, and refuses it without its number.</summary>
+    public bool IsOfThisRelease { get; init; }
+
     /// <summary>The first answer; null if the connection ends before it.</summary>
     public Task<ClientTold?> First => _first.Task;
 

@@ -179,13 +179,21 @@ public sealed class LockHold : ILockHold
     }
 
     /// <summary>Asks for the lock, and waits for the first answer.</summary>
-    internal async ValueTask<LockOutcome> TakeAsync(LockRequest request, CancellationToken cancellation)
+    internal async ValueTask<LockOutcome> TakeAsync(
+        LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
         var call = await Line.AskAsync(request, OnTold).ConfigureAwait(false);
         Call = call.Number;
         try
         {
-            return LockCall.OutcomeOf(await call.First.WaitAsync(cancellation).ConfigureAwait(false), Name);
+            var told = call.First.WaitAsync(limit ?? Timeout.InfiniteTimeSpan, cancellation);
+            return LockCall.OutcomeOf(await told.ConfigureAwait(false), Name);
+        }
+        catch (TimeoutException)
+        {
+            // This releases a grant that is under way. A silent node would not confirm it.
+            await Line.EndAsync(Call).ConfigureAwait(false);
+            return LockOutcome.TimedOut;
         }
         catch (OperationCanceledException)
         {

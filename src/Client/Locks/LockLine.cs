@@ -48,7 +48,7 @@ internal sealed class LockLine
         await _writing.WaitAsync().ConfigureAwait(false);
         try
         {
-            var call = new LockCall(++_last, listener);
+            var call = new LockCall(++_last, listener) { IsOfThisRelease = request is Groups.HoldPermit };
             bool isOpen;
             lock (_calls) isOpen = !_isOver && _calls.TryAdd(call.Number, call);
             if (isOpen) await WriteAsync(request, call.Number).ConfigureAwait(false);
@@ -107,6 +107,9 @@ internal sealed class LockLine
         while (await next.ConfigureAwait(false) is { } told)
         {
             LockCall? call;
+            if (told.Call == 0)
+                lock (_calls)
+                    told = told with { Call = _calls.FirstOrDefault(each => each.Value.IsOfThisRelease).Key };
             lock (_calls)
                 if (_calls.TryGetValue(told.Call, out call) && told.IsLast)
                     _calls.Remove(told.Call);

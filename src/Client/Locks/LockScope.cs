@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ocf.Groups;
 using Ocf.Locks;
 
 namespace Ocf.Client;
@@ -6,10 +7,28 @@ namespace Ocf.Client;
 /// <summary>Where a client takes locks: the default lockspace of the cluster, or another one (paper 4.5).</summary>
 public abstract class LockScope : ILockScope
 {
+    /// <summary>A node ends a try itself, unless it is down or frozen, or its disk holds the answer back.</summary>
+    internal static readonly TimeSpan Overtime = TimeSpan.FromMilliseconds(500);
+
     private protected static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
     private protected virtual LockHold? Root => null;
+
+    private protected abstract Cluster Cluster { get; }
+
+    /// <summary>A semaphore. There is no need to make it first, and a lock of the same name is another thing.</summary>
+    /// <param name="name">1 to 128 bytes, without <c>#</c>.</param>
+    /// <param name="limit">From 1 to 4,096. This client is let in once fewer than so many are before it.</param>
+    public IClusterSemaphore Semaphore(string name, int limit)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        TextLimit.Check(name, LockLimits.Name, "the name of a semaphore", nameof(name));
+        if (SessionLimits.ObjectionToName(name) is { } why) throw new ArgumentException(why, nameof(name));
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, HoldPermit.MaxLine);
+        return new ClusterSemaphore(Cluster, Root is null ? name : StateTopic.PrefixOf(Root.Name) + name, limit);
+    }
 
     /// <summary>Takes a lock, and waits until the clients that have it allow that.</summary>
     /// <param name="name">There is no need to make a lock first. <see cref="LockName.Of"/> takes bytes.</param>
@@ -38,7 +57,7 @@ public abstract class LockScope : ILockScope
     /// <summary>Takes a lock if it is free, or becomes free in time.</summary>
     /// <param name="name">There is no need to make a lock first.</param>
     /// <param name="mode">What this client does with it, and what the others may do meanwhile.</param>
-    /// <param name="wait">How long to wait for others. Zero: not at all. A recovery adds up to 30 s.</param>
+    /// <param name="wait">How long to wait, plus at most 0.5 s. Zero: only for the answer of the cluster.</param>
     /// <param name="options">What else can be said about it.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>Null if others have it, or the cluster grants no locks.</returns>
@@ -104,6 +123,22 @@ public abstract class LockScope : ILockScope
     /// <summary>For a request that waits so long for other clients.</summary>
     private protected abstract ValueTask<LockLine> ConnectAsync(TimeSpan wait, CancellationToken cancellation);
 
+    /// <summary>Null if the node is not back in time: a node that restarts grants no locks.</summary>
+    private async ValueTask<LockLine?> TryConnectAsync(TimeSpan wait, CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(wait < Overtime ? Overtime : wait);
+        try
+        {
+            return await ConnectAsync(wait, limit.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
+
     private async Task<LockHold?> TakeAsync(
         string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
     {
@@ -115,15 +150,21 @@ public abstract class LockScope : ILockScope
         var parent = options.Parent ?? Root;
         var flags = options.Flags | (options.OnWaiter is null ? LockFlags.None : LockFlags.NotifyOfEach);
         var began = Stopwatch.GetTimestamp();
-        var line = parent?.Line ?? await ConnectAsync(wait, cancellation).ConfigureAwait(false);
+        // To give up an adoption would release the orphan, and the node answers at once.
+        var adopts = options.Flags.HasFlag(LockFlags.Adopt);
+        var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !adopts;
+        var line = parent?.Line ?? (isTimed && Cluster.Node.IsKnown
+            ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
+            : await ConnectAsync(wait, cancellation).ConfigureAwait(false));
+        if (line is null) return null;
         if (wait > TimeSpan.Zero) wait = new(Math.Max(1, (wait - Stopwatch.GetElapsedTime(began)).Ticks));
         var take = new TakeLock(
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
-        // To give up an adoption would release the orphan, and the node answers at once.
-        var giveUp = options.Flags.HasFlag(LockFlags.Adopt) ? default : cancellation;
         var hold = new LockHold(line, name, options);
-        if (await hold.TakeAsync(take, giveUp).ConfigureAwait(false) == LockOutcome.Granted) return hold;
+        var outcome = await hold.TakeAsync(take, adopts ? default : cancellation, isTimed ? wait + Overtime : null)
+            .ConfigureAwait(false);
+        if (outcome == LockOutcome.Granted) return hold;
         if (line.WhyFrozen is { } why && (parent is not null || wait >= TimeSpan.Zero))
             throw new NodeUnavailableException(why);
         if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))

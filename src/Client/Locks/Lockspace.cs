@@ -10,7 +10,7 @@ public sealed class Lockspace : LockScope, ILockspace
 {
     private readonly LockHold _hold;
 
-    internal Lockspace(LockHold hold) => _hold = hold;
+    internal Lockspace(Cluster cluster, LockHold hold) => (Cluster, _hold) = (cluster, hold);
 
     /// <summary>The name of the lockspace.</summary>
     public string Name => _hold.Name;
@@ -19,6 +19,8 @@ public sealed class Lockspace : LockScope, ILockspace
     public CancellationToken Lost => _hold.Lost;
 
     private protected override LockHold Root => _hold;
+
+    private protected override Cluster Cluster { get; }
 
     /// <summary>Closes the lockspace, or releases the locks that this client has in it, or both.</summary>
     /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>

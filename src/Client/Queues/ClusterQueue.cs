@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
 namespace Ocf.Client;
@@ -31,12 +32,64 @@ public sealed class ClusterQueue : IClusterQueue
         return result.Revision;
     }
 
+    /// <summary>The same for a message that has failed after so many attempts, instead of ten.</summary>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    public async Task<ulong> PutAsync(
+        string text, int priority, int maxAttempts, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(text, StateLimits.Value, "the text of a message");
+        var result = await _cluster.State.ChangeAsync(
+            (session, rest) => new PutWithLimit(_name, text, priority, maxAttempts, "", rest, session), cancellation)
+            .ConfigureAwait(false);
+        return result.Revision;
+    }
+
+    /// <summary>The messages that are not finished, oldest first. A long queue is read in several steps.</summary>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    public async Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default)
+    {
+        var all = new List<QueueItem>();
+        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        for (var after = 0UL; ; after = all[^1].Number)
+        {
+            await connection.AskAsync(new ListQueue(_name, after), cancellation).ConfigureAwait(false);
+            var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
+            if (answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
+            if (answer is not QueueListed listed) throw new NodeUnavailableException(connection.WhyUnanswered);
+            all.AddRange(listed.Messages.Select(ItemOf));
+            if (!listed.IsMore) return all;
+        }
+    }
+
+    /// <summary>Removes a message. A worker that has it is not stopped, but no other one gets it.</summary>
+    /// <returns>False if the queue has no message of that number.</returns>
+    public Task<bool> RemoveAsync(ulong number, CancellationToken cancellation = default) =>
+        EditAsync(number, retries: false, cancellation);
+
+    /// <summary>Queues a message that has failed, with all its attempts again.</summary>
+    /// <returns>False if the queue has no failed message of that number.</returns>
+    public Task<bool> RetryAsync(ulong number, CancellationToken cancellation = default) =>
+        EditAsync(number, retries: true, cancellation);
+
     /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
     public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
         new(await ServiceSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
 
     async Task<IQueueWorker> IClusterQueue.JoinAsync(CancellationToken cancellation) =>
         await JoinAsync(cancellation).ConfigureAwait(false);
+
+    private static QueueItem ItemOf(ListedMessage listed) => new(
+        listed.Number, listed.Text, listed.Priority, listed.Attempts,
+        listed.HasFailed ? QueueItemState.Failed : listed.Node == "" ? QueueItemState.Waiting : QueueItemState.Taken,
+        listed.Node);
+
+    private async Task<bool> EditAsync(ulong number, bool retries, CancellationToken cancellation)
+    {
+        var result = await _cluster.State.ChangeAsync(
+            (session, rest) => new EditQueue(_name, number, retries, "", rest, session), cancellation)
+            .ConfigureAwait(false);
+        return result.Outcome == StateOutcome.Done;
+    }
 }
 
 /// <summary>
@@ -51,7 +104,7 @@ public sealed class QueueWorker : IQueueWorker
 
     internal Connection Connection => _session.Connection;
 
-    /// <summary>Waits for a message. The last one goes back into the queue, unless it was finished.</summary>
+    /// <summary>Waits for a message. The last one goes behind all others, unless it was finished.</summary>
     public Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default) =>
         _session.AskAsync<QueuedMessage>(new TakeFromQueue(ServiceSession.Place), cancellation);
 

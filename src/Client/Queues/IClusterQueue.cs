@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
 namespace Ocf.Client;
@@ -5,10 +6,25 @@ namespace Ocf.Client;
 /// <inheritdoc cref="ClusterQueue"/>
 public interface IClusterQueue
 {
-    /// <inheritdoc cref="ClusterQueue.PutAsync"/>
+    /// <inheritdoc cref="ClusterQueue.PutAsync(string, int, CancellationToken)"/>
     Task<ulong> PutAsync(
         string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default);
 
     /// <inheritdoc cref="ClusterQueue.JoinAsync"/>
     Task<IQueueWorker> JoinAsync(CancellationToken cancellation = default);
+
+    /// <inheritdoc cref="ClusterQueue.PutAsync(string, int, int, CancellationToken)"/>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    Task<ulong> PutAsync(string text, int priority, int maxAttempts, CancellationToken cancellation = default) =>
+        throw LaterMember.MissingIn(this);
+
+    /// <inheritdoc cref="ClusterQueue.ListAsync"/>
+    Task<IReadOnlyList<QueueItem>> ListAsync(CancellationToken cancellation = default) =>
+        throw LaterMember.MissingIn(this);
+
+    /// <inheritdoc cref="ClusterQueue.RemoveAsync"/>
+    Task<bool> RemoveAsync(ulong number, CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);
+
+    /// <inheritdoc cref="ClusterQueue.RetryAsync"/>
+    Task<bool> RetryAsync(ulong number, CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);
 }

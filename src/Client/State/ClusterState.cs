@@ -61,6 +61,28 @@ public sealed class ClusterState : IClusterState
     public async Task<ulong> SetAsync(string key, long value, CancellationToken cancellation = default) =>
         (await ChangeAsync([], [new(key, null, Integer: value)], cancellation).ConfigureAwait(false)).Revision;
 
+    /// <summary>Sets an entry that the cluster removes after a time, unless it is written again before.</summary>
+    /// <param name="key">The whole key, outside <c>cluster/</c> and <c>local/</c>.</param>
+    /// <param name="value">What it is to say.</param>
+    /// <param name="timeToLive">From 1 ms to 365 days. It may end late, but not early.</param>
+    /// <param name="cancellation">Ends the wait, not the change.</param>
+    /// <returns>Its revision.</returns>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    public async Task<ulong> SetAsync(
+        string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
+        (await ChangeAsync([], [new(key, value)], cancellation, timeToLive).ConfigureAwait(false)).Revision;
+
+    /// <summary>
+    /// Makes an entry that ends with this client, as an ephemeral node of ZooKeeper does. It also ends as soon as the
+    /// others lose this node, without fencing, so it excludes nobody: use a lock or an election for that.
+    /// </summary>
+    /// <param name="key">The whole key.</param>
+    /// <param name="value">What it says. Nobody can change that.</param>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    /// <exception cref="RequestRefusedException">The entry exists, or the state is full.</exception>
+    public Task<Hold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
+        Hold.TakeAsync(_cluster, new HoldEntry(key, value, IsExclusive: false), cancellation);
+
     /// <summary>Adds to an integer, or to zero if there is no entry, in one step of the cluster.</summary>
     /// <returns>The sum.</returns>
     /// <exception cref="RequestRefusedException">The entry is no integer, or the sum does not fit.</exception>
@@ -94,16 +116,29 @@ public sealed class ClusterState : IClusterState
         TryChangeAsync(expected, [.. writes.Select(each => new StateWrite(each.Key, each.Value))], cancellation);
 
     /// <summary>The same with writes of any type, and with additions.</summary>
-    public async Task<ulong?> TryChangeAsync(
+    public Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes,
-        CancellationToken cancellation = default)
+        CancellationToken cancellation = default) => TryWriteAsync(expected, writes, null, cancellation);
+
+    /// <summary>The same with a time to live for each entry that is written.</summary>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    public Task<ulong?> TryChangeAsync(
+        IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
+        CancellationToken cancellation = default) => TryWriteAsync(expected, writes, timeToLive, cancellation);
+
+    async Task<IHold> IClusterState.HoldAsync(string key, string value, CancellationToken cancellation) =>
+        await HoldAsync(key, value, cancellation).ConfigureAwait(false);
+
+    internal async Task<ulong?> TryWriteAsync(
+        IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan? timeToLive,
+        CancellationToken cancellation)
     {
         if (writes.Count is 0 or > StateLimits.Parts || expected.Count > StateLimits.Parts)
             throw new RequestRefusedException(
                 $"a change writes 1 to {StateLimits.Parts} entries and expects at most as many; this one writes "
                 + $"{writes.Count} and expects {expected.Count}");
         var result = await ChangeAsync(
-            [.. expected.Select(each => new StateCondition(each.Key, each.Value))], writes, cancellation)
+            [.. expected.Select(each => new StateCondition(each.Key, each.Value))], writes, cancellation, timeToLive)
             .ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done ? result.Revision : null;
     }
@@ -184,7 +219,8 @@ public sealed class ClusterState : IClusterState
     }
 
     private Task<StateResult> ChangeAsync(
-        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation)
+        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation,
+        TimeSpan? timeToLive = null)
     {
         foreach (var (key, _) in conditions) TextLimit.Check(key, StateLimits.Key, "a key");
         foreach (var (key, value, binary, _, _) in writes)
@@ -201,6 +237,9 @@ public sealed class ClusterState : IClusterState
             throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
         if (command.CountBytes() is > StateLimits.Command and var bytes)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
+        if (timeToLive is { } time)
+            return ChangeAsync(
+                (session, rest) => new ChangeStateFor(conditions, writes, time, "", rest, session), cancellation);
         var isLocal = writes[0].Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
         return ChangeAsync(
             (session, rest) => new ChangeState(conditions, writes, "", rest, session), cancellation,

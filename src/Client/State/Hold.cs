@@ -1,10 +1,11 @@
 using Ocf.Groups;
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Client;
 
 /// <summary>
-/// What a client has for as long as it lives: the lead in an election, or its place in a group. The client gives it
+/// What a client has for as long as it lives: the lead in an election, a permit or an entry. The client gives it
 /// back with <see cref="DisposeAsync"/>, and loses it if it dies.
 /// </summary>
 public sealed class Hold : IHold
@@ -20,6 +21,7 @@ public sealed class Hold : IHold
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _call;
     private bool _isDisposed;
     private Task _renewing = Task.CompletedTask;
@@ -81,26 +83,50 @@ public sealed class Hold : IHold
 
     internal static async Task<Hold> TakeAsync(Cluster cluster, HoldEntry entry, CancellationToken cancellation)
     {
-        TextLimit.Check(entry.Key, StateLimits.Key, "the key of an election");
-        TextLimit.Check(entry.Value, StateLimits.Value, "the text of a leader");
+        TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
+        TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await Task.Delay(pause, cancellation).ConfigureAwait(false);
             var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
             var hold = new Hold(cluster, line, entry.Key);
             // A candidate loses its place while its node is out of the view, and gets none in a full queue.
-            if (await hold.TryTakeAsync(entry, cancellation).ConfigureAwait(false)) return hold;
+            if (await hold.TryTakeAsync(entry, default, cancellation).ConfigureAwait(false)) return hold;
         }
     }
 
-    private async Task<bool> TryTakeAsync(HoldEntry entry, CancellationToken cancellation)
+    /// <param name="cluster">Has the connection.</param>
+    /// <param name="permit">The request.</param>
+    /// <param name="waited">Ends the wait for other clients, but not that for the first answer.</param>
+    /// <param name="cancellation">Ends any wait.</param>
+    /// <returns>Null also if the request has lost its place, or has got none.</returns>
+    internal static async Task<Hold?> TryPermitAsync(
+        Cluster cluster, HoldPermit permit, CancellationToken waited, CancellationToken cancellation)
+    {
+        var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
+        var hold = new Hold(cluster, line, permit.Key);
+        return await hold.TryTakeAsync(permit, waited, cancellation).ConfigureAwait(false) ? hold : null;
+    }
+
+    /// <summary>Why a request cannot succeed if it is sent again; null if it may.</summary>
+    private static string? RefusalOf(ClientRequest request, StateOutcome outcome) => outcome switch
+    {
+        StateOutcome.Held => "it exists already",
+        StateOutcome.Invalid => "a key must not be empty, local or read-only",
+        StateOutcome.Full when request is HoldEntry { IsExclusive: false } => "the replicated state is full",
+        _ => null,
+    };
+
+    private async Task<bool> TryTakeAsync(
+        ClientRequest request, CancellationToken waited, CancellationToken cancellation)
     {
         try
         {
-            _call = (await _line.AskAsync(entry, OnTold).ConfigureAwait(false)).Number;
+            _call = (await _line.AskAsync(request, OnTold).ConfigureAwait(false)).Number;
+            if (waited.CanBeCanceled && await TryGiveUpAsync(waited, cancellation).ConfigureAwait(false)) return false;
             var answer = Connection.Accept(await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false))?.Answer;
-            if (answer is HoldTold { State: HoldState.Ended, Outcome: StateOutcome.Held or StateOutcome.Invalid } told)
-                throw new RequestRefusedException($"'{entry.Key}' cannot be held: {told.Outcome}");
+            if (answer is HoldTold { State: HoldState.Ended } told && RefusalOf(request, told.Outcome) is { } why)
+                throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;
         }
@@ -110,9 +136,28 @@ public sealed class Hold : IHold
         }
     }
 
+    /// <summary>A place that was given up must not make the next try fail, so this waits until it is gone.</summary>
+    /// <returns>False if the request was decided in time.</returns>
+    private async Task<bool> TryGiveUpAsync(CancellationToken waited, CancellationToken cancellation)
+    {
+        await Task.WhenAny(_queued.Task, _decided.Task).WaitAsync(cancellation).ConfigureAwait(false);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(waited, cancellation);
+        await ((Task)_decided.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_decided.Task.IsCompleted) return false;
+        _isDisposed = true;
+        _ended.SetResult();
+        await EndAsync(wasHeld: true).WaitAsync(cancellation).ConfigureAwait(false);
+        return true;
+    }
+
     private void OnTold(ClientTold? told)
     {
-        if (told?.Answer is HoldTold { State: HoldState.Waiting }) return;
+        if (told?.Answer is HoldTold { State: HoldState.Waiting })
+        {
+            _queued.TrySetResult();
+            return;
+        }
+
         if (told?.Answer is not HoldTold { State: HoldState.Held }) _ = _lost.CancelAsync();
         _decided.TrySetResult(told);
     }
@@ -126,13 +171,13 @@ public sealed class Hold : IHold
         await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>What this node has applied is committed.</summary>
+    /// <summary>What this node has applied is committed. A place at a semaphore has no token, but its own key.</summary>
     private async Task UntilGoneAsync()
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var watch = await _line.AskAsync(new ReadState(_key, false, false, IsWatch: true, 0), told =>
         {
-            if (told?.Answer is not StateTold now || now.Entries.All(entry => entry.Created != Token))
+            if (told?.Answer is not StateTold now || now.Entries.All(entry => Token > 0 && entry.Created != Token))
                 gone.TrySetResult();
         }).ConfigureAwait(false);
         await gone.Task.ConfigureAwait(false);

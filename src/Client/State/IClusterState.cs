@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
 namespace Ocf.Client;
@@ -50,4 +51,20 @@ public interface IClusterState
     /// <inheritdoc cref="ClusterState.WatchAsync(string, ulong, bool, CancellationToken)"/>
     IAsyncEnumerable<StateUpdate> WatchAsync(
         string prefix, ulong after, bool resynchronise = false, CancellationToken cancellation = default);
+
+    /// <inheritdoc cref="ClusterState.SetAsync(string, string, TimeSpan, CancellationToken)"/>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    Task<ulong> SetAsync(string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
+        throw LaterMember.MissingIn(this);
+
+    /// <inheritdoc cref="ClusterState.TryChangeAsync(IReadOnlyDictionary{string, ulong}, IReadOnlyList{StateWrite},
+    /// TimeSpan, CancellationToken)"/>
+    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    Task<ulong?> TryChangeAsync(
+        IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
+        CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);
+
+    /// <inheritdoc cref="ClusterState.HoldAsync"/>
+    Task<IHold> HoldAsync(string key, string value, CancellationToken cancellation = default) =>
+        throw LaterMember.MissingIn(this);
 }

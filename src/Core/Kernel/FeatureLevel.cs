@@ -67,6 +67,10 @@ internal static class FeatureLevel
     public const int TicketRelays = 4; // A member reaches the arbiters of a ticket through another one
     public const int MemberWarnings = 4; // The status and the forecast count the warnings of every member
     public const int MemberTrials = 4; // All members check a change first, and one that cannot follow hands over
+    public const int TimesToLive = 4; // Entries with a time to live
+    public const int Semaphores = 4; // Nodes take requests for semaphores
+    public const int RemovalMarks = 4; // A snapshot can prove that a watch has missed nothing
+    public const int FailedMessages = 4; // Queues limit attempts, and a message can be listed, removed and retried
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int CheckedMoves = 4; // A move that does not happen is refused or withdrawn
     public const int Countdowns = 4; // Lifetimes need no wall clock, and members compare their clocks

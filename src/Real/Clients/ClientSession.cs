@@ -85,6 +85,7 @@ internal sealed class ClientSession(
                 // Else a client could fill the queue by asking a little on each of ever new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (ask?.Request is ChangeState change) ask = ask with { Request = change with { Author = Sign() } };
+                if (ask?.Request is ChangeStateFor timed) ask = ask with { Request = timed with { Author = Sign() } };
                 if (ask?.Request is ChangeConfiguration file)
                     ask = ask with { Request = file with { Author = Sign(), By = _user?.AddTo(file.By) ?? file.By } };
                 if (!TryTake(ask)) break;

@@ -18,24 +18,40 @@ public sealed class GroupQueues : IComponent
         Messages =
         [
             PutInQueue.Wire, JoinQueue.Wire, TakeFromQueue.Wire, FinishInQueue.Wire, QueueTold.Wire, QueuedMessage.Wire,
+            PutWithLimit.Wire, EditQueue.Wire, ListQueue.Wire, QueueListed.Wire,
         ],
-        Raises = [typeof(SessionRequest), typeof(ProgramCommand)],
-        Commands = [typeof(PutInQueue), typeof(JoinQueue), typeof(TakeFromQueue), typeof(FinishInQueue)],
+        Raises = [typeof(SessionRequest), typeof(ProgramCommand), typeof(StateQueried)],
+        Commands =
+        [
+            typeof(PutInQueue), typeof(JoinQueue), typeof(TakeFromQueue), typeof(FinishInQueue), typeof(PutWithLimit),
+            typeof(EditQueue), typeof(ListQueue),
+        ],
     };
 
     public void Step(in Input input, Effects effects)
     {
         const string prefix = WorkQueue.Prefix;
+        const int level = FeatureLevel.FailedMessages;
         switch (input.Event)
         {
             case ClientRequest request when Objection(request) is { } why:
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case PutInQueue put:
-                var entry = new QueuedEntry(put.Priority).Pack();
-                var action = new StateAction(StateActionKind.Publish, prefix + put.Queue, put.Text, Data: entry);
-                var command = new StateCommand([], [action], put.Once, Session: put.Session);
-                effects.Raise(new ProgramCommand(command, put.Call, put.Patience));
+                var plain = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority));
+                effects.Raise(CommandOf(plain, put.Once, put.Session, put.Call, put.Patience));
+                break;
+            case PutWithLimit put:
+                var limited = Putting(put.Queue, put.Text, new QueuedEntry(put.Priority, Limit: (ulong)put.Attempts));
+                effects.Raise(CommandOf(limited, put.Once, put.Session, put.Call, put.Patience) with { Level = level });
+                break;
+            case EditQueue(var queue, var number, var retries, var once, var timeout, var session) edit:
+                var data = new QueueEdit(number, retries).Pack();
+                var call = new StateAction(StateActionKind.Call, WorkQueue.MessagePrefix + queue, Data: data);
+                effects.Raise(CommandOf(call, once, session, edit.Call, timeout) with { Level = level });
+                break;
+            case ListQueue list:
+                effects.Raise(new StateQueried(list.Call, list));
                 break;
             case JoinQueue join:
                 effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, null, default));
@@ -49,10 +65,21 @@ public sealed class GroupQueues : IComponent
         }
     }
 
+    private static StateAction Putting(string queue, string text, QueuedEntry entry) =>
+        new(StateActionKind.Publish, WorkQueue.Prefix + queue, text, Data: entry.Pack());
+
+    private static ProgramCommand CommandOf(
+        StateAction action, string once, SessionSequence? session, ClientCall call, TimeSpan timeout) =>
+        new(new StateCommand([], [action], once, Session: session), call, timeout);
+
     private static string? Objection(ClientRequest request) => request switch
     {
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",
         PutInQueue put => SessionLimits.ObjectionToName(put.Queue),
+        PutWithLimit { Attempts: < 1 } => "a message needs at least 1 attempt",
+        PutWithLimit put => Objection(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
+        EditQueue edit => SessionLimits.ObjectionToName(edit.Queue),
+        ListQueue list => SessionLimits.ObjectionToName(list.Queue),
         JoinQueue join => SessionLimits.ObjectionToName(join.Queue),
         _ => null,
     };

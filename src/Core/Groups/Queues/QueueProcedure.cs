@@ -14,16 +14,20 @@ internal sealed class QueueProcedure : StateProcedure
 
     internal override bool Accepts(StateAction call) => call.Kind == StateActionKind.Publish
         ? _workers.IsName(call.Key) && call.Data.Holds<QueuedEntry>(
-            put => put is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0 })
-        : _workers.Accepts(call);
+            put => put is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0 })
+        : _workers.Owns(call.Key) ? _workers.Accepts(call)
+        : _workers.IsName(QueueOf(call)) && call.Data.Holds<QueueEdit>(_ => true);
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {
-        Invariant.That(_workers.Owns(call.Key));
+        if (!_workers.Owns(call.Key)) return new WorkQueue(state, QueueOf(call)).Edit(call.Data.Unpack<QueueEdit>());
         return call.Kind == StateActionKind.Publish
             ? new WorkQueue(state, call.Key).Put(call.Value, call.Data.Unpack<QueuedEntry>())
             : _workers.Call(state, call);
     }
 
     internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost) => _workers.OnLost(state, lost);
+
+    /// <summary>An edit has the key of the queue's messages, which tells it from the calls of workers.</summary>
+    private static string QueueOf(StateAction edit) => WorkQueue.Prefix + edit.Key[WorkQueue.MessagePrefix.Length..];
 }

@@ -48,7 +48,7 @@ public sealed partial record FinishInQueue(ulong Worker, ulong Token) : ClientRe
 }
 
 /// <summary>A worker has joined, or has finished its message.</summary>
-/// <param name="Length">The messages in the queue, with those that workers have.</param>
+/// <param name="Length">The messages in the queue, with those that workers have and those that have failed.</param>
 [Wire(27, 20), Since(2)]
 public sealed partial record QueueTold(int Length) : ClientAnswer;
 
@@ -59,3 +59,60 @@ public sealed partial record QueueTold(int Length) : ClientAnswer;
 [Wire(27, 21), Since(2)]
 public sealed partial record QueuedMessage(
     ulong Number, [Max(StateLimits.Value)] string Text, int Priority, ulong Attempt, ulong Token) : ClientAnswer;
+
+/// <summary>
+/// A <see cref="PutInQueue"/> with its own limit of attempts, which a node of an earlier release would skip as a field.
+/// </summary>
+[Wire(27, 22), Since(FeatureLevel.FailedMessages)]
+internal sealed partial record PutWithLimit(
+    [Max(SessionLimits.Name)] string Queue,
+    [Max(StateLimits.Value)] string Text,
+    int Priority,
+    int Attempts,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience,
+    SessionSequence? Session = null) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>
+/// A client removes a message, also one that a worker has. The <see cref="StateChanged"/> is a conflict if the queue
+/// has no such message.
+/// </summary>
+/// <param name="Retries">The message has failed, and gets all its attempts again instead.</param>
+[Wire(27, 23), Since(FeatureLevel.FailedMessages)]
+internal sealed partial record EditQueue(
+    [Max(SessionLimits.Name)] string Queue,
+    ulong Number,
+    bool Retries,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience,
+    SessionSequence? Session = null) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>A client asks for the messages of a queue. Without quorum it waits.</summary>
+/// <param name="After">Only those with a greater number.</param>
+[Wire(27, 24), Since(FeatureLevel.FailedMessages)]
+internal sealed partial record ListQueue([Max(SessionLimits.Name)] string Queue, ulong After)
+    : ClientRequest, IStateQuery
+{
+    public override ClientAccess Needs => ClientAccess.Read;
+
+    public ClientAnswer AnswerFrom(StateEditor state) => new WorkQueue(state, WorkQueue.Prefix + Queue).List(After);
+}
+
+/// <summary>Some messages of a queue, in the order of their numbers.</summary>
+/// <param name="IsMore">There are later ones, for another request.</param>
+[Wire(27, 25), Since(FeatureLevel.FailedMessages)]
+internal sealed partial record QueueListed(
+    [Max(StatePiece.MaxParts)] IReadOnlyList<ListedMessage> Messages, bool IsMore) : ClientAnswer;
+
+/// <summary>A message that is not finished.</summary>
+/// <param name="Node">That of the worker which has it; empty if none does.</param>
+[Wire]
+internal readonly partial record struct ListedMessage(
+    ulong Number, [Max(StateLimits.Value)] string Text, int Priority, ulong Attempts, bool HasFailed,
+    [Max(255)] string Node);

@@ -26,7 +26,11 @@ public sealed record ComponentCommandDone(object Purpose, StateResult Result, IR
 /// <see cref="ChangeState"/>.
 /// </summary>
 /// <param name="Call">Null if no client waits. The command is then dropped while too many are under way.</param>
-public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = null, TimeSpan Patience = default) : Event;
+public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = null, TimeSpan Patience = default) : Event
+{
+    /// <summary>The protocol level from which every member can apply the command.</summary>
+    internal int Level { get; init; }
+}
 
 /// <summary>The commands of components of this node that have yet to be applied.</summary>
 internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay requests)

@@ -44,7 +44,7 @@ internal sealed class LocalState(ComponentContext node)
                 (_incarnation, _level) = (started.Incarnation, started.Level);
                 for (var i = 0; i < started.Records.Count; i++)
                     if (started.Records[i] is LocalRecord(var head, var piece))
-                        Machine.Restore(new StateSnapshot(head, [piece]));
+                        Restore(new StateSnapshot(head, [piece]));
                 return false;
             case ViewInstalled installed:
                 _level = Math.Max(_level, installed.View.Level);
@@ -75,6 +75,12 @@ internal sealed class LocalState(ComponentContext node)
     private static IEnumerable<string> KeysOf(ChangeState change) =>
         change.Writes.Select(write => write.Key).Concat(change.Conditions.Select(condition => condition.Key));
 
+    private void Restore(StateSnapshot snapshot)
+    {
+        Machine.Restore(snapshot);
+        Readers.Restore(snapshot.Head);
+    }
+
     private StateOutcome? Objection(ChangeState change)
     {
         Invariant.That(_waiting.Count <= MaxWaiting, _waiting.Count);
@@ -97,6 +103,7 @@ internal sealed class LocalState(ComponentContext node)
         _waiting.RemoveRange(0, changes.Count);
         foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
         Invariant.That(said.Count >= changes.Count, said.Count, changes.Count);
+        Readers.BeforeSnapshot(keepsRemovals: false, said);
         var (head, pieces) = Machine.Snapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
         var whole = new StatePiece(

@@ -28,6 +28,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly Tenure _tenure;
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
+    private readonly ExpiringEntries _expiring;
     private readonly ComponentCommands _components;
     private readonly LocalSessions _sessions;
     private readonly StateEditor _editor;
@@ -53,6 +54,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _tenure = new Tenure(_node);
         _holds = new StateHolds(self, _machine, _requests, _tenure, _mandate);
         _readers = new StateReaders(_node, _machine);
+        _expiring = new ExpiringEntries(_machine, _requests);
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
         _local = new LocalState(_node);
@@ -69,7 +71,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             LogReport.Wire, LogLed.Wire, EntriesGiven.Wire, EntriesKept.Wire, SnapshotOffered.Wire, PieceWanted.Wire,
             PieceGiven.Wire, CommandGiven.Wire, NewestWanted.Wire, NewestIs.Wire, ChangeState.Wire, StateChanged.Wire,
             ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire, LocalStateKept.Wire,
-            OpenClientSession.Wire, ClientSessionOpened.Wire,
+            OpenClientSession.Wire, ClientSessionOpened.Wire, ChangeStateFor.Wire, HoldPermit.Wire,
         ],
         Records =
         [
@@ -81,7 +83,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
             typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal), typeof(TakeoverBegun),
-            typeof(ElectorateEstablished),
+            typeof(ElectorateEstablished), typeof(StateQueried),
         ],
         Raises =
         [
@@ -93,6 +95,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Commands =
         [
             typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded), typeof(OpenClientSession),
+            typeof(ChangeStateFor), typeof(HoldPermit),
         ],
     };
 
@@ -123,9 +126,13 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
-    public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)
-        ? !_requests.IsUnderWay(number)
-        : alarm is SessionDue due && _sessions.IsStale(due);
+    public bool IsStale(Alarm alarm) => alarm switch
+    {
+        PatienceOver(var number) => !_requests.IsUnderWay(number),
+        SessionDue due => _sessions.IsStale(due),
+        ExpiryDue due => _expiring.IsStale(due),
+        _ => false,
+    };
 
     private bool TakesSessions => _member.View is not null || _awaitsWitness;
 
@@ -167,10 +174,13 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case LogLed led:
                 _member.OnLed(led, effects);
                 break;
+            case ExpiryDue due:
+                _expiring.OnDue(due);
+                break;
             case ReportDue due:
                 _member.OnReportDue(due, effects);
                 break;
-            case ClientRequest or CallEnded or PatienceOver or ProgramCommand:
+            case ClientRequest or CallEnded or PatienceOver or ProgramCommand or StateQueried:
             case SessionRequest or SessionWithdrawal or SessionDue:
                 OnClient(input.Event, effects);
                 break;
@@ -202,6 +212,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 (_requests.Incarnation, _level) = (started.Incarnation, started.Level);
                 _identity.Restore(_member.Now, started);
                 _member.Restore(started, effects);
+                _readers.Restore(_log.Snapshot.Head);
+                _expiring.OnReplaced(_member.Now);
                 StateNews.ReportAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
@@ -262,8 +274,21 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ChangeState change:
                 _requests.Change(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
                 break;
+            case ChangeStateFor { Objection: { } why } change:
+                effects.Answer(change.Call, new ProgramRefused(RefusalReason.Invalid, why));
+                break;
+            case ChangeStateFor change:
+                var expiring = new ProgramCommand(change.ToCommand(), change.Call, change.Patience);
+                Change(expiring with { Level = FeatureLevel.TimesToLive }, effects);
+                break;
             case ProgramCommand command:
-                _requests.Change(command, MaxSessions, effects);
+                Change(command, effects);
+                break;
+            case StateQueried(var call, var query):
+                _requests.Read(new("", false, IsNewest: true, false, 0) { Call = call, Query = query }, effects);
+                break;
+            case HoldPermit permit:
+                _holds.Begin(permit, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
                 _sessions.Take(happened, TakesSessions && !_mandate.IsLeaving, effects);
@@ -287,6 +312,18 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _sessions.End(ended, effects);
                 break;
         }
+    }
+
+    private void Change(ProgramCommand command, Effects effects)
+    {
+        if (_level >= command.Level) _requests.Change(command, MaxSessions, effects);
+        // A node without quorum may not know the level of the cluster yet.
+        else if (command.Call is { } call)
+            effects.Answer(call, _member.View is null
+                ? new StateChanged(new StateResult(StateOutcome.Unavailable, 0))
+                : new ProgramRefused(
+                    RefusalReason.Invalid,
+                    $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes"));
     }
 
     /// <summary>Draws the consequences: of a new leader, and of what is agreed on by now.</summary>
@@ -315,8 +352,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         _decisions.Report(view, effects);
-        if (_log.IsOutgrown && _machine.At.Position > _log.Snapshot.At.Position)
-            _log.Fold(_machine.Snapshot(), effects);
+        _expiring.Advance(_member.Now, effects);
+        if (!_log.IsOutgrown || _machine.At.Position <= _log.Snapshot.At.Position) return;
+        var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
+        var (head, pieces) = _machine.Snapshot();
+        _log.Fold(new StateSnapshot(head with { Removals = removals }, pieces), effects);
     }
 
     private void Apply(LogEntry entry, Effects effects)
@@ -335,6 +375,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _holds.OnApplied(entry, result, effects);
         _sessions.Send(_editor.Notices, effects);
         _readers.OnApplied(effects);
+        _expiring.OnApplied(entry.Command, _member.Now);
         _catchUp.OnApplied(entry);
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
     }
@@ -350,7 +391,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
         _holds.OnReplaced(effects);
         _sessions.Lose("this node has fallen too far behind the others", effects);
-        _readers.OnReplaced(effects);
+        _readers.OnReplaced(_log.Snapshot.Head, effects);
+        _expiring.OnReplaced(_member.Now);
         StateNews.ReportAll(_machine, _catchUp.WasCurrent, effects);
         _catchUp.OnReplaced();
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));

@@ -15,7 +15,20 @@ internal sealed class StateHolds(
     // Exclusive requests that wait until this node has a lease.
     private readonly List<HoldEntry> _deferred = [];
 
+    // The line of the semaphore that was checked last. All its waiters on this node are checked in a row.
+    private (string Place, LogPoint At, ulong[] Line)? _line;
+
     public int Count => _holds.Count + _deferred.Count;
+
+    public void Begin(HoldPermit permit, Effects effects)
+    {
+        if (!permit.IsSound)
+            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, 0, StateOutcome.Invalid));
+        else if (LineOf(permit.Key).Length >= HoldPermit.MaxLine)
+            effects.Answer(permit.Call, new HoldTold(HoldState.Ended, 0, StateOutcome.Full));
+        else
+            Begin(new HoldEntry(permit.Key, permit.Text, true) { Call = permit.Call, Permits = permit.Limit }, effects);
+    }
 
     public void Begin(HoldEntry hold, Effects effects)
     {
@@ -90,6 +103,11 @@ internal sealed class StateHolds(
             Check(change.Before, effects);
             Check(change.After, effects);
         }
+
+        if (!machine.Changes.Any(FreesPermit)) return;
+        var waiting = _holds.Where(each => each.Value is { Told: HoldState.Waiting, Request.Permits: not null });
+        foreach (var (number, hold) in waiting.OrderBy(each => each.Value.Key, StringComparer.Ordinal).ToArray())
+            Check(number, hold, StateOutcome.Done, effects);
     }
 
     /// <summary>The state has been replaced by that of another member.</summary>
@@ -129,6 +147,16 @@ internal sealed class StateHolds(
         if (afterwards.Count > 0) leading.Take(new StateCommand([], afterwards), effects);
     }
 
+    private static bool FreesPermit(StateChange change) =>
+        change.Before is { IsExclusive: true } && change.Key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal);
+
+    private ulong[] LineOf(string place)
+    {
+        if (_line is var (known, at, line) && at == machine.At && HoldPermit.IsBeside(place, known)) return line;
+        _line = (place, machine.At, HoldPermit.LineOf(place, machine));
+        return _line.Value.Line;
+    }
+
     private void BeginDeferred(Effects effects)
     {
         var deferred = _deferred.ToArray();
@@ -165,6 +193,8 @@ internal sealed class StateHolds(
             return;
         }
 
+        if (entry is not null && hold is { Request.Permits: { } limit, Told: not HoldState.Held })
+            isWaiting |= !HoldPermit.Admits(LineOf(hold.Key), entry.Created, limit);
         var state = isWaiting ? HoldState.Waiting : HoldState.Held;
         Invariant.That(
             entry is not null && (hold.Told != HoldState.Held || !isWaiting), hold.Told, isWaiting);

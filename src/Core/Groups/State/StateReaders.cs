@@ -12,27 +12,56 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>So many watches are told the whole state in one step. Thousands would hold up the heartbeats.</summary>
     private const int MaxToldAtOnce = 4;
 
-    private readonly SortedDictionary<ClientCall, ReadState> _watches = [];
+    private readonly SortedDictionary<ClientCall, Watch> _watches = [];
 
     // Watches that have yet to be told a state that was replaced. They hear of no change before that.
     private readonly SortedDictionary<ClientCall, ReadState> _behind = [];
     private readonly Queue<Change> _recent = new();
 
     // Every later change is among the recent ones.
-    private ulong _recentAfter = ulong.MaxValue;
+    private ulong _recentAfter;
+
+    // The removals up to the recent changes, and those up to now.
+    private RemovalMarks _removedEarlier = new(0);
+    private RemovalMarks _removed = new(0);
+    private ulong _applied;
 
     /// <summary>How many clients watch.</summary>
     public int Watches => _watches.Count + _behind.Count;
 
+    /// <summary>The state is that of a snapshot, and what led to it is not known.</summary>
+    public void Restore(SnapshotHead head)
+    {
+        _recent.Clear();
+        _recentAfter = _applied = head.At.Position;
+        (_removedEarlier, _removed) = (new(_applied, head.Removals), new(_applied, head.Removals));
+    }
+
     public void Answer(ReadState read, Effects effects)
     {
         Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
-        if (read.IsWatch) _watches.Add(read.Call, read);
-        if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position;
-        if (read is { IsWatch: true, After: > 0 } && read.After >= _recentAfter && read.After <= machine.At.Position)
-            ReportSince(read, effects);
-        else
-            ReportAll(read, effects);
+        if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { Told = machine.At.Position });
+        if (read.Query is { } query) effects.Answer(read.Call, query.AnswerFrom(new StateEditor(machine, node)));
+        else if (read.IsWatch && CanResume(read)) ReportSince(read, effects);
+        else ReportAll(read, effects);
+    }
+
+    /// <summary>
+    /// After a restart a snapshot is all that this node knows of the past. So a watch whose silence the snapshot would
+    /// not prove is sent the revision now. Not one of a single key: a released client would take the key for removed.
+    /// </summary>
+    /// <returns>The removals that the snapshot is to keep.</returns>
+    public Payload BeforeSnapshot(bool keepsRemovals, Effects effects)
+    {
+        foreach (var watch in _watches.Values)
+        {
+            if (!watch.Read.IsPrefix || watch.Told >= (keepsRemovals ? _removed.LastUnder(watch.Read.Key) : _applied))
+                continue;
+            watch.Told = _applied;
+            Send(watch.Read, _applied, isWhole: false, [], [], effects);
+        }
+
+        return keepsRemovals ? _removed.ToStored() : default;
     }
 
     public void End(ClientCall call)
@@ -44,24 +73,32 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>A command has been applied.</summary>
     public void OnApplied(Effects effects)
     {
-        if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position - 1;
+        _applied = machine.At.Position;
         if (machine.Changes.Count == 0) return;
         var change = new Change(machine.At.Position, [.. machine.Changes]);
         _recent.Enqueue(change);
-        if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
+        _removed.Note(change.Parts, change.Revision);
+        if (_recent.Count > MaxRecent)
+        {
+            (_recentAfter, var forgotten) = _recent.Dequeue();
+            _removedEarlier.Note(forgotten, _recentAfter);
+        }
+
         Invariant.That(_recentAfter < _recent.Peek().Revision, _recentAfter, _recent.Peek().Revision);
         if (_watches.Count == 0) return;
-        foreach (var (_, watch) in _watches) Send(watch, change, effects);
+        foreach (var (_, watch) in _watches)
+            if (Send(watch.Read, change, effects))
+                watch.Told = change.Revision;
     }
 
     /// <summary>The state has been replaced by that of another member, and what led to it is not known.</summary>
-    public void OnReplaced(Effects effects)
+    public void OnReplaced(SnapshotHead head, Effects effects)
     {
-        _recent.Clear();
-        _recentAfter = machine.At.Position;
-        Invariant.That(_recentAfter > 0, _recentAfter);
-        foreach (var (call, watch) in _watches) _behind.Add(call, watch);
+        foreach (var (call, watch) in _watches)
+            _behind.Add(call, watch.Read with { After = watch.Read.IsPrefix ? _applied : 0 });
         _watches.Clear();
+        Restore(head);
+        Invariant.That(_recentAfter > 0, _recentAfter);
         NotifyThoseBehind(effects);
     }
 
@@ -71,11 +108,22 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         {
             Invariant.That(watch.IsWatch);
             _behind.Remove(call);
-            _watches.Add(call, watch);
-            ReportAll(watch, effects);
+            Answer(watch, effects);
         }
 
         if (_behind.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
+    }
+
+    /// <summary>Whether all that the watch has missed is among the recent changes.</summary>
+    private bool CanResume(ReadState watch)
+    {
+        if (watch.After == 0 || watch.After > machine.At.Position) return false;
+        if (watch.After >= _recentAfter) return true;
+        // What an entry was before the recent changes, it still is, or one of them has replaced.
+        var replaced = _recent.SelectMany(change => change.Parts).Select(part => part.Before).OfType<StateEntry>();
+        return _removedEarlier.LastUnder(watch.Key) <= watch.After
+            && !machine.Select(watch.Key, watch.IsPrefix).Concat(replaced).Any(entry =>
+                entry.Changed > watch.After && entry.Changed <= _recentAfter && IsMeant(watch, entry.Key));
     }
 
     private void ReportAll(ReadState read, Effects effects)
@@ -87,7 +135,6 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     private void ReportSince(ReadState watch, Effects effects)
     {
-        Invariant.That(watch.After >= _recentAfter, watch.After, _recentAfter); // Else the client would miss a change.
         Invariant.That(watch.IsWatch);
         foreach (var change in _recent)
             if (change.Revision > watch.After)
@@ -97,16 +144,18 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     }
 
     /// <summary>Tells what one command has done to the entries that the client watches.</summary>
-    private void Send(ReadState watch, Change change, Effects effects)
+    /// <returns>False if it has done nothing to them.</returns>
+    private bool Send(ReadState watch, Change change, Effects effects)
     {
         Invariant.That(change.Parts.Length > 0, change.Parts.Length);
         var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
-        if (parts.Length == 0) return;
+        if (parts.Length == 0) return false;
         // An entry that the command changed twice is told as the command has left it.
         if (parts.Length > 1) parts = [.. Enumerable.Reverse(parts).DistinctBy(part => part.Key).Reverse()];
         Send(
             watch, change.Revision, isWhole: false, parts.Select(part => part.After).OfType<StateEntry>(),
             parts.Where(part => part.After is null).Select(part => new EntryGone(part.Key, part.Reason)), effects);
+        return true;
     }
 
     /// <summary>Tells it in as many answers as it needs.</summary>
@@ -148,6 +197,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         ? key.StartsWith(read.Key, StringComparison.Ordinal)
             && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))
         : key == read.Key;
+
+    private sealed class Watch(ReadState read)
+    {
+        public ReadState Read => read;
+
+        /// <summary>The last revision that the client was sent.</summary>
+        public ulong Told { get; set; }
+    }
 
     /// <param name="Parts">What the command changed, in order.</param>
     private readonly record struct Change(ulong Revision, StateChange[] Parts);

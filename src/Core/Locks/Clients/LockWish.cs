@@ -7,8 +7,11 @@ namespace Ocf.Locks;
 /// <param name="Value">What it leaves to others; null for nothing new.</param>
 internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout, Payload? Value, Instant Since)
 {
-    /// <summary>A recovery extends a timeout by so much at most, for a node without quorum has to answer too.</summary>
-    private static readonly TimeSpan LongestRecovery = TimeSpan.FromSeconds(30);
+    /// <summary>
+    /// A timeout is exceeded by so much at most while a master gets ready, or a short one would miss a free lock. And a
+    /// master gets so long to confirm the end of the wait.
+    /// </summary>
+    public static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(200);
 
     // Since when no master knows of the wish, and for how long none did before that.
     private Instant? _pausedSince = Since;
@@ -44,7 +47,7 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Timeout
     {
         if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
         if (IsTry) return Since + TriesFor;
-        return Since + Timeout + (IsGiven && _paused < LongestRecovery ? _paused : LongestRecovery);
+        return Since + Timeout + (IsGiven && _paused < Grace ? _paused : Grace);
     }
 
     public void Pause(Instant now) => _pausedSince ??= now;

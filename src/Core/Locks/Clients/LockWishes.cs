@@ -83,13 +83,24 @@ internal sealed class LockWishes(
 
     public void OnTimeout(LockPatienceOver over, Effects effects)
     {
-        if (Waiting(over.Number, over.Turn) is not { Wish: { } wish } own) return;
+        if (Unanswered(over) is not { Wish: { } wish } own) return;
         Invariant.That(wish.Deadline() is not null);
         if (wish.Deadline() != over.Deadline) return; // A recovery has moved it.
-        Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
+        if (over.IsAfterGrace)
+        {
+            // The master may be dead, and its loss takes a token to notice. The release undoes a grant under way.
+            Detach(own, LockOutcome.TimedOut, effects);
+            Drop(own, isClean: true, effects);
+        }
+        else if (wish.Withdrawn is null)
+        {
+            // A conversion has to wait, because its client must know which mode it has.
+            if (wish.IsGiven && own.Mode is null) effects.After(LockWish.Grace, over with { IsAfterGrace = true });
+            Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
+        }
     }
 
-    public bool IsStale(LockPatienceOver over) => Waiting(over.Number, over.Turn) is null;
+    public bool IsStale(LockPatienceOver over) => Unanswered(over) is null;
 
     /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
     public void OnLongWait(LongWaitDue due, Instant now, Effects effects)
@@ -245,6 +256,9 @@ internal sealed class LockWishes(
         var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
         Order(own, new LockOrder(kind, own.Number, own.Key, Newest: newest), effects);
     }
+
+    private OwnLock? Unanswered(LockPatienceOver over) =>
+        locks.Find(over.Number) is { } own && own.Wish?.Turn == over.Turn ? own : null;
 
     private void GiveAgain(OwnLock own, Instant now, Effects effects)
     {

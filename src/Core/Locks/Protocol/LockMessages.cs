@@ -193,4 +193,4 @@ internal sealed record LockPostDue : Alarm
 
 /// <summary>A client does not wait any longer.</summary>
 /// <param name="Turn">Counts what was asked for that lock.</param>
-internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline) : Alarm;
+internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline, bool IsAfterGrace = false) : Alarm;

@@ -16,7 +16,7 @@ public abstract record LockRequest : ClientRequest
 /// answers, dies, or its node ends. Its children end with it, except for persistent ones, which become orphans.
 /// </summary>
 /// <param name="Patience">
-/// How long it waits at most, without up to 30 s for recoveries. Zero: not at all. Negative, or above a day: for ever.
+/// How long it waits at most, plus up to 0.4 s for the master. Zero: not at all. Negative, or above a day: for ever.
 /// </param>
 /// <param name="Text">What others can read about the client.</param>
 /// <param name="Owner">

@@ -18,7 +18,7 @@ internal static class CommandJudge
         {
             var action = command.Actions[i];
             if (!action.Adds) continue;
-            added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * 3;
+            added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * 3 + action.Data.Bytes.Length;
             if (machine.Find(action.Key) is not { } entry) continue;
             if (action.Kind == StateActionKind.Add && StateValue.SumOf(entry, action) is null)
                 return StateOutcome.NoSum;
@@ -41,7 +41,7 @@ internal static class CommandJudge
         foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
         {
             var known = machine.Find(action.Key);
-            var written = new StateEntry(action.Key, action.Value, 0, 0, null, false, []);
+            var written = new StateEntry(action.Key, action.Value, 0, 0, null, false, [], action.Data);
             changes.Add((known, action.Kind switch
             {
                 StateActionKind.Set or StateActionKind.Renew => written,

@@ -29,6 +29,7 @@ internal static class CommandRules
         if (action.IsCall) return command.Actions.Count == 1 && owner?.Accepts(action) != false;
         // The command is judged before its first action, so no other action may change what these depend on.
         if (action.Kind is StateActionKind.Hold or StateActionKind.Add && !IsAlone(action.Key, command)) return false;
+        if (!action.Data.Bytes.IsEmpty && !action.Data.Holds<TimeLeft>(left => left.IsSound)) return false;
         return owner is null && machine.Allows(action) && action.Type switch
         {
             StateType.Integer =>

@@ -94,13 +94,20 @@ public enum StateActionKind
 
     /// <summary>Adds to an integer, or to zero where there is no entry. No other action has the same key.</summary>
     Add,
+
+    /// <summary>
+    /// Records what is left of its time to live, or without data removes it, unless it was written again meanwhile.
+    /// </summary>
+    Age,
 }
 
 /// <summary>One action of a command.</summary>
-/// <param name="Number">Of a release: the request that ends. It is one of the caller's own.</param>
+/// <param name="Number">
+/// Of a release: the request that ends, which is one of the caller's own. Of an ageing: the revision of the entry.
+/// </param>
 /// <param name="Node">Of a node that left, or is over.</param>
 /// <param name="Life">The last incarnation of that node that it is true of.</param>
-/// <param name="Data">Of a call: its arguments.</param>
+/// <param name="Data">Of a call: its arguments. Else the time to live, if there is one.</param>
 [Wire]
 public readonly partial record struct StateAction(
     StateActionKind Kind,

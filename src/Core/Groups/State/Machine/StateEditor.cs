@@ -12,6 +12,9 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>The position of the command in the log.</summary>
     public ulong Revision => machine.At.Position;
 
+    /// <inheritdoc cref="StateMachine.Level"/>
+    public int Level => machine.Level;
+
     /// <summary>How many more bytes the state can hold outside its reserves.</summary>
     public int Room => StateLimits.Total - machine.Room.SharedAt(machine.Level);
 
@@ -43,6 +46,14 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
         Invariant.That(machine.OwnerOf(key) is not null); // A procedure changes only its own entries.
         Invariant.That(data.Bytes.Length <= StateLimits.Data, data.Bytes.Length);
         machine.Put(new StateEntry(key, value, Find(key)?.Created ?? Revision, Revision, holder, false, [], data));
+    }
+
+    /// <summary>Gives an entry another key. It keeps the revision that made it.</summary>
+    public void Move(StateEntry entry, string key, Payload data)
+    {
+        Invariant.That(machine.OwnerOf(key) is not null && Find(key) is null);
+        Remove(entry.Key);
+        machine.Put(entry with { Key = key, Changed = Revision, Data = data });
     }
 
     public void Remove(string key)

@@ -11,7 +11,9 @@ namespace Ocf.Groups;
 /// It outlives the contact with its node, and goes only when what held it can no longer run.
 /// </param>
 /// <param name="Waiting">Those that hold it next, in their order.</param>
-/// <param name="Data">What the <see cref="StateProcedure"/> that owns the entry keeps beside its text.</param>
+/// <param name="Data">
+/// What the <see cref="StateProcedure"/> that owns the entry keeps beside its text. Without an owner: its time to live.
+/// </param>
 [Wire]
 public sealed partial record StateEntry(
     [Max(StateLimits.Key)] string Key,

@@ -212,7 +212,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Invariant.That(known?.Holder is null, known?.Holder, At);
                 Put(new StateEntry(
                     action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, [],
-                    Type: action.Type));
+                    Level < FeatureLevel.TimesToLive ? default : action.Data, action.Type));
+                break;
+            case StateActionKind.Age:
+                if (known is { Data.Bytes.IsEmpty: false } && known.Changed == action.Number) Age(known, action.Data);
                 break;
             case StateActionKind.Add:
                 var sum = StateValue.SumOf(known, action);
@@ -245,6 +248,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 EndIncarnation(action);
                 break;
         }
+    }
+
+    /// <summary>A record is no change: it wakes no watch, and fails no condition.</summary>
+    private void Age(StateEntry entry, Payload left)
+    {
+        if (left.Bytes.IsEmpty) PassOn(entry, StateChangeReason.Removed);
+        else Replace(entry with { Data = left });
     }
 
     private void EndIncarnation(StateAction action)

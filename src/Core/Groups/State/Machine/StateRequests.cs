@@ -61,12 +61,16 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 /// <param name="IsWatch">The client is notified of each change from then on.</param>
 /// <param name="After">
 /// Of a watch: the revision that the client knows. It is told what came later. If this node does not have those
-/// changes any more, it tells everything, and <see cref="StateTold.IsWhole"/> marks the gap.
+/// changes any more, it tells everything, and <see cref="StateTold.IsWhole"/> marks the gap. An answer
+/// without changes only advances the revision that the client knows.
 /// </param>
 [Wire(10, 18), Since(2)]
 public sealed partial record ReadState(
     [Max(StateLimits.Key)] string Key, bool IsPrefix, bool IsNewest, bool IsWatch, ulong After) : ClientRequest
 {
+    /// <summary>Makes the answer instead. It does not travel.</summary>
+    internal IStateQuery? Query { get; init; }
+
     public override ClientAccess Needs => ClusterEntry.IsMeant(Key) ? ClientAccess.Administer : ClientAccess.Read;
 }
 
@@ -114,6 +118,9 @@ public readonly partial record struct EntryGone([Max(StateLimits.Key)] string Ke
 public sealed partial record HoldEntry(
     [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string Value, bool IsExclusive) : ClientRequest
 {
+    /// <summary>Of the place of a <see cref="HoldPermit"/>: its limit. It does not travel.</summary>
+    internal int? Permits { get; init; }
+
     public override ClientAccess Needs => ClusterEntry.IsMeant(Key) ? ClientAccess.Administer : ClientAccess.Use;
 }
 

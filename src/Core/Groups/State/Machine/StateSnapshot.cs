@@ -37,6 +37,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// <param name="Digest">See <see cref="StateMachine.Digest"/>.</param>
 /// <param name="Bytes">About how many bytes its pieces take.</param>
 /// <param name="Callers">By node: the last request of its newest incarnation that the state knows.</param>
+/// <param name="Removals">Where entries were removed, for watches. It is no part of the state or its digest.</param>
 [Wire, ReleasedAt(3)]
 public sealed partial record SnapshotHead(
     LogPoint At,
@@ -44,7 +45,8 @@ public sealed partial record SnapshotHead(
     [Max(SnapshotHead.MaxPieces)] int Pieces,
     [Max(int.MaxValue)] int Bytes,
     [Max(NodeSet.Capacity)] IReadOnlyList<ProgramCall> Callers,
-    [Since(FeatureLevel.Identity)] ClusterIdentity? Cluster = null)
+    [Since(FeatureLevel.Identity)] ClusterIdentity? Cluster = null,
+    [Since(FeatureLevel.RemovalMarks), Max(RemovalMarks.MaxBytes)] Payload Removals = default)
 {
     public const int MaxPieces = 8192;
 }

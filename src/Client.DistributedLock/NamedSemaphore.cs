@@ -1,0 +1,52 @@
+using Medallion.Threading;
+using static Ocf.Client.DistributedLock.TimedAttempts;
+using IHandle = Medallion.Threading.IDistributedSynchronizationHandle;
+
+namespace Ocf.Client.DistributedLock;
+
+/// <summary>A semaphore of the cluster, as DistributedLock.Core knows one.</summary>
+internal sealed class NamedSemaphore : IDistributedSemaphore
+{
+    private readonly IClusterSemaphore _semaphore;
+
+    public NamedSemaphore(ILockScope locks, string name, int maxCount)
+    {
+        (Name, MaxCount) = (NamedLock.SafeName(name, reserved: "#"), maxCount);
+        _semaphore = locks.Semaphore(Name, maxCount);
+    }
+
+    public string Name { get; }
+
+    public int MaxCount { get; }
+
+    public IHandle? TryAcquire(TimeSpan timeout, CancellationToken cancellationToken) =>
+        TryTakeAsync(Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle?> TryAcquireAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new(TryTakeAsync(Checked(timeout), cancellationToken));
+
+    public IHandle Acquire(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        TakeAsync(Checked(timeout), cancellationToken).GetAwaiter().GetResult();
+
+    public ValueTask<IHandle> AcquireAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        new(TakeAsync(Checked(timeout), cancellationToken));
+
+    private async Task<IHandle> TakeAsync(TimeSpan? timeout, CancellationToken cancellation) =>
+        await TryTakeAsync(timeout, cancellation).ConfigureAwait(false) ?? throw new TimeoutException(
+            $"the semaphore '{Name}' had no permit within {timeout}; see 'ocf state list semaphores/'");
+
+    private async Task<IHandle?> TryTakeAsync(TimeSpan? timeout, CancellationToken cancellation)
+    {
+        IHold? permit = null;
+        await RunAsync(AttemptAsync, timeout, cancellation).ConfigureAwait(false);
+        return permit is null ? null : new OcfDistributedLockHandle(permit);
+
+        async Task<bool> AttemptAsync(TimeSpan? rest)
+        {
+            permit = rest is { } wait
+                ? await _semaphore.TryAcquireAsync(wait, cancellation).ConfigureAwait(false)
+                : await _semaphore.AcquireAsync(cancellation).ConfigureAwait(false);
+            return permit is not null;
+        }
+    }
+}

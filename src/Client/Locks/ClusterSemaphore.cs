@@ -1,0 +1,51 @@
+using System.Security.Cryptography;
+using Ocf.Groups;
+using Ocf.Locks;
+
+namespace Ocf.Client;
+
+/// <inheritdoc/>
+internal sealed class ClusterSemaphore(Cluster cluster, string name, int limit) : IClusterSemaphore
+{
+    /// <summary>A free permit takes a commit, so even a try without a wait has to give the cluster some time.</summary>
+    private static readonly TimeSpan CommitTimeout = TimeSpan.FromSeconds(3);
+
+    public async Task<IHold> AcquireAsync(CancellationToken cancellation = default)
+    {
+        for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
+        {
+            await Task.Delay(pause, cancellation).ConfigureAwait(false);
+            if (await Hold.TryPermitAsync(cluster, NewRequest(), default, cancellation).ConfigureAwait(false)
+                is { } hold) return hold;
+        }
+    }
+
+    public async Task<IHold?> TryAcquireAsync(TimeSpan wait = default, CancellationToken cancellation = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(wait, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(wait, TakeLock.MaxPatience);
+        using var waited = new CancellationTokenSource(wait);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        over.CancelAfter(wait == TimeSpan.Zero ? CommitTimeout : wait + LockScope.Overtime);
+        try
+        {
+            for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
+            {
+                await Task.Delay(pause, over.Token).ConfigureAwait(false);
+                var hold = await Hold.TryPermitAsync(cluster, NewRequest(), waited.Token, over.Token)
+                    .ConfigureAwait(false);
+                if (hold is not null || waited.IsCancellationRequested) return hold;
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            // A wrong path must not look like a busy semaphore.
+            if (!cluster.Node.IsKnown) (await cluster.ConnectAsync(cancellation).ConfigureAwait(false)).Dispose();
+            return null;
+        }
+    }
+
+    private HoldPermit NewRequest() => new(
+        name, limit, BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), LockOptions.Default.Program);
+}

@@ -1,0 +1,19 @@
+namespace Ocf.Client;
+
+/// <summary>
+/// Lets a limited number of clients in at a time, in the order of their requests. A permit ends with its client, and
+/// that of a lost node passes on as a lock does.
+/// </summary>
+public interface IClusterSemaphore
+{
+    /// <summary>Waits for a permit, which the disposal of the result gives back.</summary>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    Task<IHold> AcquireAsync(CancellationToken cancellation = default);
+
+    /// <summary>Takes a permit if one is free, or becomes free in time.</summary>
+    /// <param name="wait">How long to wait, at most a day. Zero: not for others, and up to 3 s for the cluster.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>Null if others have all permits, or the cluster grants none.</returns>
+    /// <exception cref="NodeUnavailableException">No node has ever answered this client.</exception>
+    Task<IHold?> TryAcquireAsync(TimeSpan wait = default, CancellationToken cancellation = default);
+}

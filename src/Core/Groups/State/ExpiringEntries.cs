@@ -1,0 +1,86 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Ends the entries that have a time to live. Every member counts on its monotonic clock from the moment at which it
+/// learns what is left, which is after that was written. So none ends early, and a new leader loses no time.
+/// </summary>
+internal sealed class ExpiringEntries(StateMachine machine, RequestsUnderWay requests)
+{
+    /// <summary>
+    /// A node that starts counts from the last record, so without records restarts could keep an entry for ever. One is
+    /// made when a tenth of what was left has passed, but within these bounds.
+    /// </summary>
+    private const long MinBetweenRecords = TimeSpan.TicksPerMinute, MaxBetweenRecords = TimeSpan.TicksPerHour;
+
+    private readonly SortedDictionary<string, Countdown> _byKey = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<(long Due, long Order), Countdown> _byTurn = [];
+    private long _order;
+    private ulong _command;
+    private Instant? _wakesAt;
+
+    public bool IsStale(ExpiryDue due) => due.At != _wakesAt;
+
+    public void OnDue(ExpiryDue due)
+    {
+        if (!IsStale(due)) _wakesAt = null;
+    }
+
+    public void OnApplied(StateCommand command, Instant now)
+    {
+        for (var i = 0; i < machine.Changes.Count; i++) Follow(machine.Changes[i].Key, machine.Changes[i].After, now);
+        for (var i = 0; i < command.Actions.Count; i++)
+            if (command.Actions[i] is { Kind: StateActionKind.Age, Key: var key })
+                Follow(key, machine.Find(key), now);
+    }
+
+    /// <summary>The state has been read from the disk, or replaced by that of another member.</summary>
+    public void OnReplaced(Instant now)
+    {
+        _byKey.Clear();
+        _byTurn.Clear();
+        foreach (var entry in machine.Select("", isPrefix: true)) Follow(entry.Key, entry, now);
+    }
+
+    /// <summary>The leader has one command under way at a time, so that many entries cannot flood the log.</summary>
+    public void Advance(Instant now, Effects effects)
+    {
+        if (_byTurn.Count == 0 || requests.Leader is not (var view, _, not null) || requests.IsUnderWay(_command))
+            return;
+        var next = new Instant(_byTurn.Keys.First().Due);
+        if (next <= now)
+        {
+            _command = requests.Give(CommandAt(now), null, effects, onlyIn: view);
+        }
+        else if (_wakesAt is not { } set || next < set)
+        {
+            _wakesAt = next;
+            effects.After(next - now, new ExpiryDue(next));
+        }
+    }
+
+    private StateCommand CommandAt(Instant now) => StateCommand.Of(
+    [
+        .. from each in _byTurn.Values.TakeWhile(each => each.Turn.Due <= now.Ticks).Take(StateLimits.Parts)
+           let left = each.End > now ? new TimeLeft(each.End - now).Pack() : default
+           select new StateAction(StateActionKind.Age, each.Key, Number: each.Revision, Data: left),
+    ]);
+
+    private void Follow(string key, StateEntry? entry, Instant now)
+    {
+        if (_byKey.Remove(key, out var known)) _byTurn.Remove(known.Turn);
+        if (entry is not { Data.Bytes.IsEmpty: false } || machine.OwnerOf(key) is not null) return;
+        var end = now + entry.Data.Unpack<TimeLeft>().Time;
+        if (known?.Revision == entry.Changed && known.End < end) end = known.End;
+        var record = now.Ticks + Math.Clamp((end - now).Ticks / 10, MinBetweenRecords, MaxBetweenRecords);
+        var countdown = new Countdown(key, entry.Changed, end, (Math.Min(end.Ticks, record), ++_order));
+        _byKey.Add(key, countdown);
+        _byTurn.Add(countdown.Turn, countdown);
+    }
+
+    /// <param name="Turn">When the entry is removed, or what is left is recorded.</param>
+    private sealed record Countdown(string Key, ulong Revision, Instant End, (long Due, long Order) Turn);
+}
+
+internal sealed record ExpiryDue(Instant At) : Alarm;

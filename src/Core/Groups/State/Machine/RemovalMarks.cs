@@ -1,0 +1,99 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>No key with that prefix was removed after that revision.</summary>
+[Wire]
+internal readonly partial record struct RemovalMark([Max(StateLimits.Key)] string Prefix, ulong Revision);
+
+/// <summary>The <see cref="RemovalMarks"/> of a snapshot.</summary>
+/// <param name="From">The first revision whose removals are marked.</param>
+[Wire]
+internal sealed partial record StoredMarks(ulong From, [Max(RemovalMarks.Most)] IReadOnlyList<RemovalMark> Marks);
+
+/// <summary>
+/// Where entries were removed, and when. An entry shows when it was written, but a removal leaves nothing behind, so
+/// only these marks can prove that a watch has missed nothing. They may show a removal too many, and never one too few.
+/// </summary>
+internal sealed class RemovalMarks
+{
+    public const int Most = 64;
+
+    public const int MaxBytes = Most * (3 * LongestPrefix + StateLimits.Overhead);
+
+    private const int LongestPrefix = 48;
+
+    // In order, and none is a prefix of another.
+    private readonly List<RemovalMark> _marks = [];
+
+    // Any key may have been removed up to this revision.
+    private readonly ulong _since;
+
+    /// <param name="stored">The result of <see cref="ToStored"/> at that revision; empty if nothing is known.</param>
+    public RemovalMarks(ulong revision, Payload stored = default)
+    {
+        _since = revision;
+        if (!stored.Holds<StoredMarks>(known => known.From > 0)) return;
+        var (from, marks) = stored.Unpack<StoredMarks>();
+        _since = from - 1;
+        foreach (var (prefix, removed) in marks) Add(prefix, removed);
+    }
+
+    public Payload ToStored() => new StoredMarks(_since + 1, _marks).Pack();
+
+    /// <summary>No key with that prefix was removed after the revision that is returned.</summary>
+    public ulong LastUnder(string prefix)
+    {
+        var last = _since;
+        foreach (var mark in _marks)
+            if (Covers(mark.Prefix, prefix) || Covers(prefix, mark.Prefix))
+                last = Math.Max(last, mark.Revision);
+        return last;
+    }
+
+    public void Note(StateChange[] changes, ulong revision)
+    {
+        foreach (var change in changes)
+            if (change.After is null)
+                Add(change.Key, revision);
+    }
+
+    private static bool Covers(string prefix, string key) => key.StartsWith(prefix, StringComparison.Ordinal);
+
+    /// <summary>Half of a surrogate pair could not be stored.</summary>
+    private static string Cut(string key, int length) =>
+        key[..(length > 0 && char.IsHighSurrogate(key[length - 1]) ? length - 1 : length)];
+
+    private void Add(string key, ulong revision)
+    {
+        var at = 0;
+        while (at < _marks.Count && string.CompareOrdinal(_marks[at].Prefix, key) <= 0) at++;
+        if (at > 0 && _marks[at - 1] is var (known, last) && Covers(known, key))
+        {
+            _marks[at - 1] = new RemovalMark(known, Math.Max(last, revision));
+            return;
+        }
+
+        if (key.Length > LongestPrefix)
+        {
+            Add(Cut(key, LongestPrefix), revision);
+            return;
+        }
+
+        for (; at < _marks.Count && Covers(key, _marks[at].Prefix); _marks.RemoveAt(at))
+            revision = Math.Max(revision, _marks[at].Revision);
+        _marks.Insert(at, new RemovalMark(key, revision));
+        if (_marks.Count == Most) MergeClosest();
+    }
+
+    /// <summary>Keys that come and go in numbers are alike, so they blur each other and not a quiet prefix.</summary>
+    private void MergeClosest()
+    {
+        var (closest, longest) = (0, -1);
+        for (var i = 1; i < _marks.Count; i++)
+            if (_marks[i].Prefix.AsSpan().CommonPrefixLength(_marks[i - 1].Prefix) is var common && common > longest)
+                (closest, longest) = (i, common);
+        Add(Cut(_marks[closest].Prefix, longest), 0);
+        Invariant.That(_marks.Count < Most, _marks.Count);
+    }
+}

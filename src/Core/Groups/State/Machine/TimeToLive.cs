@@ -1,0 +1,55 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// A <see cref="ChangeState"/> whose entries are removed after a time, unless they are written again. It is a request
+/// of its own, because a node of an earlier release would skip a new field and keep the entries.
+/// </summary>
+/// <param name="TimeToLive">From a millisecond to 365 days.</param>
+[Wire(10, 23), Since(FeatureLevel.TimesToLive)]
+internal sealed partial record ChangeStateFor(
+    [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
+    [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
+    TimeSpan TimeToLive,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience,
+    SessionSequence? Session = null) : ClientRequest
+{
+    /// <inheritdoc cref="ChangeState.Author"/>
+    public StateAuthor? Author { get; init; }
+
+    public override ClientAccess Needs => ClientAccess.Use;
+
+    public string? Objection =>
+        TimeToLive < TimeSpan.FromMilliseconds(1) || TimeToLive > TimeLeft.Longest
+            ? "a time to live is from 1 ms to 365 days"
+        : Writes.Any(write => ClusterEntry.IsMeant(write.Key) || IsLocal(write.Key))
+            || Conditions.Any(condition => IsLocal(condition.Key))
+            ? "the keys of cluster/ and local/ cannot have a time to live"
+        : null;
+
+    public StateCommand ToCommand()
+    {
+        var plain = new ChangeState(Conditions, Writes, Once, Patience, Session) { Author = Author }.ToCommand();
+        var left = TimeLeft.For(TimeToLive).Pack();
+        return plain with { Actions = [.. plain.Actions.Select(each => each.Adds ? each with { Data = left } : each)] };
+    }
+
+    private static bool IsLocal(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+}
+
+/// <summary>
+/// The data of an entry with a time to live: a node that learns it may remove the entry after so long by its own clock.
+/// </summary>
+[Wire]
+internal sealed partial record TimeLeft(TimeSpan Time)
+{
+    public static readonly TimeSpan Longest = TimeSpan.FromDays(365);
+
+    public bool IsSound => Time > TimeSpan.Zero && Time <= For(Longest).Time;
+
+    /// <summary>Adds what a fast clock may gain: a sixteenth up to two seconds, and at least a thousandth.</summary>
+    public static TimeLeft For(TimeSpan timeToLive) => new(timeToLive + new TimeSpan(
+        Math.Max(timeToLive.Ticks / 1000, Math.Min(timeToLive.Ticks / 16, 2 * TimeSpan.TicksPerSecond))));
+}
