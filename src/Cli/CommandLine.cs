@@ -47,6 +47,7 @@ internal static class CommandLine
         ("queue", QueueCommand.Create),
         ("election", ElectionCommand.Create),
         ("lock", LockCommand.Create),
+        ("semaphore", _ => SemaphoreCommand.Create()),
         ("transaction", TransactionCommand.Create),
         ("barrier", BarrierCommand.Create),
         ("vote", VoteCommand.Create),

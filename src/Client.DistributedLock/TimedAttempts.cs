@@ -11,7 +11,7 @@ internal static class TimedAttempts
     /// <summary>The interfaces throw for a bad timeout at the call, and not from the task.</summary>
     /// <returns>Null for no limit.</returns>
     public static TimeSpan? Checked(TimeSpan? timeout) =>
-        timeout == Timeout.InfiniteTimeSpan ? null
+        timeout == Timeout.InfiniteTimeSpan || timeout == TimeSpan.MaxValue ? null
         : timeout < TimeSpan.Zero || timeout > TimeSpan.FromMilliseconds(int.MaxValue)
             ? throw new ArgumentOutOfRangeException(
                 nameof(timeout), timeout, $"must be infinite, or from 0 to {int.MaxValue} ms")

@@ -27,9 +27,11 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
         new("the node runs an earlier release; restart it with this one, or use the 'ocf' of its release");
 }
 
-/// <summary>The bodies of members that an interface has gained since its release.</summary>
+/// <summary>For members that a type has gained since its release.</summary>
 internal static class LaterMember
 {
+    public const string Overload = "By its lower priority, calls of the released overloads keep their meaning.";
+
     public static NotSupportedException MissingIn(object implementation, [CallerMemberName] string member = "") =>
         new($"{implementation.GetType().Name} does not implement this form of {member}");
 }

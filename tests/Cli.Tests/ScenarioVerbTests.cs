@@ -89,6 +89,7 @@ public sealed class ScenarioVerbTests
             "state set", "state add", "state remove", "group join", "group cat", "group send", "group bench",
             "event create", "event publish", "event read", "queue put", "queue work", "election run", "lock run",
             "lock mount", "lock purge", "barrier", "vote join", "vote propose", "mpi run", "mpi serve",
+            "state hold", "semaphore run", "queue list", "queue remove", "queue retry",
         ]),
         ("It discards or overrules data of clients, by names that only a running workload knows.",
         [

@@ -36,6 +36,10 @@ internal static class HeldProgram
         return RunAsync(command, new Held("the lead", hold.Token, hold.Line, hold.Lost, hold, graceMs), stop);
     }
 
+    /// <param name="what">Names the permit or entry if it is lost.</param>
+    public static Task<int> RunAsync(IReadOnlyList<string> command, string what, Hold hold, CancellationToken stop) =>
+        RunAsync(command, new Held(what, hold.Token, hold.Line, hold.Lost), stop);
+
     /// <summary>For a command that excludes no other. What it leaves behind when it ends by itself goes on.</summary>
     /// <param name="held">Is closed only when the command has ended, also if this process is killed.</param>
     /// <param name="variables">What else the command finds in its environment.</param>

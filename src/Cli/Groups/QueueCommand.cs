@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Ocf.Client;
 using Ocf.Groups;
 
@@ -15,13 +16,22 @@ internal static class QueueCommand
         var queue = new Argument<string>("QUEUE") { Description = "Its name" };
         var text = new Argument<string>("TEXT") { Description = "The message" };
         var priority = new Option<int?>("--priority") { Description = "0 comes first (default: 3)", HelpName = "0..3" };
+        var attempts = NumberOption.Optional(
+            "--attempts", "N", $"After so many it is set aside as failed (default: {QueuedEntry.UsualLimit})");
         var program = HeldProgram.Argument("What to run for each message, after '--': 0 finishes it");
         return new Command("queue", "Give each message to one of several workers")
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>
-                cluster.Queue(parsed.GetRequiredValue(queue)).PutAsync(
-                    parsed.GetRequiredValue(text), parsed.GetValue(priority) ?? PutInQueue.LowestPriority, stop))
-                .With(priority),
+            {
+                var (to, message) = (cluster.Queue(parsed.GetRequiredValue(queue)), parsed.GetRequiredValue(text));
+                var rank = parsed.GetValue(priority) ?? PutInQueue.LowestPriority;
+                return parsed.GetValue(attempts) is { } most
+                    ? to.PutAsync(message, rank, most, stop)
+                    : to.PutAsync(message, rank, stop);
+            }).With(priority, attempts),
+            List(queue, terminal),
+            Edit("remove", "Remove a message", queue, retries: false, terminal),
+            Edit("retry", "Queue a failed message, with all its attempts again", queue, retries: true, terminal),
             ClientCommand.CreateEndless(
                 "work", "Run a command for each message, with OCF_MESSAGE, OCF_ATTEMPT and OCF_TOKEN", [queue, program],
                 async (parsed, cluster, stop) =>
@@ -35,6 +45,48 @@ internal static class QueueCommand
         };
     }
 
+    private static Command List(Argument<string> queue, Terminal terminal)
+    {
+        var failed = new Option<bool>("--failed") { Description = "Only those whose attempts are used up" };
+        const string description = "Print the messages that are not finished, each with its number";
+        return ClientCommand.Create("list", description, [queue], async (parsed, cluster, stop) =>
+        {
+            foreach (var item in await cluster.Queue(parsed.GetRequiredValue(queue)).ListAsync(stop))
+                if (item.State == QueueItemState.Failed || !parsed.GetValue(failed))
+                    terminal.Output.WriteLine(LineOf(item));
+        }).With(failed);
+    }
+
+    /// <summary>The text is a JSON string, so that no message can forge a line or drive the terminal.</summary>
+    private static string LineOf(QueueItem item) =>
+        $"{item.Number} {item.State.ToString().ToLowerInvariant()} attempts={item.Attempts} priority={item.Priority} "
+        + (item.Node == "" ? "" : $"node={item.Node} ")
+        + $"\"{JsonEncodedText.Encode(item.Text, JsonText.OneLine.Encoder)}\"";
+
+    private static Command Edit(string verb, string summary, Argument<string> name, bool retries, Terminal terminal)
+    {
+        var number = new Argument<string>("NUMBER")
+        {
+            Description = "That of the message, as 'list' prints it", Arity = ArgumentArity.ZeroOrOne,
+        };
+        var failed = new Option<bool>("--failed") { Description = "All failed messages instead; prints how many" };
+        return ClientCommand.Create(verb, summary, [name, number], async (parsed, cluster, stop) =>
+        {
+            var (queue, given) = (cluster.Queue(parsed.GetRequiredValue(name)), parsed.GetValue(number));
+            if (parsed.GetValue(failed) && given is null)
+                terminal.Output.WriteLine(await (await queue.ListAsync(stop)).ToAsyncEnumerable().CountAsync(
+                    async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop));
+            else if (parsed.GetValue(failed) || !ulong.TryParse(given, out var one))
+                throw new CommandFailure(ExitCode.Usage, "give either a number from 'ocf queue list', or --failed");
+            else if (!await EditAsync(one))
+                throw new CommandFailure(
+                    ExitCode.NoSuchObject,
+                    $"the queue has no {(retries ? "failed " : "")}message {one}: see 'ocf queue list'");
+
+            Task<bool> EditAsync(ulong each) => retries ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
+        }).With(failed);
+    }
+
     private static async Task WorkUntilLostAsync(
         QueueWorker worker, string[] command, Terminal terminal, CancellationToken stop)
     {
@@ -46,6 +98,9 @@ internal static class QueueCommand
                 var exitCode = await HeldProgram.RunAsync(
                     command, message.Token, worker.Connection, stop,
                     ("OCF_MESSAGE", message.Text), ("OCF_ATTEMPT", $"{message.Attempt}"));
+                if (exitCode != 0 && !stop.IsCancellationRequested)
+                    terminal.Error.WriteLine(
+                        $"attempt {message.Attempt} at message {message.Number} has ended with exit code {exitCode}");
                 await (exitCode == 0 ? worker.FinishAsync(message, stop) : Task.Delay(Pause, stop));
             }
         }

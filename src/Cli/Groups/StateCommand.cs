@@ -3,6 +3,7 @@ using System.CommandLine;
 using System.Globalization;
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Cli;
 
@@ -14,6 +15,7 @@ internal static class StateCommand
         var key = new Argument<string>("KEY") { Description = "The whole key; under local/ for this node only" };
         var amount = new Argument<long>("AMOUNT") { Description = "A whole number", DefaultValueFactory = _ => 1 };
         var known = new Option<bool>("--known") { Description = "As this node knows them: maybe old, but at once" };
+        var revision = new Option<bool>("--revision") { Description = "Print its revision and a space first" };
         var prefix = new Argument<string>("PREFIX")
         {
             Description = "Only keys that begin with it",
@@ -27,9 +29,10 @@ internal static class StateCommand
                 var wanted = parsed.GetRequiredValue(key);
                 var entry = await cluster.State.GetAsync(wanted, stop)
                     ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no entry '{wanted}'");
-                terminal.Output.WriteLine(entry.Value);
-            }),
+                terminal.Output.WriteLine(parsed.GetValue(revision) ? $"{entry.Revision} {entry.Value}" : entry.Value);
+            }).With(revision),
             Set(key),
+            Hold(),
             ClientCommand.Create("add", "Add to an integer, and print the sum", [key, amount],
                 async (parsed, cluster, stop) =>
                 {
@@ -56,31 +59,65 @@ internal static class StateCommand
         var value = new Argument<string>("VALUE") { Description = "The value; bytes in base64" };
         var type = new Option<string>("--type") { Description = "What the value is (default: text)" };
         type.AcceptOnlyFromAmong("text", "integer", "bytes");
+        var (condition, timeToLive) = (new EntryCondition(), TimeToLive());
         return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
         {
             var (name, text) = (parsed.GetRequiredValue(key), parsed.GetRequiredValue(value));
-            return parsed.GetValue(type) switch
+            StateWrite write = parsed.GetValue(type) switch
             {
                 "integer" when long.TryParse(text, CultureInfo.InvariantCulture, out var number) =>
-                    cluster.State.SetAsync(name, number, stop),
+                    new(name, null, Integer: number),
                 "integer" => throw new CommandFailure(ExitCode.Usage, $"'{text}' is no whole number of 64 bits"),
-                "bytes" when Base64.IsValid(text) => cluster.State.SetAsync(name, Convert.FromBase64String(text), stop),
+                "bytes" when Base64.IsValid(text) => new(name, null, new Payload(Convert.FromBase64String(text))),
                 "bytes" => throw new CommandFailure(ExitCode.Usage, "the value is not base64; 'base64 -w0' makes it"),
-                _ => cluster.State.SetAsync(name, text, stop),
+                _ => new(name, text),
             };
-        }).With(type);
+            return condition.WriteAsync(parsed, cluster.State, write, parsed.GetValue(timeToLive), stop);
+        }).With(type, timeToLive, condition.Revision, condition.Value, condition.Absent);
+    }
+
+    private static Option<TimeSpan?> TimeToLive() => new("--ttl")
+    {
+        Description = "Remove it after this time, such as 30s or 2h, unless it is set again",
+        HelpName = "TIME",
+        CustomParser = result =>
+        {
+            var text = result.Tokens[0].Value;
+            var time = LifetimeOption.Read(text.All(char.IsAsciiDigit) ? text + "s" : text);
+            if (time < TimeSpan.FromMilliseconds(1) || time > TimeLeft.Longest)
+                result.AddError($"--ttl needs a time from 1ms to 365d, such as 30s or 2h, not '{text}'");
+            return time;
+        },
+    };
+
+    private static Command Hold()
+    {
+        var key = new Argument<string>("KEY") { Description = "The whole key, which must not exist" };
+        var value = new Argument<string>("VALUE") { Description = "A text" };
+        var program = HeldProgram.Argument("What to run meanwhile, after '--'");
+        const string description = "Make an entry that ends with a command, or with its node";
+        return ClientCommand.CreateVerdict(
+            "hold", description, [key, value, program], [], async (parsed, cluster, stop) =>
+            {
+                var name = parsed.GetRequiredValue(key);
+                await using var hold = await cluster.State.HoldAsync(name, parsed.GetRequiredValue(value), stop);
+                return await HeldProgram.RunAsync(parsed.GetRequiredValue(program), $"the entry '{name}'", hold, stop);
+            });
     }
 
     private static Command Remove(Argument<string> key, Terminal terminal)
     {
         var all = new Option<bool>("--prefix") { Description = "All entries that begin with KEY; prints their number" };
         const string description = "Remove an entry, or take it from the client that holds it";
+        var condition = new EntryCondition();
         return ClientCommand.Create("remove", description, [key], async (parsed, cluster, stop) =>
         {
             var name = parsed.GetRequiredValue(key);
+            if (parsed.GetValue(all) && condition.CountGiven(parsed) > 0)
+                throw new CommandFailure(ExitCode.Usage, "a condition is for one entry; leave out --prefix");
             if (parsed.GetValue(all)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
-            else await cluster.State.RemoveAsync(name, stop);
-        }).With(all);
+            else await condition.WriteAsync(parsed, cluster.State, new StateWrite(name, null), null, stop);
+        }).With(all, condition.Revision, condition.Value);
     }
 
     private static async Task<int> RemoveAllAsync(Cluster cluster, string prefix, CancellationToken stop)

@@ -22,7 +22,7 @@ internal static class LifetimeOption
     };
 
     /// <summary>Zero if the text is no time.</summary>
-    private static TimeSpan Read(string text)
+    public static TimeSpan Read(string text)
     {
         if (TimeText.Read(text, out var time) is null) return time;
         try

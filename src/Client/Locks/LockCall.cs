@@ -24,7 +24,8 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     public static LockOutcome OutcomeOf(ClientTold? told, string name)
     {
         if (told is null or { Status: ClientStatus.Lost }) return LockOutcome.Lost;
-        if (told.Answer is not LockTold answer) throw new RequestRefusedException(told.Why);
+        if (told.Answer is not LockTold answer)
+            throw new RequestRefusedException(told.Why) { IsForbidden = told.Status == ClientStatus.Forbidden };
         var why = answer.Outcome switch
         {
             LockOutcome.Deadlock =>

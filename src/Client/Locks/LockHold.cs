@@ -186,8 +186,8 @@ public sealed class LockHold : ILockHold
         Call = call.Number;
         try
         {
-            var told = call.First.WaitAsync(limit ?? Timeout.InfiniteTimeSpan, cancellation);
-            return LockCall.OutcomeOf(await told.ConfigureAwait(false), Name);
+            if (limit is { } time) await ((Task)call.First).WaitAsync(time, cancellation).ConfigureAwait(false);
+            return LockCall.OutcomeOf(await call.First.WaitAsync(cancellation).ConfigureAwait(false), Name);
         }
         catch (TimeoutException)
         {

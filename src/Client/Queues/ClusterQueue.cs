@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
@@ -33,7 +34,7 @@ public sealed class ClusterQueue : IClusterQueue
     }
 
     /// <summary>The same for a message that has failed after so many attempts, instead of ten.</summary>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public async Task<ulong> PutAsync(
         string text, int priority, int maxAttempts, CancellationToken cancellation = default)
     {

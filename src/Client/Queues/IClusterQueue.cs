@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
@@ -14,7 +15,7 @@ public interface IClusterQueue
     Task<IQueueWorker> JoinAsync(CancellationToken cancellation = default);
 
     /// <inheritdoc cref="ClusterQueue.PutAsync(string, int, int, CancellationToken)"/>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     Task<ulong> PutAsync(string text, int priority, int maxAttempts, CancellationToken cancellation = default) =>
         throw LaterMember.MissingIn(this);
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
 using Ocf.Kernel;
@@ -67,7 +68,7 @@ public sealed class ClusterState : IClusterState
     /// <param name="timeToLive">From 1 ms to 365 days. It may end late, but not early.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
     /// <returns>Its revision.</returns>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public async Task<ulong> SetAsync(
         string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
         (await ChangeAsync([], [new(key, value)], cancellation, timeToLive).ConfigureAwait(false)).Revision;
@@ -121,7 +122,7 @@ public sealed class ClusterState : IClusterState
         CancellationToken cancellation = default) => TryWriteAsync(expected, writes, null, cancellation);
 
     /// <summary>The same with a time to live for each entry that is written.</summary>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     public Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
         CancellationToken cancellation = default) => TryWriteAsync(expected, writes, timeToLive, cancellation);

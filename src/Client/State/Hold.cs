@@ -85,13 +85,22 @@ public sealed class Hold : IHold
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
         TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
+        var mayBeLeftover = !entry.IsExclusive;
         for (var pause = TimeSpan.Zero; ; pause = NodeConnector.Longer(pause))
         {
             await Task.Delay(pause, cancellation).ConfigureAwait(false);
             var line = await cluster.ElectionLines.ReserveAsync(cancellation).ConfigureAwait(false);
             var hold = new Hold(cluster, line, entry.Key);
-            // A candidate loses its place while its node is out of the view, and gets none in a full queue.
-            if (await hold.TryTakeAsync(entry, default, cancellation).ConfigureAwait(false)) return hold;
+            try
+            {
+                // A candidate loses its place while its node is out of the view, and gets none in a full queue.
+                if (await hold.TryTakeAsync(entry, default, cancellation).ConfigureAwait(false)) return hold;
+            }
+            catch (RequestRefusedException) when (mayBeLeftover)
+            {
+                // After a restart of the node, the request can reach the log before the end of the old entry does.
+                mayBeLeftover = false;
+            }
         }
     }
 
@@ -171,7 +180,7 @@ public sealed class Hold : IHold
         await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>What this node has applied is committed. A place at a semaphore has no token, but its own key.</summary>
+    /// <summary>What this node has applied is committed. A waiter for a permit is known by its key.</summary>
     private async Task UntilGoneAsync()
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
 
@@ -53,13 +54,13 @@ public interface IClusterState
         string prefix, ulong after, bool resynchronise = false, CancellationToken cancellation = default);
 
     /// <inheritdoc cref="ClusterState.SetAsync(string, string, TimeSpan, CancellationToken)"/>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     Task<ulong> SetAsync(string key, string value, TimeSpan timeToLive, CancellationToken cancellation = default) =>
         throw LaterMember.MissingIn(this);
 
     /// <inheritdoc cref="ClusterState.TryChangeAsync(IReadOnlyDictionary{string, ulong}, IReadOnlyList{StateWrite},
     /// TimeSpan, CancellationToken)"/>
-    [OverloadResolutionPriority(-1)] // A third argument of `default` stays a token.
+    [OverloadResolutionPriority(-1), SuppressMessage("ApiDesign", "RS0026", Justification = LaterMember.Overload)]
     Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes, TimeSpan timeToLive,
         CancellationToken cancellation = default) => throw LaterMember.MissingIn(this);

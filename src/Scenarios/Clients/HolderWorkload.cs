@@ -4,14 +4,30 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Clients on the nodes that hold exclusive entries of the replicated state. MODEL: a client asks on a node whose
+/// Clients on the nodes that hold exclusive entries, or permits of semaphores. MODEL: a client asks on a node whose
 /// daemon runs, holds the entry for a while once it has it, and gives it back. It stops at once when it is told that it
 /// has lost the entry, and when its daemon ends. A frozen daemon stops no client.
 /// </summary>
 internal sealed class HolderWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    protected override void BeginOn(NodeId node, Dice dice) =>
-        new Client(this, node, dice).Begin($"e{dice.Below(Keys)}");
+    /// <summary>The limit of each semaphore.</summary>
+    private const int Permits = 2;
+
+    private readonly bool _usesSemaphores = workload.Kind == StateTestbed.Semaphores;
+    private ulong _requests;
+
+    /// <summary>The key under which the holders of a semaphore are noted.</summary>
+    public static string KeyOf(HoldPermit permit) => HoldPermit.Prefix + permit.Semaphore;
+
+    public static int LimitOf(string key) => key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal) ? Permits : 1;
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        var (client, name) = (new Client(this, node, dice), $"e{dice.Below(Keys)}");
+        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", Permits, ++_requests, "") : null;
+        if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
+        else client.Begin(KeyOf(permit), permit);
+    }
 
     private sealed class Client(HolderWorkload workload, NodeId node, Dice dice) : IWorkingClient
     {
@@ -20,11 +36,10 @@ internal sealed class HolderWorkload(IClientStage stage, Workload workload) : Cl
         private EntryHolder? _holds;
         private bool _isOver;
 
-        public void Begin(string key)
+        public void Begin(string key, ClientRequest hold)
         {
             _key = key;
             _link = workload.Stage.Connect(node, this);
-            var hold = new HoldEntry(key, "", IsExclusive: true);
             workload.Stage.Note(node, new ProgramTalked(this, hold));
             _link.Ask(1, hold);
         }

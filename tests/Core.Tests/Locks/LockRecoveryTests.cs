@@ -114,29 +114,26 @@ public sealed class LockRecoveryTests
         Assert.All(next, each => Assert.True(each.IsHeld));
     }
 
-    /// <summary>The power switch fails for some time, in which no master can answer.</summary>
+    /// <summary>Some masters are lost and not yet missed. Later none answers, because the power switch fails.</summary>
     [Theory]
-    [InlineData(15, LockOutcome.Granted)]
-    [InlineData(60, LockOutcome.Unavailable)]
-    public void A_timeout_pauses_during_a_recovery_but_not_for_ever(int seconds, LockOutcome outcome)
+    [InlineData(0, 0)]
+    [InlineData(5, 1)]
+    public void A_timeout_is_kept_during_a_recovery(int after, int seconds)
     {
         var cluster = Formed(3);
-        Taken.By(cluster, 0, "a");
-        Taken.By(cluster, 2, "b");
+        string[] names = ["a", "b", "c", "d", "e", "f"];
+        foreach (var name in names) Taken.By(cluster, 0, name);
+        foreach (var name in names) new LockUser(cluster, 1).Take(name, seconds: 0);
         cluster.RunSeconds(1);
-        var user = new LockUser(cluster, 1);
-        var (freed, kept) = (user.Take("a", seconds: 10), user.Take("b", seconds: 10));
-        cluster.RunSeconds(4);
         cluster.Nodes[1].Switch = cluster.Nodes[2].Switch = _ => PowerOutcome.Failed;
         cluster.Isolate(0);
-        cluster.RunSeconds(seconds);
-        cluster.Nodes[1].Switch = cluster.Nodes[2].Switch = null;
-        for (var i = 0; i < 60 && user.OutcomeOf(freed) is null; i++) cluster.RunSeconds(1);
-        Assert.Equal(outcome, user.OutcomeOf(freed));
-        if (outcome != LockOutcome.Granted) return;
-        Assert.Null(user.OutcomeOf(kept));
-        cluster.RunSeconds(6);
-        Assert.Equal(LockOutcome.TimedOut, user.OutcomeOf(kept));
+        cluster.RunSeconds(after);
+        var (user, wait) = (new Groups.TestClient(cluster, 1), TimeSpan.FromSeconds(seconds + 0.1));
+        foreach (var name in names) user.Begin(new TakeLock(name, LockMode.Exclusive, wait, "", ""));
+        cluster.Run(wait + 2 * LockWish.Grace);
+        Assert.Equal(
+            names.Length,
+            user.Told.Count(told => told is LockTold { Outcome: LockOutcome.TimedOut or LockOutcome.Unavailable }));
     }
 
     /// <summary>Each request is a message of its own here, and they are more than a link can queue.</summary>

@@ -32,6 +32,8 @@ internal static class DeclaredRequests
             { Name: "Once" } => key,
             { Name: "Key" } when type == typeof(HoldEntry) => "held", // Another request writes "x" for good.
             { Name: "Count" } when type == typeof(JoinBarrier) => 1,
+            { Name: "TimeToLive" } => TimeSpan.FromHours(1),
+            { Name: "Limit" or "Attempts" } when type == typeof(HoldPermit) || type == typeof(PutWithLimit) => 1,
             { Name: "Node" } => EmptyOf(parameter.ParameterType), // The node of the program.
             { HasDefaultValue: true } => parameter.DefaultValue,
             _ when parameter.ParameterType == typeof(string) => "x",

@@ -103,8 +103,8 @@ public abstract class EveryRequestRules : AskedWorld
     }
 
     /// <summary>
-    /// A small timeout ends the wait for quorum. A lock waits for its holder instead, because it is not charged
-    /// for a recovery of the cluster.
+    /// A small timeout ends the wait for quorum. A lock waits for its holder instead, because its master gets
+    /// a moment more to get ready.
     /// </summary>
     [Fact]
     public async Task Ends_after_a_small_timeout()

@@ -55,6 +55,7 @@ internal static class Repetitions
             [
                 typeof(HoldEntry), typeof(JoinGroup), typeof(JoinBarrier), typeof(JoinVoting), typeof(TakeLock),
                 typeof(OpenLockspace), typeof(BeginTransaction), typeof(JoinQueue), typeof(WatchLeave),
+                typeof(HoldPermit),
             ]),
         (Repetition.NamesItsCall,
             [

@@ -28,6 +28,10 @@ internal static class MuseumSwarm
     /// <summary>Clients retry changes, and their sessions expire.</summary>
     public static Scenario Retries { get; } = Read("state", "a-retried-change-takes-effect-at-most-once.yaml");
 
+    /// <summary>Clients use semaphores, entries that end by themselves, and a queue whose messages fail.</summary>
+    public static Scenario Limits { get; } =
+        Read("state", "permits-transient-keys-and-failed-messages-survive-random-faults.yaml");
+
     /// <summary>Clients speak in groups.</summary>
     public static Scenario Messaging { get; } =
         Read("messaging", "members-of-groups-survive-random-faults.yaml");

@@ -29,6 +29,15 @@ internal static class StateBugs
             Planting.Hears<ProgramCommand>(
                 "state", asked => asked with { Command = asked.Command with { Session = null } }),
             MuseumSwarm.Retries),
+        new("a-semaphore-admits-one-more", "state", "The limit counts the others in the line, and not the client.",
+            Planting.Hears<HoldPermit>("state", permit => permit with { Limit = permit.Limit + 1 }),
+            MuseumSwarm.Limits),
+        new("a-time-to-live-ends-early", "state", "A tenth is taken off, as for the holder of a lease.",
+            Planting.Hears<ChangeStateFor>("state", change => change with { TimeToLive = change.TimeToLive * 0.9 }),
+            MuseumSwarm.Limits),
+        new("a-time-to-live-never-ends", "state", "The time is taken in the wrong unit.",
+            Planting.Hears<ChangeStateFor>("state", change => change with { TimeToLive = change.TimeToLive * 10_000 }),
+            MuseumSwarm.Limits),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>

@@ -18,7 +18,10 @@ internal sealed class VacantEntries(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
-            if (what is HoldEntry hold) (_candidates[client], IsExercised) = ((node, hold.Key), true);
+            var key = what is HoldPermit permit ? HolderWorkload.KeyOf(permit)
+                : what is HoldEntry { IsExclusive: true } hold ? hold.Key
+                : null;
+            if (key is not null) (_candidates[client], IsExercised) = ((node, key), true);
             else if (what is null) _candidates.Remove(client);
         }
     }
@@ -26,9 +29,17 @@ internal sealed class VacantEntries(IExactTruth truth)
     public string? Missing()
     {
         foreach (var (node, key) in _candidates.Values)
-            if (truth.Holders.GetValueOrDefault(key) is not { Count: > 0 } && !truth.Exempts(FindExemption(node)))
-                return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which no client holds";
+            if (WaitsInVain(node, key) && !truth.Exempts(FindExemption(node)))
+                return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which "
+                    + (HolderWorkload.LimitOf(key) == 1 ? "no client holds" : "has a free permit");
         return null;
+    }
+
+    private bool WaitsInVain(NodeId node, string key)
+    {
+        var holders = truth.Holders.GetValueOrDefault(key) ?? [];
+        return holders.Count < HolderWorkload.LimitOf(key)
+            && holders.Count(each => each.Node == node) < _candidates.Values.Count(each => each == (node, key));
     }
 
     private Exemption? FindExemption(NodeId node)

@@ -14,6 +14,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
     private readonly HashSet<(ulong Number, ulong Attempt)> _given = [];
     private readonly Dictionary<ulong, ulong> _lastAttempts = [];
     private readonly HashSet<ulong> _finished = [];
+    private readonly FailedMessages _failed = new();
 
     // A worker that is lost may never learn that it has finished its message.
     private readonly HashSet<ulong> _mayBeFinished = [];
@@ -21,6 +22,8 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
     protected override User? Begin(Message first) => first switch
     {
         PutInQueue put => new User(put.Queue),
+        PutWithLimit put => new User(put.Queue),
+        ListQueue list => new User(list.Queue),
         JoinQueue join => new User(join.Queue),
         _ => null,
     };
@@ -30,7 +33,7 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
     protected override string? Awaited(User client) => client.Asked is not TakeFromQueue ? null : (
         from message in _numbers
         where _queues[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
-        where Clients.All(worker => worker.Has?.Number != message.Value)
+        where _failed.IsOwed(message.Value) && Clients.All(worker => worker.Has?.Number != message.Value)
         orderby message.Value
         select $"message {message.Value} of '{client.Queue}'").FirstOrDefault();
 
@@ -45,11 +48,24 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ClientChecker<QueueDe
                 return null;
             case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutInQueue put:
                 return Place(put.Text, number);
+            case PutWithLimit put:
+                _queues[put.Text] = put.Queue;
+                _failed.OnPut(put);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutWithLimit put:
+                return Place(put.Text, number);
+            case EditQueue edit:
+                _failed.OnAsked(edit);
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var revision, _) } when asked is EditQueue edit:
+                return _failed.OnDone(edit, revision);
+            case QueueListed listed:
+                return _failed.Judge(listed);
             case TakeFromQueue:
                 client.Has = null;
                 return null;
             case QueuedMessage message:
-                return Judge(client, message);
+                return Judge(client, message) ?? _failed.Judge(message);
             case FinishInQueue when client.Has is { } message:
                 _mayBeFinished.Add(message.Number);
                 return null;

@@ -7,6 +7,8 @@ public static class QueuesTestbed
 {
     public static WorkloadKind Users { get; } = new("queues");
 
+    internal static WorkloadKind Failing { get; } = new("failing-queues");
+
     public static Promise Delivery { get; } = new(
         "S12",
         "queue-delivery",
@@ -24,7 +26,7 @@ public static class QueuesTestbed
     {
         Promises = [Delivery],
         Observes = [typeof(ProgramTalked)],
-        Workloads = [Users],
+        Workloads = [Users, Failing],
         Probes = [ProgramTalked.Probe<QueuedMessage>("queues: a message is given again", told => told.Attempt > 1)],
     };
 }

@@ -4,6 +4,7 @@ namespace Ocf.Scenarios;
 /// No two clients hold an exclusive entry at once. A client holds it from the moment in which it is told so until
 /// it gives the entry back, is told that it has lost it, or cannot run any more.
 /// <see cref="HolderExemptions"/> has the cases in which only their tokens tell two holders apart.
+/// The same goes for more holders of a semaphore than its limit.
 /// </summary>
 internal sealed class OneHolder(IProgramTruth truth)
 {
@@ -14,7 +15,9 @@ internal sealed class OneHolder(IProgramTruth truth)
         foreach (var (key, all) in truth.Holders)
         {
             var holders = all.FindAll(each => !truth.MayRevokeLate(each.Node));
-            foreach (var (node, token) in all)
+            var limit = HolderWorkload.LimitOf(key);
+            // Several permits are granted at once, so their holders learn of them in any order.
+            foreach (var (node, token) in limit == 1 ? all : [])
             {
                 var last = _tokens.GetValueOrDefault(key);
                 var isFrozen = truth.MayRevokeLate(node);
@@ -24,8 +27,8 @@ internal sealed class OneHolder(IProgramTruth truth)
                 if (!isFrozen) _tokens[key] = Math.Max(last, token);
             }
 
-            if (all.Count < 2) continue;
-            var isExempt = holders.Count < 2
+            if (all.Count <= limit) continue;
+            var isExempt = holders.Count <= limit
                 ? truth.Exemptions.GrantToFrozenNode()
                 : truth.Exemptions.GrantToSplitPair(truth.Cluster);
             if (!isExempt)

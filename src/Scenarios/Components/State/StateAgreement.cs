@@ -14,6 +14,7 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
     private const int MaxPositions = 100_000;
 
     private readonly Dictionary<ulong, StateApplied> _known = [];
+    private readonly TransientEntries _transient = new(truth);
     private ulong _last;
 
     public Aspect Judges => Aspect.Raised;
@@ -24,8 +25,10 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
     {
         var offence = FindOffence();
         truth.Exemptions.Copies.IsDamaged |= offence is not null;
-        return offence;
+        return offence ?? _transient.Look();
     }
+
+    public string? Missing() => _transient.Missing();
 
     /// <summary>
     /// After a recovery or a takeover the leader skips a multiple of so many revisions, from the end of its own log.

@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// <summary>What the members keep in common, and what clients hold in it.</summary>
 public static class StateTestbed
 {
+    internal static WorkloadKind Semaphores { get; } = new("semaphores");
+
+    internal static WorkloadKind TransientKeys { get; } = new("transient-keys");
+
     public static Promise StateAgreement { get; } = new(
         "S6",
         "state-agreement",
@@ -15,7 +19,7 @@ public static class StateTestbed
         + "the members that held the command when it was taken for agreed on.",
         static truth => truth is IExactTruth exact ? new StateAgreement(exact) : null)
     {
-        Exemptions = [SharedExemptions.SurvivorGivenUp],
+        Exemptions = [SharedExemptions.SurvivorGivenUp, ClientExemptions.DegradedNode],
         WhyUnknown = "the reports of the nodes do not name every command that they apply",
     };
 
@@ -37,7 +41,10 @@ public static class StateTestbed
         Metrics = [Revision],
         Observes = [typeof(StateApplied)],
         Probes = StateProbes.All,
-        Workloads = [WorkloadKind.StateRegister, WorkloadKind.StateHolder, WorkloadKind.StateWatcher],
+        Workloads =
+        [
+            WorkloadKind.StateRegister, WorkloadKind.StateHolder, WorkloadKind.StateWatcher, Semaphores, TransientKeys,
+        ],
         Facts = LiveFacts.State,
     };
 

@@ -66,6 +66,46 @@ public sealed class WorkQueueTests
         Assert.Equal(RefusalReason.Invalid, Put("a", priority: 4).Refusal);
     }
 
+    [Fact]
+    public void A_message_that_fails_goes_behind_all_others_until_its_attempts_are_used_up()
+    {
+        var number = Put("bad", priority: 0).Last<StateChanged>().Result.Revision;
+        Put("good");
+        var worker = Finish(Take(Take(Join(1))));
+        Assert.Equal(("good", 1UL), Got(worker));
+        for (var i = 0; i < 10; i++) Take(worker);
+        Assert.Equal(("bad", 10UL), Got(worker));
+        Assert.Equal([new ListedMessage(number, "bad", 0, 10, HasFailed: true, "")], List().Messages);
+        Assert.Equal((StateOutcome.Done, StateOutcome.Conflict), (Edit(number, true), Edit(number, true)));
+        Assert.Equal(("bad", 12UL), Got(Take(worker)));
+    }
+
+    [Fact]
+    public void Messages_fail_with_the_node_of_their_last_attempt()
+    {
+        foreach (var text in (string[])["a", "b"])
+        {
+            new TestClient(_cluster, 0).Ask(new PutWithLimit("q", text, 3, 1, "", TimeSpan.FromSeconds(9)));
+            Take(Join(2));
+        }
+
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(5);
+        Assert.Equal([true, true], List().Messages.Select(message => message.HasFailed));
+    }
+
+    [Fact]
+    public void A_message_can_be_removed_while_a_worker_has_it()
+    {
+        var number = Put("a").Last<StateChanged>().Result.Revision;
+        var worker = Take(Join(1));
+        Assert.NotEmpty(List().Messages.Single().Node);
+        Assert.Equal((StateOutcome.Done, StateOutcome.Conflict), (Edit(number, false), Edit(number, false)));
+        Assert.Equal(new QueueTold(0), Finish(worker).Told[^1]);
+        worker.End(hasDied: false);
+        Assert.Equal("", _cluster.Nodes[0].Read("queue"));
+    }
+
     private static TestClient Take(TestClient worker) => worker.Ask(new TakeFromQueue(1));
 
     private static TestClient Finish(TestClient worker) =>
@@ -73,6 +113,11 @@ public sealed class WorkQueueTests
 
     private static (string, ulong) Got(TestClient worker) =>
         (worker.Last<QueuedMessage>().Text, worker.Last<QueuedMessage>().Attempt);
+
+    private QueueListed List() => new TestClient(_cluster, 0).Ask(new ListQueue("q", 0)).Last<QueueListed>();
+
+    private StateOutcome Edit(ulong number, bool retries) => new TestClient(_cluster, 0)
+        .Ask(new EditQueue("q", number, retries, "", TimeSpan.FromSeconds(9))).Last<StateChanged>().Result.Outcome;
 
     private TestClient Join(int node) => new TestClient(_cluster, node).Ask(new JoinQueue("q"));
 

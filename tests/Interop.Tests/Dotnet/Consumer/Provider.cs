@@ -14,11 +14,22 @@ internal static class Provider
             using var stop = new CancellationTokenSource(50);
             Assert.ThrowsAny<OperationCanceledException>(() => other.AcquireLock(name, null, stop.Token));
             other.AcquireLock(name + "2").Dispose();
+            var lost = held.HandleLostToken;
             held.Dispose();
-            Assert.False(held.HandleLostToken.IsCancellationRequested);
+            Assert.False(lost.IsCancellationRequested);
+            Assert.Throws<ObjectDisposedException>(() => held.HandleLostToken);
             await using var next = Assert.IsType<OcfDistributedLockHandle>(await other.TryAcquireLockAsync(name));
             Assert.True(next.FencingToken > ((OcfDistributedLockHandle)held).FencingToken);
         }
+
+        using (one.AcquireSemaphore("#", 2))
+        using (await other.AcquireSemaphoreAsync("#", 2))
+            Assert.Null(one.TryAcquireSemaphore("#", 2));
+        foreach (var seconds in new[] { -2, int.MaxValue })
+            Assert.Throws<ArgumentOutOfRangeException>(
+                () => one.AcquireLockAsync("x", TimeSpan.FromSeconds(seconds)).IsCompleted);
+        await Task.Run(() => { one.AcquireLock("forgotten"); });
+        while (other.TryAcquireLock("forgotten", TimeSpan.FromMilliseconds(100)) is null) GC.Collect();
 
         var upgradeable = await one.AcquireUpgradeableReadLockAsync("x");
         await using (await other.AcquireReadLockAsync("x"))

@@ -1,0 +1,44 @@
+using System.CommandLine;
+using System.Text;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Locks;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf semaphore run</c>: lets only so many commands in the cluster run at a time.</summary>
+internal static class SemaphoreCommand
+{
+    public static Command Create()
+    {
+        var name = new Argument<string>("SEMAPHORE") { Description = "There is no need to make it first" };
+        name.Validators.Add(result =>
+        {
+            if (result.Tokens.Any(token => !IsName(token.Value)))
+                result.AddError($"the name of a semaphore has 1 to {LockLimits.Name} bytes, and no '#'");
+        });
+        var program = HeldProgram.Argument("What to run with the permit, after '--'");
+        var limit = NumberOption.Optional("--limit", "N", "How many may run at a time", most: HoldPermit.MaxLine);
+        limit.Required = true;
+        var wait = NumberOption.Optional(
+            "--wait", "SECONDS", "Give up after so many seconds", least: 0, (int)TakeLock.MaxPatience.TotalSeconds);
+        return new Command("semaphore", "Limit how many commands run at a time")
+        {
+            ClientCommand.CreateVerdict(
+                "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait],
+                async (parsed, cluster, stop) =>
+                {
+                    var (wanted, words) = (parsed.GetRequiredValue(name), parsed.GetRequiredValue(program));
+                    var semaphore = cluster.Locks.Semaphore(wanted, parsed.GetValue(limit).GetValueOrDefault());
+                    await using var permit = parsed.GetValue(wait) is { } seconds
+                        ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)
+                            ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' had no free permit in time")
+                        : await semaphore.AcquireAsync(stop);
+                    return await HeldProgram.RunAsync(words, $"the permit of '{wanted}'", (Hold)permit, stop);
+                }),
+        };
+    }
+
+    private static bool IsName(string text) =>
+        SessionLimits.ObjectionToName(text) is null && Encoding.UTF8.GetByteCount(text) <= LockLimits.Name;
+}

@@ -1,0 +1,89 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// One queue whose messages have few attempts. Its workers fail on every third message, and operators list, remove and
+/// retry messages.
+/// </summary>
+internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    private Auditor? _auditor;
+    private long _put;
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        if (_auditor is null) (_auditor = new Auditor(this, new Dice(Stage.Choices, "workload", $"{Id}/audit"))).GoOn();
+        if (dice.Below(4) == 0) new AskingClient(this, node, dice, NextMessage).Begin(NextMessage(dice));
+        else if (dice.Below(4) == 0) new Operator(this, node, dice).Begin(new ListQueue(Id, 0));
+        else new Worker(this, node, dice).Begin(new JoinQueue(Id));
+    }
+
+    private PutWithLimit NextMessage(Dice dice) =>
+        new(Id, $"{Id}/{++_put}", (int)dice.Below(4), (int)dice.Between(1, 3), "", Timeout);
+
+    private sealed class Worker(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
+    {
+        protected override ClientRequest? After(ClientAnswer answer)
+        {
+            if (answer is QueuedMessage got && got.Number % 3 > 0) return new FinishInQueue(Place, got.Token);
+            if (answer is not ProgramRefused) return new TakeFromQueue(Place);
+            Ended();
+            return null;
+        }
+    }
+
+    private sealed class Operator(ClientWorkload queue, NodeId node, Dice dice) : ChainingClient(queue, node, dice)
+    {
+        private readonly string _queue = queue.Id;
+
+        protected override ClientRequest? After(ClientAnswer answer) => answer is QueueListed([_, ..] all, _)
+            ? new EditQueue(_queue, all[(int)Dice.Below(all.Count)].Number, Dice.Below(2) == 0, "", Timeout)
+            : new ListQueue(_queue, 0);
+    }
+
+    /// <summary>
+    /// Lists the queue again and again after the end. The last attempt at a message may go to a worker that dies before
+    /// it is told, so only a list shows the checker that no worker is owed that message.
+    /// </summary>
+    private sealed class Auditor(ClientWorkload queue, Dice dice) : IWorkingClient
+    {
+        private IClientLink? _link;
+        private NodeId _node;
+        private ulong _call;
+
+        public void GoOn()
+        {
+            queue.Stage.Wake(Timeout.Ticks, this);
+            Ended();
+            if (queue.HasMore || queue.Stage.DrawRunning(dice) is not { } node) return;
+            (_node, _link) = (node, queue.Stage.Connect(node, this));
+            List(0);
+        }
+
+        public void Told(ClientAnswer answer, bool isLast)
+        {
+            queue.Stage.Note(_node, new ProgramTalked(this, answer));
+            if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
+        }
+
+        public void Ended()
+        {
+            if (_link is not { } link) return;
+            _link = null;
+            queue.Stage.Note(_node, new ProgramTalked(this, null));
+            link.End(_call);
+            link.Close();
+        }
+
+        private void List(ulong after)
+        {
+            var list = new ListQueue(queue.Id, after);
+            queue.Stage.Note(_node, new ProgramTalked(this, list));
+            _link?.Ask(++_call, list);
+        }
+    }
+}

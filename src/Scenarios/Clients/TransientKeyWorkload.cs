@@ -1,0 +1,50 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Clients that each make an entry of their own. One with a time to live is written again, or watched until
+/// it is gone. One that ends with its client is read by that client, and watched by another.
+/// </summary>
+internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
+{
+    public const string Prefix = "transient/";
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    private string? _held;
+    private long _made;
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        var key = $"{Prefix}{Id}/{++_made}";
+        if (_held is { } held && dice.Below(3) == 0) new Expiring(this, node, dice, held).Begin(Read(held, true));
+        else if (dice.Below(4) > 0) new Expiring(this, node, dice, key).Begin(Write(key, dice));
+        else new AskingClient(this, node, dice, _ => Read(key, false)).Begin(new HoldEntry(_held = key, "", false));
+    }
+
+    private static ReadState Read(string key, bool isWatch) => new(key, IsPrefix: false, IsNewest: true, isWatch, 0);
+
+    private static ChangeStateFor Write(string key, Dice dice) =>
+        new([], [new StateWrite(key, "x")], TimeSpan.FromMilliseconds(dice.Between(1, 4000)), "", Timeout);
+
+    private sealed class Expiring(ClientWorkload workload, NodeId node, Dice dice, string key)
+        : JudgedClient(workload, node, dice)
+    {
+        private bool _isWritten;
+
+        protected override void TakeTurn()
+        {
+            if (_isWritten) Ask(Dice.Below(2) == 0 ? Write(key, Dice) : Read(key, isWatch: true));
+            _isWritten = false;
+        }
+
+        protected override void Receive(ClientAnswer answer)
+        {
+            _isWritten = answer is StateChanged { Result.Outcome: StateOutcome.Done };
+            IsWaiting = answer is StateTold { Entries.Count: > 0 };
+            if (!_isWritten && !IsWaiting) Ended();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The part of S12 about messages that leave a queue unfinished: each has all its attempts and no more, and none goes
+/// to a worker after its removal. Messages are known by their texts, and by their numbers once a client has seen them.
+/// </summary>
+internal sealed class FailedMessages
+{
+    private readonly Dictionary<string, ulong> _limits = [];
+    private readonly Dictionary<ulong, ulong> _retries = [];
+    private readonly Dictionary<ulong, ulong> _removedAt = [];
+    private readonly HashSet<ulong> _failed = [];
+    private readonly HashSet<ulong> _mayBeRemoved = [];
+
+    public bool IsOwed(ulong number) => !_failed.Contains(number) && !_mayBeRemoved.Contains(number);
+
+    public void OnPut(PutWithLimit put) => _limits[put.Text] = (ulong)put.Attempts;
+
+    public void OnAsked(EditQueue edit)
+    {
+        if (edit.Retries) _retries[edit.Number] = _retries.GetValueOrDefault(edit.Number) + 1;
+        else _mayBeRemoved.Add(edit.Number);
+    }
+
+    public string? OnDone(EditQueue edit, ulong revision)
+    {
+        if (edit.Retries) _failed.Remove(edit.Number);
+        return edit.Retries || _removedAt.TryAdd(edit.Number, revision) ? null : $"removes message {edit.Number} again";
+    }
+
+    public string? Judge(QueuedMessage message)
+    {
+        var (number, text, _, attempt, token) = message;
+        if (token > _removedAt.GetValueOrDefault(number, ulong.MaxValue)) return $"gets the removed message {number}";
+        // The usual limit is not checked, because it holds only from protocol level 4 on.
+        var hasLimit = _limits.TryGetValue(text, out var limit);
+        if (hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.UsualLimit) _failed.Add(number);
+        return hasLimit && attempt > limit * (1 + _retries.GetValueOrDefault(number))
+            ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
+            : null;
+    }
+
+    public string? Judge(QueueListed listed)
+    {
+        foreach (var (number, text, _, attempts, hasFailed, _) in listed.Messages)
+        {
+            if (!_limits.TryGetValue(text, out var limit)) return $"lists '{text}', which was not put";
+            if (!hasFailed) continue;
+            if (attempts == 0 || attempts % limit != 0)
+                return $"lists message {number} as failed after {attempts} attempts, and its limit is {limit}";
+            _failed.Add(number);
+        }
+
+        return null;
+    }
+}

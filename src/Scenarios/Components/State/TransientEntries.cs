@@ -1,0 +1,45 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S6 for entries that end by themselves. None goes before its time to live has passed in true time, or before its
+/// holder is told. Each goes in the end.
+/// </summary>
+internal sealed class TransientEntries(IProgramTruth truth) : ClientChecker<TransientEntries.User>(truth)
+{
+    private readonly IProgramTruth _truth = truth;
+
+    protected override bool WaitsForQuorum => true;
+
+    protected override User? Begin(Message first) => first switch
+    {
+        ChangeStateFor change => new User(change.Writes[0].Key),
+        HoldEntry { IsExclusive: false } hold => new User(hold.Key),
+        ReadState read when read.Key.StartsWith(TransientKeyWorkload.Prefix, StringComparison.Ordinal) => new(read.Key),
+        _ => null,
+    };
+
+    protected override string? Awaited(User client) => client.Watches ? $"the end of '{client.Key}'" : null;
+
+    protected override string? Judge(User client, Message what)
+    {
+        client.Watches |= what is ReadState { IsWatch: true };
+        if (what is ChangeStateFor change) client.StaysUntil = _truth.Now + change.TimeToLive.Ticks;
+        if (what is HoldTold told) client.StaysUntil = told.State == HoldState.Held ? long.MaxValue : 0;
+        return what is StateTold { Entries.Count: 0 } && _truth.Now < client.StaysUntil
+            ? $"finds '{client.Key}' gone before its time"
+            : null;
+    }
+
+    internal sealed class User(string key)
+    {
+        public string Key => key;
+
+        /// <summary>The client reads only after a write that is done.</summary>
+        public long StaysUntil { get; set; }
+
+        public bool Watches { get; set; }
+    }
+}
