@@ -22,6 +22,8 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         else new Worker(this, node, dice).Begin(new JoinQueue(Id));
     }
 
+    protected override void OnClientDone() => _auditor?.Noted.Clear();
+
     private PutWithLimit NextMessage(Dice dice) =>
         new(Id, $"{Id}/{++_put}", (int)dice.Below(4), (int)dice.Between(1, 3), "", Timeout);
 
@@ -55,6 +57,9 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
         private NodeId _node;
         private ulong _call;
 
+        /// <summary>The lists since the last client ended. A run is not over while the checkers get news.</summary>
+        public List<ClientAnswer> Noted { get; } = [];
+
         public void GoOn()
         {
             queue.Stage.Wake(Timeout.Ticks, this);
@@ -66,24 +71,21 @@ internal sealed class FailingQueueWorkload(IClientStage stage, Workload workload
 
         public void Told(ClientAnswer answer, bool isLast)
         {
-            queue.Stage.Note(_node, new ProgramTalked(this, answer));
             if (answer is QueueListed([.., var last], IsMore: true)) List(last.Number);
+            if (Noted.Contains(answer)) return;
+            Noted.Add(answer);
+            foreach (var what in new Message?[] { new ListQueue(queue.Id, 0), answer, null })
+                queue.Stage.Note(_node, new ProgramTalked(this, what));
         }
 
         public void Ended()
         {
             if (_link is not { } link) return;
             _link = null;
-            queue.Stage.Note(_node, new ProgramTalked(this, null));
             link.End(_call);
             link.Close();
         }
 
-        private void List(ulong after)
-        {
-            var list = new ListQueue(queue.Id, after);
-            queue.Stage.Note(_node, new ProgramTalked(this, list));
-            _link?.Ask(++_call, list);
-        }
+        private void List(ulong after) => _link?.Ask(++_call, new ListQueue(queue.Id, after));
     }
 }

@@ -30,7 +30,7 @@ internal static class MuseumSwarm
 
     /// <summary>Clients use semaphores, entries that end by themselves, and a queue whose messages fail.</summary>
     public static Scenario Limits { get; } =
-        Read("state", "permits-transient-keys-and-failed-messages-survive-random-faults.yaml");
+        Read("state", "permits-expiries-and-attempts-survive-random-faults.yaml");
 
     /// <summary>Clients speak in groups.</summary>
     public static Scenario Messaging { get; } =

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: permits-transient-keys-and-failed-messages-survive-random-faults
+name: permits-expiries-and-attempts-survive-random-faults
 summary: Under random faults no semaphore exceeds its limit, no entry ends before its time or outlives it, and each message of a queue gets its attempts and no more.
 tags: [chaos, workload, drawn-cluster]
 seeds: 1..50
