@@ -179,13 +179,21 @@ public sealed class LockHold : ILockHold
     }
 
     /// <summary>Asks for the lock, and waits for the first answer.</summary>
-    internal async ValueTask<LockOutcome> TakeAsync(LockRequest request, CancellationToken cancellation)
+    internal async ValueTask<LockOutcome> TakeAsync(
+        LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
         var call = await Line.AskAsync(request, OnTold).ConfigureAwait(false);
         Call = call.Number;
         try
         {
+            if (limit is { } time) await ((Task)call.First).WaitAsync(time, cancellation).ConfigureAwait(false);
             return LockCall.OutcomeOf(await call.First.WaitAsync(cancellation).ConfigureAwait(false), Name);
+        }
+        catch (TimeoutException)
+        {
+            // This releases a grant that is under way. A silent node would not confirm it.
+            await Line.EndAsync(Call).ConfigureAwait(false);
+            return LockOutcome.TimedOut;
         }
         catch (OperationCanceledException)
         {
