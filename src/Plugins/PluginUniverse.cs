@@ -57,20 +57,26 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     {
         if (!RuntimeFeature.IsDynamicCodeSupported)
             throw new PluginRefused($"{path} needs the .NET tool Ocf.Tool; the native program loads only C plug-ins");
-        using var bytes = new MemoryStream(PluginFile.Read(path));
+        var bytes = PluginFile.Read(path);
         var context = new AssemblyLoadContext(path, isCollectible: true);
         context.Resolving += (_, name) => FindTestbed(name, path);
-        var assembly = context.LoadFromStream(bytes);
-        var facts = assembly.GetCustomAttribute<PluginAttribute>()
+        var assembly = context.LoadFromStream(new MemoryStream(bytes));
+        var facts = PluginManifest.Read(bytes)
             ?? throw new PluginRefused($"{path} is not a plug-in: it has no [assembly: Plugin]");
         if (facts.Level != PluginAttribute.CurrentLevel)
             throw new PluginRefused(
                 $"{path} was built for level {facts.Level} of the plug-in interface, and this program has level "
                 + $"{PluginAttribute.CurrentLevel}: build it anew");
         CheckLicense(path, facts.License);
-        return Activator.CreateInstance(facts.Export) as IPlugin
-            ?? throw new PluginRefused($"{path} exports {facts.Export}, which is not an IPlugin");
+        var export = FindType(facts.Export, assembly, context)
+            ?? throw new PluginRefused($"{path} exports '{facts.Export}', which is no type");
+        return Activator.CreateInstance(export) as IPlugin
+            ?? throw new PluginRefused($"{path} exports {export}, which is not an IPlugin");
     }
+
+    /// <summary>A closure that the context shared with the assembly would keep both loaded, hence a method.</summary>
+    private static Type? FindType(string name, Assembly plugin, AssemblyLoadContext context) => Type.GetType(
+        name, context.LoadFromAssemblyName, (named, type, _) => (named ?? plugin).GetType(type, throwOnError: true));
 
     /// <summary>
     /// A plug-in with a part for scenarios needs their library on a node too, whose program does not reference it.

@@ -1,0 +1,39 @@
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
+
+namespace Ocf.Plugins;
+
+/// <summary>
+/// The arguments of an assembly's <see cref="PluginAttribute"/>, read from its bytes. Reflection would load the
+/// libraries of all its other attributes too, such as a test framework, which a node does not have.
+/// </summary>
+/// <param name="Export">The name of the type.</param>
+internal sealed record PluginManifest(int Level, string License, string Export)
+{
+    /// <returns>Null if the assembly has no such attribute.</returns>
+    public static PluginManifest? Read(byte[] assembly)
+    {
+        using var file = new PEReader(new MemoryStream(assembly));
+        var metadata = file.GetMetadataReader();
+        foreach (var handle in metadata.GetAssemblyDefinition().GetCustomAttributes())
+        {
+            var attribute = metadata.GetCustomAttribute(handle);
+            if (TypeOf(attribute, metadata) != typeof(PluginAttribute).FullName) continue;
+            var value = metadata.GetBlobReader(attribute.Value);
+            value.Offset = sizeof(ushort); // The prolog of ECMA-335, II.23.3.
+            return new(value.ReadInt32(), value.ReadSerializedString() ?? "", value.ReadSerializedString() ?? "");
+        }
+
+        return null;
+    }
+
+    /// <returns>Null for a generic type, and for one of the assembly itself.</returns>
+    private static string? TypeOf(CustomAttribute attribute, MetadataReader metadata)
+    {
+        if (attribute.Constructor.Kind != HandleKind.MemberReference) return null;
+        var parent = metadata.GetMemberReference((MemberReferenceHandle)attribute.Constructor).Parent;
+        if (parent.Kind != HandleKind.TypeReference) return null;
+        var type = metadata.GetTypeReference((TypeReferenceHandle)parent);
+        return $"{metadata.GetString(type.Namespace)}.{metadata.GetString(type.Name)}";
+    }
+}
