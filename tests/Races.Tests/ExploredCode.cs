@@ -37,7 +37,10 @@ internal static class ExploredCode
     ];
 
     private static readonly string[] Harness =
-        ["tests/Races.Tests/Control", "tests/Races.Tests/Memory", "tests/Races.Tests/Scenes"];
+    [
+        "tests/Races.Tests/Control", "tests/Races.Tests/Memory", "src/Testing/InProcess/MemoryTransport.cs",
+        "tests/Races.Tests/Scenes",
+    ];
 
     private static readonly Lazy<Assembly> Loaded = new(Load);
 
@@ -89,7 +92,7 @@ internal static class ExploredCode
         var trees = sources.Append((Path: "Usings.cs", Text: Usings)).Select(source =>
         {
             var code = CSharpSyntaxTree.ParseText(source.Text, language).GetRoot();
-            if (source.Path.StartsWith("src/"))
+            if (Product.Any(source.Path.StartsWith))
                 code = Found(new PreemptionPoints(Path.GetFileNameWithoutExtension(source.Path)).Visit(code));
             if (!source.Path.Contains("/Control/")) code = new Substitution().Visit(code);
             var usings = source.Path.StartsWith("src/") ? "using Ocf.Tests; " : "";

@@ -26,6 +26,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Scenarios.AgentModels.Only("] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
+        ["Ocf.Plugins.PluginAttribute."] = "the loader reads its arguments from the bytes of an assembly",
         ["Ocf.Real.ControlClient.Ask("] = "it is released",
         ["Ocf.Real.ControlClient.Find("] = "it is released",
         ["Ocf.Real.ControlRequest.MaxSeconds"] = "it is released",
@@ -45,6 +46,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Sim.CrashStates"] = "a tool for tests: tries every state in which a crash may leave a disk",
         ["Ocf.Sim.TimeMachine.TraceHash"] = "shows that a replay is the same run",
         ["Ocf.Testing.ClusterTest"] = "tests of users call it",
+        ["Ocf.Testing.TestCluster"] = "tests of users call it",
     };
 
     /// <summary>Members that the language itself calls.</summary>

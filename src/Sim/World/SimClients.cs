@@ -37,6 +37,13 @@ internal sealed class SimClients : IClients
         return connection;
     }
 
+    /// <summary>Ends a connection and forgets it, for a world that runs without limit.</summary>
+    public void Close(SimConnection connection)
+    {
+        connection.End();
+        _connections.Remove(_connections.FirstOrDefault(each => each.Value == connection).Key);
+    }
+
     /// <summary>The client wants no more answers.</summary>
     public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
 

@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Testing;
 
 namespace Ocf.Tests;
 
@@ -25,23 +26,15 @@ internal sealed class MemoryClients(
 
     public void Lose(ClientCall call) => WithSession(call.Session, calls => calls.Lose(call.Number));
 
-    private static async ValueTask<byte[]> ReadAsync(MemoryTransport end, int length)
-    {
-        var bytes = new byte[length];
-        for (var read = 0; read < length;)
-            read += await end.ReadAsync(bytes.AsMemory(read), default).ConfigureAwait(false);
-        return bytes;
-    }
-
     private async Task ServeAsync(ulong id, MemoryTransport end)
     {
         try
         {
             while (true)
             {
-                var header = await ReadAsync(end, ClientFrames.HeaderLength).ConfigureAwait(false);
+                var header = await end.ReadExactlyAsync(ClientFrames.HeaderLength).ConfigureAwait(false);
                 if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) break;
-                var frame = await ReadAsync(end, length).ConfigureAwait(false);
+                var frame = await end.ReadExactlyAsync(length).ConfigureAwait(false);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame, codec, out var known) ? known : null;
                 if (ask is not null) onFrame?.Invoke(id, ask);
                 post(_ => WithSession(id, calls => calls.Take(ask)));

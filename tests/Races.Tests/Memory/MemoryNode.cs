@@ -3,6 +3,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
+using Ocf.Testing;
 
 namespace Ocf.Tests;
 

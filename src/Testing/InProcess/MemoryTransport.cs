@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using Ocf.Client;
 
-namespace Ocf.Tests;
+namespace Ocf.Testing;
 
 /// <summary>One end of a connection in memory. It fails as a Unix socket does, but a write never waits.</summary>
 internal sealed class MemoryTransport : ITransport
@@ -26,6 +26,15 @@ internal sealed class MemoryTransport : ITransport
     public bool IsDisposed { get; private set; }
 
     public SafeSocketHandle? Descriptor => null;
+
+    /// <summary>How many bytes wait to be read at this end.</summary>
+    public int Unread
+    {
+        get
+        {
+            lock (_gate) return _incoming.Count;
+        }
+    }
 
     private bool IsReadable => _incoming.Count > 0 || _isEnded;
 
@@ -53,6 +62,14 @@ internal sealed class MemoryTransport : ITransport
             _incoming.RemoveRange(0, count);
             return count;
         }
+    }
+
+    /// <exception cref="IOException">The connection has ended before.</exception>
+    public async ValueTask<byte[]> ReadExactlyAsync(int length)
+    {
+        var bytes = new byte[length];
+        for (var read = 0; read < length;) read += await ReadAsync(bytes.AsMemory(read), default).ConfigureAwait(false);
+        return bytes;
     }
 
     public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation) =>

@@ -1,0 +1,189 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+using Ocf.Scenarios;
+using Ocf.Sim;
+
+namespace Ocf.Testing;
+
+/// <summary>
+/// Runs a simulated world at the pace of the machine's clock, for clients that have real threads and timers. Any thread
+/// may call it. No code of a client runs under its lock.
+/// </summary>
+internal sealed class LiveWorld : IDisposable
+{
+    /// <summary>
+    /// The most virtual time that passes at once. If the world made up for a pause of this process, as in a debugger,
+    /// a lock would pass on in the same instant in which its holder is notified.
+    /// </summary>
+    private const long MaxStride = 10 * TimeSpan.TicksPerMillisecond;
+
+    private readonly object _gate = new();
+    private readonly World _world;
+    private readonly Codec _codec;
+    private readonly List<ClientBridge> _bridges = [];
+    private readonly Thread _thread;
+    private Exception? _bug;
+    private bool _isDisposed;
+
+    /// <param name="world">It has not begun yet.</param>
+    /// <param name="headStart">This time passes at once, before any client can connect.</param>
+    public LiveWorld(World world, TimeSpan headStart)
+    {
+        (_world, _codec) = (world, Composition.CodecOf(world.Configuration));
+        world.Begin();
+        RunFor(headStart.Ticks);
+        _thread = new Thread(Loop) { Name = "test cluster", IsBackground = true };
+        _thread.Start();
+    }
+
+    /// <summary>It can be read after the end too.</summary>
+    public IReadOnlyList<KeyEvent> Events
+    {
+        get
+        {
+            lock (_gate) return [.. _world.Chronicle.Events];
+        }
+    }
+
+    public T Read<T>(Func<World, T> read)
+    {
+        lock (_gate)
+        {
+            EnsureRunning();
+            return read(_world);
+        }
+    }
+
+    public void Change(Action<World> change)
+    {
+        lock (_gate)
+        {
+            EnsureRunning();
+            change(_world);
+            Exchange();
+            Monitor.Pulse(_gate);
+        }
+    }
+
+    public void Drop(object owner) => Change(_ =>
+    {
+        foreach (var bridge in _bridges.Where(each => each.Owner == owner)) bridge.End.Break();
+    });
+
+    /// <inheritdoc cref="Dialer"/>
+    public Task<ITransport> ConnectAsync(NodeId id, object owner, CancellationToken cancellation)
+    {
+        if (cancellation.IsCancellationRequested) return Task.FromCanceled<ITransport>(cancellation);
+        lock (_gate)
+        {
+            var (node, name) = (_world.Nodes[id.Index], _world.Configuration.NameOf(id));
+            // A refusal, because clients would wait for an unavailable node until the process ends.
+            if (_isDisposed || _bug is not null)
+                return Task.FromException<ITransport>(
+                    new RequestRefusedException($"{name}: the test cluster has ended: {_bug?.Message ?? "disposed"}"));
+            if (!node.IsRunning)
+                return Task.FromException<ITransport>(new NodeUnavailableException($"{name}: the node does not run"));
+            var bridge = new ClientBridge(_world, node, owner);
+            _bridges.Add(bridge);
+            _ = ListenAsync(bridge);
+            return Task.FromResult<ITransport>(bridge.End.Peer);
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            if (_isDisposed) return;
+            _isDisposed = true;
+            Monitor.Pulse(_gate);
+        }
+
+        _thread.Join();
+        EnsureNoBug();
+    }
+
+    private void EnsureRunning()
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, typeof(TestCluster));
+        EnsureNoBug();
+    }
+
+    private void EnsureNoBug()
+    {
+        if (_bug is not null) throw new InvalidOperationException("a bug has ended the test cluster", _bug);
+    }
+
+    private async Task ListenAsync(ClientBridge bridge)
+    {
+        try
+        {
+            while (true)
+            {
+                var header = await bridge.End.ReadExactlyAsync(ClientFrames.HeaderLength).ConfigureAwait(false);
+                if (ClientFrames.LengthOf(header, ClientFrames.MaxAsk) is not { } length) break;
+                var frame = await bridge.End.ReadExactlyAsync(length).ConfigureAwait(false);
+                Post(() => bridge.OnAsked(ClientFrames.TryDecode<ClientAsk>(frame, _codec, out var ask) ? ask : null));
+            }
+        }
+        catch (IOException)
+        {
+            // The client has gone, or was dropped.
+        }
+
+        Post(bridge.OnClientGone);
+    }
+
+    private void Post(Action input)
+    {
+        lock (_gate)
+        {
+            input();
+            Monitor.Pulse(_gate);
+        }
+    }
+
+    private void Loop()
+    {
+        lock (_gate)
+        {
+            try
+            {
+                var clock = Stopwatch.StartNew();
+                while (!_isDisposed)
+                {
+                    var passed = Math.Min(clock.Elapsed.Ticks, MaxStride);
+                    clock.Restart();
+                    Exchange();
+                    RunFor(passed);
+                    Exchange();
+                    var idle = Math.Min(_world.Simulation.NextTime - _world.Simulation.Now ?? MaxStride, MaxStride / 2);
+                    Monitor.Wait(_gate, (int)Math.Max(1, idle / TimeSpan.TicksPerMillisecond));
+                }
+            }
+            catch (Exception bug)
+            {
+                // On this thread it would end the test runner, with all other tests.
+                _bug = bug;
+            }
+
+            foreach (var bridge in _bridges) bridge.End.Break();
+        }
+    }
+
+    private void Exchange() => _bridges.RemoveAll(bridge => !bridge.Exchange());
+
+    private void RunFor(long ticks)
+    {
+        var limit = _world.Simulation.Now + ticks;
+        while (_world.Simulation.Step(limit))
+        {
+            // No checker reads what the world notes for it, and that would pile up.
+            _world.Truth.Observed();
+            _world.Transitions.Observed();
+        }
+    }
+}
