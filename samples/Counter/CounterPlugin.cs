@@ -1,13 +1,24 @@
 using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
 using Ocf.Scenarios;
 
-namespace Counter;
+// Lets a node load this assembly, as counter/replicated.dll. Name your own licence.
+[assembly: Plugin(PluginAttribute.CurrentLevel, "Apache-2.0", typeof(Sample.Counter.CounterPlugin))]
+
+namespace Sample.Counter;
 
 /// <summary>The counter, with what scenarios can do to it, ask of it and must find true of it.</summary>
-public sealed class CounterPlugin(bool waitsForDisk = true) : ITestbedPlugin
+public sealed class CounterPlugin(bool waitsForDisk) : ITestbedPlugin
 {
     private static readonly ClientCommand Users = new(
         "increment", "A user of each node adds one.", "is to add one", new Increment());
+
+    /// <summary>A node makes its plug-ins without arguments.</summary>
+    public CounterPlugin()
+        : this(waitsForDisk: true)
+    {
+    }
 
     public ComponentKind Kind { get; } = ReplicatedCounter.KindOf(waitsForDisk);
 
@@ -25,7 +36,7 @@ public sealed class CounterPlugin(bool waitsForDisk = true) : ITestbedPlugin
         Workloads = [Users.Workload],
     };
 
-    private static int? ValueOf(IFacts facts, Ocf.Kernel.NodeId node) =>
+    private static int? ValueOf(IFacts facts, NodeId node) =>
         (int?)facts.StatusOf(node, "counter")?.NumberOf("value");
 
     private sealed class NeverSinks(ITruth truth) : IChecker

@@ -1,6 +1,6 @@
 using Ocf.Testing;
 
-namespace Counter;
+namespace Sample.Counter;
 
 public sealed class CounterTests
 {
@@ -36,6 +36,7 @@ public sealed class CounterTests
         var test = new ClusterTest(new CounterPlugin(waitsForDisk: false));
         var failure = Assert.Throws<ClusterTestException>(() => test.Run(Scenario));
         Assert.Contains("COUNTER fails", failure.Message);
+        Assert.Contains("The smallest scenario that fails", failure.Message);
         Assert.InRange(failure.Seed ?? 0, 1UL, 200UL);
         Console.WriteLine(failure.Message);
     }

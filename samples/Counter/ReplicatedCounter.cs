@@ -2,7 +2,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
-namespace Counter;
+namespace Sample.Counter;
 
 /// <summary>
 /// A counter that every node of a cluster shows. Any node takes an increment; the coordinator of the members adds it,

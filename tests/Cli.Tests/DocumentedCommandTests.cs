@@ -20,8 +20,8 @@ public sealed partial class DocumentedCommandTests
         ["./ocf sim validate cluster.yaml"] = "needs the file that the page shows: tests/Real.Tests",
         ["./ocf node run --config cluster.yaml"] = "needs a cluster: tests/Real.Tests",
         ["./ocf status"] = "needs a node: tests/Real.Tests",
-        ["dotnet pack Ocf.sln -c Release -o artifacts/packages"] = "builds: CounterSampleTests does the same",
-        ["dotnet run -c Release --project samples/Counter"] = "needs these packages: CounterSampleTests",
+        ["dotnet pack Ocf.sln -c Release -o artifacts/packages"] = "builds: TemplateTests does the same",
+        ["dotnet run -c Release --project samples/Counter"] = "needs these packages: TemplateTests",
     };
 
     /// <summary>Commands that show a mistake, and say so by their exit code.</summary>
