@@ -29,9 +29,10 @@ internal static class ConsumerProject
     /// <summary>Takes the name of a case, and the process id of the first node.</summary>
     public static string Command => Built.Value;
 
-    private static string Build()
+    /// <summary>Builds the project in a folder into <c>out</c> below it.</summary>
+    /// <returns>The command that runs an assembly.</returns>
+    public static string Build(string folder)
     {
-        var folder = Installed.NewFolder();
         // Other packages come from the cache that the solution has filled, and ours never do.
         var cache = Installed.Run("dotnet nuget locals global-packages --list | sed -n 's/.*global-packages: //p'");
         File.WriteAllText($"{folder}/nuget.config", $"""
@@ -46,11 +47,18 @@ internal static class ConsumerProject
               </packageSourceMapping>
             </configuration>
             """);
-        File.WriteAllText($"{folder}/consumer.csproj", Project);
         Installed.Run($$"""
-            cd {{folder}}; cp '{{Installed.Beside("Consumer")}}'/*.cs .
+            cd {{folder}}
             dotnet build -o out -nodeReuse:false -p:RunAnalyzers=false > log 2>&1 || { cat log; false; }
             """);
-        return $"{Installed.Run("command -v dotnet")} {folder}/out/consumer.dll";
+        return Installed.Run("command -v dotnet");
+    }
+
+    private static string Build()
+    {
+        var folder = Installed.NewFolder();
+        File.WriteAllText($"{folder}/consumer.csproj", Project);
+        Installed.Run($"cp '{Installed.Beside("Consumer")}'/*.cs {folder}");
+        return $"{Build(folder)} {folder}/out/consumer.dll";
     }
 }
