@@ -17,8 +17,10 @@ internal sealed class ClientSessions
 
     private static readonly StateResult Expired = new(StateOutcome.SessionExpired, 0);
 
-    private readonly SortedDictionary<(ulong Opened, ulong Id), SessionResult> _byId = [];
-    private readonly SortedDictionary<ulong, SessionResult> _byRevision = [];
+    private readonly SortedDictionary<(ulong Opened, ulong Id), LinkedListNode<SessionResult>> _byId = [];
+
+    // Revisions only grow, so a change moves its session to the end, and rebalances no tree.
+    private readonly LinkedList<SessionResult> _byRevision = new();
     private ulong _horizon;
     private ulong _digest;
 
@@ -38,8 +40,9 @@ internal sealed class ClientSessions
     /// <param name="revision">That of the state. No session of this log was opened at a later one.</param>
     public StateResult? Recall(SessionSequence change, ulong revision)
     {
-        if (!_byId.TryGetValue(IdOf(change), out var last))
+        if (!_byId.TryGetValue(IdOf(change), out var known))
             return change.Opened < _horizon || change.Opened > revision ? Expired : null;
+        var last = known.Value;
         if (change.Sequence > last.Change.Sequence) return null;
         return change.Sequence == last.Change.Sequence ? last.Result : Expired;
     }
@@ -48,18 +51,17 @@ internal sealed class ClientSessions
     {
         Invariant.That(
             limit > 0 && result.Change.Opened < result.Revision, limit, result.Change.Opened, result.Revision);
-        if (_byId.TryGetValue(IdOf(result.Change), out var last)) Remove(last);
-        Add(result);
-        while (Count > limit)
+        Put(result);
+        while (Count > limit && _byRevision.First is { Value: var idle } first)
         {
-            var idle = _byRevision.Values.First();
-            Remove(idle);
+            _byId.Remove(IdOf(idle.Change));
+            Unlink(first);
             _horizon = idle.Revision;
         }
     }
 
     public IEnumerable<SessionPiece> Snapshot() =>
-        _byRevision.Values.Chunk(InPiece).Select(results => new SessionPiece(_horizon, results));
+        _byRevision.Chunk(InPiece).Select(results => new SessionPiece(_horizon, results));
 
     public void Restore(IEnumerable<SessionPiece> pieces)
     {
@@ -69,23 +71,24 @@ internal sealed class ClientSessions
         foreach (var (horizon, results) in pieces)
         {
             _horizon = horizon;
-            foreach (var result in results) Add(result);
+            foreach (var result in results) Put(result);
         }
     }
 
     private static (ulong, ulong) IdOf(SessionSequence change) => (change.Opened, change.Id);
 
-    private void Add(SessionResult result)
+    private void Put(SessionResult result)
     {
-        _byId.Add(IdOf(result.Change), result);
-        _byRevision.Add(result.Revision, result);
+        if (_byId.TryGetValue(IdOf(result.Change), out var session)) Unlink(session);
+        else _byId.Add(IdOf(result.Change), session = new(result));
+        session.Value = result;
+        _byRevision.AddLast(session);
         _digest ^= StateDigest.Of(result);
     }
 
-    private void Remove(SessionResult result)
+    private void Unlink(LinkedListNode<SessionResult> session)
     {
-        _byId.Remove(IdOf(result.Change));
-        _byRevision.Remove(result.Revision);
-        _digest ^= StateDigest.Of(result);
+        _byRevision.Remove(session);
+        _digest ^= StateDigest.Of(session.Value);
     }
 }

@@ -88,6 +88,7 @@ internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
         // Every client may write under these two prefixes, so only entries of the right form count.
         if (entry.IsExclusive && IsUnder(Elections)) return Elections;
         if (entry is { Value: "", Holder: null } && IsUnder(Leases)) return Leases;
+        if (!ClusterEntry.IsMeant(entry.Key)) return null;
         foreach (var reserve in OfCluster)
             if (IsUnder(reserve))
                 return reserve;
