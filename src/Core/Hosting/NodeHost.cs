@@ -30,6 +30,9 @@ public sealed class NodeHost
     private readonly HeldEffects _held = new(MaxHeld);
     private readonly AuditedCalls _audited;
     private readonly long[] _dependsOn;
+
+    // The same without the component's own writes that may be overtaken.
+    private readonly long[] _firmlyDependsOn;
     private readonly long[] _hearsLateUpTo;
     private readonly long[] _answersWaitFor;
     private readonly bool[] _hasStarted;
@@ -51,6 +54,7 @@ public sealed class NodeHost
         _observer = observer;
         _audited = new AuditedCalls(ports.Clock);
         _dependsOn = new long[stack.Components.Length];
+        _firmlyDependsOn = new long[stack.Components.Length];
         _hearsLateUpTo = new long[stack.Components.Length];
         _answersWaitFor = new long[stack.Components.Length];
         _hasStarted = new bool[stack.Components.Length];
@@ -258,6 +262,7 @@ public sealed class NodeHost
         _observer?.OnStep(Self, component, input);
         if (happened is Started) _hasStarted[component] = true;
         if (cause > _dependsOn[component]) _dependsOn[component] = cause;
+        if (cause > _firmlyDependsOn[component]) _firmlyDependsOn[component] = cause;
         if (from != Self && happened is Message { IsPlausible: false } wrong) _effects.Reject(from, wrong);
         else _stack.Components[component].Step(input, _effects);
         for (var i = 0; i < _effects.Count && !IsHalted; i++) CarryOut(component, _effects[i]);
@@ -272,12 +277,13 @@ public sealed class NodeHost
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Write((Record)effect.Event);
                 if (effect.Event is GenerationRecord) _lastActive = component;
+                if (effect.Event is Record { MayBeOvertaken: false }) _firmlyDependsOn[component] = _written;
                 _dependsOn[component] = _written;
                 break;
             case EffectKind.Delete:
                 Invariant.That(!_stack.Kinds[component].HearsLate);
                 _ports.Disk.Delete(NextWrite(), (RecordRange)effect.Event);
-                _dependsOn[component] = _written;
+                _dependsOn[component] = _firmlyDependsOn[component] = _written;
                 break;
             case EffectKind.After:
                 _ports.Clock.WakeAfter(effect.Delay, component, (Alarm)effect.Event);
@@ -295,6 +301,10 @@ public sealed class NodeHost
                 break;
             case EffectKind.Ask when effect.Event is ExpediteCall expedite:
                 Expedite(component, expedite.Id);
+                break;
+            case EffectKind.Send when effect.Event is Message { Overtakes: true }:
+                if (_firmlyDependsOn[component] > _durable) Hold(component, _firmlyDependsOn[component], effect);
+                else Emit(component, effect);
                 break;
             case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _dependsOn[component] > _durable:
                 Invariant.That(!_routes.Kinds[component].HearsLate);

@@ -28,6 +28,12 @@ public abstract record Message : Event
     /// </summary>
     internal virtual bool IsPlausible => true;
 
+    /// <summary>
+    /// It does not wait for those writes of its own component that <see cref="Record.MayBeOvertaken"/>, and may pass
+    /// other messages that do. It waits for every other write that has caused it.
+    /// </summary>
+    internal virtual bool Overtakes => false;
+
     public abstract void Encode(WireWriter writer);
 }
 
@@ -57,6 +63,9 @@ public abstract record Record : Event
 
     /// <summary>Tells apart records of one kind: the number of a node, the position in a log.</summary>
     public virtual ulong Key => 0;
+
+    /// <summary>See <see cref="Message.Overtakes"/>.</summary>
+    internal virtual bool MayBeOvertaken => false;
 
     public abstract void Encode(WireWriter writer);
 }

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -36,6 +37,28 @@ public sealed class NodeHostTests
         Assert.Empty(world.Sent);
         host.OnDurable(world.LastWrite);
         Assert.Equal([new Said(1)], world.Sent);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_message_overtakes_only_the_write_of_a_change_with_a_session(bool hasSession)
+    {
+        var command = StateCommand.Nothing with { Session = hasSession ? new SessionSequence(1, 1, 1) : null };
+        var given = new Overtaking();
+        var world = new RecordingPorts();
+        var host = world.Start((_, effects) =>
+        {
+            effects.Write(new BootRecord(7, default, []));
+            effects.Write(new LogRecord(new LogEntry(new(1, 1), null, command)));
+            effects.Send(Peer, new Said(1));
+            effects.Send(Peer, given);
+        });
+        host.OnCommand(new Poke());
+        host.OnDurable(world.LastWrite - 2);
+        Assert.Empty(world.Sent);
+        host.OnDurable(world.LastWrite - 1);
+        Assert.Equal(hasSession ? [given] : [], world.Sent);
+        host.OnDurable(world.LastWrite);
+        Assert.Equal(2, world.Sent.Count);
     }
 
     [Fact]
@@ -145,5 +168,14 @@ public sealed class NodeHostTests
         Assert.Equal(1UL, seen);
         world.Start(note, [new BootRecord(41, default, [])]);
         Assert.Equal(42UL, seen);
+    }
+
+    private sealed record Overtaking : Message
+    {
+        public override int Tag => EntriesGiven.Wire.Tag;
+
+        internal override bool Overtakes => true;
+
+        public override void Encode(WireWriter writer) => writer.UInt(1);
     }
 }

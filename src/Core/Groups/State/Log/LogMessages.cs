@@ -47,6 +47,12 @@ public sealed partial record EntriesGiven(
 
     public override Channel Channel => Channel.Reliable;
 
+    /// <summary>
+    /// The leader syncs beside its followers (Raft thesis 10.2.1). This message makes no claim about its disk: it
+    /// counts for a commit only by an <see cref="EntriesKept"/> to itself, which waits.
+    /// </summary>
+    internal override bool Overtakes => true;
+
     /// <summary>The entries follow each other, and none is of a later view.</summary>
     internal override bool IsPlausible
     {

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// This member's copy of the log: a snapshot, and the entries after it. Everything is on disk before the member tells
-/// anyone, because what leaves a node waits for what it has written.
+/// This member's copy of the log: a snapshot, and the entries after it. Everything is on disk before the member
+/// reports or confirms it, because those messages wait for what it has written.
 /// </summary>
 internal sealed class ReplicatedLog
 {

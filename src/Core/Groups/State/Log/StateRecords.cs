@@ -2,11 +2,17 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>One entry of the log. Written before any node hears that this one has it.</summary>
+/// <summary>One entry of the log. It is durable before this node counts as one that has it.</summary>
 [Wire(10, 32), Since(2)]
 public sealed partial record LogRecord(LogEntry Entry) : Record
 {
     public override ulong Key => Entry.At.Position;
+
+    /// <summary>
+    /// Only the change of a client, which nothing acts on before its commit. A decision is obeyed as soon as it is in
+    /// a log, and the first entry of a view marks the log as whole.
+    /// </summary>
+    internal override bool MayBeOvertaken => Entry.Command.Session is not null;
 }
 
 /// <summary>The newest complete snapshot of this node: written after its pieces, and before older ones go.</summary>
