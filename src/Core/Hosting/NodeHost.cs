@@ -303,6 +303,7 @@ public sealed class NodeHost
                 Expedite(component, expedite.Id);
                 break;
             case EffectKind.Send when effect.Event is Message { Overtakes: true }:
+            case EffectKind.Answer when effect.Event is Answered { Answer.Overtakes: true }:
                 if (_firmlyDependsOn[component] > _durable) Hold(component, _firmlyDependsOn[component], effect);
                 else Emit(component, effect);
                 break;
@@ -341,7 +342,7 @@ public sealed class NodeHost
     /// </summary>
     private void Hold(int component, long after, in Effect effect)
     {
-        if (effect.Kind == EffectKind.Answer) _answersWaitFor[component] = after;
+        if (effect.Kind == EffectKind.Answer) _answersWaitFor[component] = Math.Max(_answersWaitFor[component], after);
         if (_held.TryAdd(new HeldEffect(component, after, _diskSilentSince, effect))) return;
         if (effect.Event is Answered answered) _ports.Clients.Lose(answered.Call);
         else Halt("the disk has not answered for so long that the node can keep no more promises");

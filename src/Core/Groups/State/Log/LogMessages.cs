@@ -113,6 +113,9 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
 {
     public override Channel Channel => Channel.Reliable;
 
+    /// <summary>It makes no claim about this node's log. All commands overtake alike, so they stay in order.</summary>
+    internal override bool Overtakes => true;
+
     internal override bool IsPlausible => Previous < Number;
 }
 

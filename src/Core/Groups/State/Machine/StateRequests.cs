@@ -47,6 +47,9 @@ public readonly partial record struct StateWrite(
 public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 {
     internal override string Audited => Worded(Result.Outcome);
+
+    /// <summary>A commit rests on a write quorum, and not on what this node has yet to sync of its log.</summary>
+    internal override bool Overtakes => true;
 }
 
 /// <summary>A client reads the replicated state.</summary>
