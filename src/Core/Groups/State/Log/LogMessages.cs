@@ -47,6 +47,12 @@ public sealed partial record EntriesGiven(
 
     public override Channel Channel => Channel.Reliable;
 
+    /// <summary>
+    /// The leader syncs beside its followers (Raft thesis 10.2.1). This message makes no claim about its disk: it
+    /// counts for a commit only by an <see cref="EntriesKept"/> to itself, which waits.
+    /// </summary>
+    internal override bool Overtakes => true;
+
     /// <summary>The entries follow each other, and none is of a later view.</summary>
     internal override bool IsPlausible
     {
@@ -106,6 +112,9 @@ public sealed partial record PieceGiven(
 public sealed partial record CommandGiven(ViewId View, ulong Number, StateCommand Command, ulong Previous) : Message
 {
     public override Channel Channel => Channel.Reliable;
+
+    /// <summary>It makes no claim about this node's log. All commands overtake alike, so they stay in order.</summary>
+    internal override bool Overtakes => true;
 
     internal override bool IsPlausible => Previous < Number;
 }
