@@ -12,18 +12,18 @@ using Ocf.Kernel;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// One connection of gRPC is one client of the node. What the client holds ends with the connection, and the
-/// connection ends with the node.
+/// One connection of gRPC is one client of the node. What the client holds ends with the connection. One that
+/// has used <c>ocf.proto</c> ends with the node.
 /// </summary>
-/// <param name="socket">That of the node; null for the only one on this machine.</param>
 /// <param name="remote">Null on a Unix socket, whose clients have the rights of the gateway.</param>
-internal sealed class ClientConnection(string? socket, ConnectionContext client, RemoteClient? remote)
+internal sealed class ClientConnection(ClusterOptions options, ConnectionContext client, RemoteClient? remote)
 {
     /// <summary>A client that does not read holds up the calls of its own connection, and no other.</summary>
     private const int MaxWaiting = 16;
 
     private readonly ConcurrentDictionary<ulong, Channel<ClientTold>> _calls = new();
     private readonly SemaphoreSlim _turn = new(1);
+    private readonly Caller _caller = new(options, remote);
     private Connection? _node;
     private ulong _last;
 
@@ -31,6 +31,8 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
     public async Task ServeAsync(ConnectionDelegate serve, TimeSpan timeout)
     {
         client.Features.Set(this);
+        client.Features.Set(_caller);
+        client.Features.Set(new CurrentReads(this, options.RequestTimeout));
         client.Transport = new WatchedTransport(client.Transport, timeout, Abort);
         // Watches and locks never end by themselves, so a gateway that stops waits for no call.
         await using var stopping = client.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>()
@@ -42,6 +44,7 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
         finally
         {
             _node?.Dispose();
+            _caller.Abort();
         }
     }
 
@@ -49,18 +52,16 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
     public void Abort()
     {
         _node?.Dispose();
+        _caller.Abort();
         client.Abort();
     }
 
     public async IAsyncEnumerable<ClientTold> AskAsync(
         ClientRequest request, [EnumeratorCancellation] CancellationToken ending)
     {
-        if (remote is not null && remote.Access < request.Needs)
-            throw new RpcException(new Status(
-                StatusCode.PermissionDenied,
-                $"this needs the right '{RemoteClient.NameOf(request.Needs)}', and the certificate is of {remote}"));
+        _caller.Demand(request.Needs);
         var answers = System.Threading.Channels.Channel.CreateBounded<ClientTold>(MaxWaiting);
-        var call = await OpenAsync(request, answers, ending);
+        var call = await OpenAsync(DefaultTimeouts.Apply(request, options), answers, ending);
         var isOver = false;
         try
         {
@@ -89,8 +90,10 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
         {
             if (_node is null)
             {
-                var path = socket ?? NodeSocket.Find();
-                _node = await (remote?.ConnectAsync(path, ending) ?? Connection.OpenAsync(path, ending));
+                var path = options.Socket ?? NodeSocket.Find();
+                _node = await (remote is null
+                    ? Connection.OpenAsync(path, ending)
+                    : Connection.OpenAsync(remote.DialAsync, path, ending));
                 _ = ReceiveAsync(_node);
             }
 
@@ -135,6 +138,7 @@ internal sealed class ClientConnection(string? socket, ConnectionContext client,
             if (_calls.TryGetValue(told.Call, out var answers)
                 && await answers.Writer.WaitToWriteAsync(client.ConnectionClosed))
                 answers.Writer.TryWrite(told);
+        _caller.Abort();
         client.Abort();
     }
 }

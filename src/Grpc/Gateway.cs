@@ -3,14 +3,15 @@ using Grpc.AspNetCore.Server.Model;
 using Grpc.Reflection;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Monitor;
 
 namespace Ocf.Grpc;
 
 /// <summary>
-/// The requests of clients (paper 3.3.2) over gRPC, as <c>ocf.proto</c> declares them. The gateway is a client of the
-/// node like any other, so nobody can do more through it than its user may.
+/// The requests of clients (paper 3.3.2) over gRPC, as <c>ocf_v1.proto</c> and <c>ocf.proto</c> declare them. The
+/// gateway is a client of the node like any other, so nobody can do more through it than its user may.
 /// </summary>
 internal static class Gateway
 {
@@ -21,7 +22,7 @@ internal static class Gateway
     private const int MaxCalls = 1024;
 
     /// <param name="tls">Null if <paramref name="listen"/> is the path of a Unix socket.</param>
-    public static async Task RunAsync(string listen, TlsListener? tls, string? node, CancellationToken stop)
+    public static async Task RunAsync(string listen, TlsListener? tls, ClusterOptions node, CancellationToken stop)
     {
         if (tls is not null && !await ListenerArguments.WaitForAddressAsync(tls.Address, Console.Out, stop)) return;
         await using var server = await StartAsync(listen, tls, node);
@@ -32,7 +33,7 @@ internal static class Gateway
         await server.WaitForShutdownAsync(stop);
     }
 
-    private static async Task<WebApplication> StartAsync(string listen, TlsListener? tls, string? node)
+    private static async Task<WebApplication> StartAsync(string listen, TlsListener? tls, ClusterOptions node)
     {
         // The empty builder reads no variable and no settings file, either of which could add a plaintext address.
         var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
@@ -49,10 +50,12 @@ internal static class Gateway
         if (tls is null) builder.Services.AddSingleton<IConnectionListenerFactory, LocalTransport>();
         builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = MaxRequest);
         builder.Services.AddSingleton<IServiceMethodProvider<NodeCalls>, NodeMethods>();
-        builder.Services.AddSingleton(new ReflectionServiceImpl(NodeMethods.Service));
+        builder.Services.AddSingleton(new CoordinationService());
+        builder.Services.AddSingleton(new ReflectionServiceImpl(Descriptors.Coordination, Descriptors.Node));
         try
         {
             var server = builder.Build();
+            server.MapGrpcService<CoordinationService>();
             server.MapGrpcService<NodeCalls>();
             server.MapGrpcService<ReflectionServiceImpl>();
             await server.StartAsync();
@@ -67,9 +70,9 @@ internal static class Gateway
         }
     }
 
-    private static void ListenLocally(KestrelServerOptions kestrel, string path, string? node)
+    private static void ListenLocally(KestrelServerOptions kestrel, string path, ClusterOptions node)
     {
-        if (node is null && Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock"))
+        if (node.Socket is null && Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock"))
             throw new IOException("clients would take it for the socket of a node");
         // Left by a gateway that was killed.
         if (new FileInfo(path) is { Exists: true, Length: 0 }) File.Delete(path);

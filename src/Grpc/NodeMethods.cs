@@ -5,7 +5,6 @@ using Grpc.Core;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
-using ServiceDescriptor = Google.Protobuf.Reflection.ServiceDescriptor;
 
 namespace Ocf.Grpc;
 
@@ -15,29 +14,20 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
     private static readonly Marshaller<ClientTold> Answers =
         Marshallers.Create<ClientTold>(Write, _ => throw new NotSupportedException("a gateway receives no answer"));
 
-    public static ServiceDescriptor Service { get; } = LoadService();
-
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<NodeCalls> context)
     {
-        var numbers = Service.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
+        var numbers = Descriptors.Node.File.FindTypeByName<EnumDescriptor>("Number").Values.ToDictionary(
             value => value.Name.Replace("_", ""), value => (uint)value.Number, StringComparer.OrdinalIgnoreCase);
-        foreach (var declared in Service.Methods)
+        foreach (var declared in Descriptors.Node.Methods)
         {
             var number = numbers[$"Number{declared.InputType.Name}"];
             var requests = Marshallers.Create<ClientRequest>(
                 _ => throw new NotSupportedException("a gateway sends no request"), bytes => Read(number, bytes));
             var method = new Method<ClientRequest, ClientTold>(
-                MethodType.ServerStreaming, Service.FullName, declared.Name, requests, Answers);
+                MethodType.ServerStreaming, Descriptors.Node.FullName, declared.Name, requests, Answers);
             context.AddServerStreamingMethod(method, [], (calls, request, answers, call) =>
                 calls.AskAsync(request, answers, call));
         }
-    }
-
-    private static ServiceDescriptor LoadService()
-    {
-        using var stream = typeof(NodeMethods).Assembly.GetManifestResourceStream("ocf.binpb");
-        var files = FileDescriptorSet.Parser.ParseFrom(stream).File.Select(file => file.ToByteString());
-        return FileDescriptor.BuildFromByteStrings(files).Single().Services.Single();
     }
 
     /// <summary>Encodes the message <c>Answer</c>, in which the number of an answer is that of its field.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net;
+using Ocf.Client;
 using Ocf.Monitor;
 
 namespace Ocf.Grpc;
@@ -7,7 +8,8 @@ namespace Ocf.Grpc;
 /// <summary>The program <c>ocf-grpc</c>.</summary>
 internal static class Program
 {
-    private const int DefaultSeconds = 20, MinSeconds = 5, MaxSeconds = 3600;
+    private const int DefaultSeconds = 20, DefaultNodeSeconds = 10, DefaultRequestSeconds = 30;
+    private const int MinSeconds = 5, MaxSeconds = 3600;
 
     private static readonly Option<string> Listen = new("--listen")
     {
@@ -25,14 +27,20 @@ internal static class Program
     private static readonly Option<int?> ClientTimeout = Declare<int?>(
         "--client-timeout", "SECONDS", $"A TCP client that is silent so long is dead (default: {DefaultSeconds})");
 
+    private static readonly Option<int?> NodeTimeout = Declare<int?>(
+        "--node-timeout", "SECONDS", $"Holds are lost when the node is frozen so long (default: {DefaultNodeSeconds})");
+
+    private static readonly Option<int?> RequestTimeout = Declare<int?>(
+        "--request-timeout", "SECONDS", $"The limit of a read or change (default: {DefaultRequestSeconds})");
+
     private static async Task<int> Main(string[] args)
     {
         var command = new RootCommand("Serve the requests of this machine's node over gRPC")
         {
-            Listen, Node, Certificate, Key, Clients, ClientTimeout,
+            Listen, Node, Certificate, Key, Clients, ClientTimeout, NodeTimeout, RequestTimeout,
         };
         command.SetAction((parsed, stop) =>
-            Gateway.RunAsync(parsed.GetRequiredValue(Listen), ParseTls(parsed), parsed.GetValue(Node), stop));
+            Gateway.RunAsync(parsed.GetRequiredValue(Listen), ParseTls(parsed), ParseNode(parsed), stop));
         try
         {
             var parsed = command.Parse(args);
@@ -64,9 +72,7 @@ internal static class Program
 
         var arguments = new ListenerArguments(message => new GatewayFailure(message));
         var address = arguments.ParseAddress(listen, examplePort: 5417);
-        var seconds = parsed.GetValue(ClientTimeout) ?? DefaultSeconds;
-        if (seconds is < MinSeconds or > MaxSeconds)
-            throw new GatewayFailure($"--client-timeout is from {MinSeconds} to {MaxSeconds} seconds, not {seconds}");
+        var timeout = ParseSeconds(parsed, ClientTimeout, DefaultSeconds);
         if (arguments.LoadCertificate(parsed.GetValue(Certificate), parsed.GetValue(Key)) is not { } certificate
             || parsed.GetValue(Clients) is not { } folder)
             throw new GatewayFailure($"--listen {listen} needs --tls-cert and --clients: TCP always has mutual TLS");
@@ -74,7 +80,22 @@ internal static class Program
             throw new GatewayFailure($"{parsed.GetValue(Certificate)}: {why}; renew it, or set the clock");
         var clients = new ClientCertificates(folder);
         if (clients.Problems.Count > 0) throw new GatewayFailure(string.Join('\n', clients.Problems));
-        return new TlsListener(address, certificate, clients, TimeSpan.FromSeconds(seconds));
+        return new TlsListener(address, certificate, clients, timeout);
+    }
+
+    private static ClusterOptions ParseNode(ParseResult parsed) => new()
+    {
+        Socket = parsed.GetValue(Node),
+        RequestTimeout = ParseSeconds(parsed, RequestTimeout, DefaultRequestSeconds),
+        SessionTimeout = ParseSeconds(parsed, NodeTimeout, DefaultNodeSeconds),
+    };
+
+    private static TimeSpan ParseSeconds(ParseResult parsed, Option<int?> option, int usual)
+    {
+        var seconds = parsed.GetValue(option) ?? usual;
+        return seconds is >= MinSeconds and <= MaxSeconds
+            ? TimeSpan.FromSeconds(seconds)
+            : throw new GatewayFailure($"{option.Name} is from {MinSeconds} to {MaxSeconds} seconds, not {seconds}");
     }
 
     private static Option<T> Declare<T>(string name, string value, string description) =>

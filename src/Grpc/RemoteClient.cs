@@ -15,14 +15,17 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
     /// <summary>The addresses of probes are too short to be unique among many.</summary>
     private static readonly SemaphoreSlim Probing = new(1);
 
+    /// <summary>The socket that passed the probes last. A node makes a new one with each start.</summary>
+    private static (string Path, DateTime Made)? _probed;
+
     public static string NameOf(ClientAccess access) => access.ToString().ToLowerInvariant();
 
     /// <summary>The node gives this connection at most the client's right, and audits it by its name.</summary>
-    public async Task<Connection> ConnectAsync(string node, CancellationToken cancellation)
+    public async Task<ITransport> DialAsync(string node, CancellationToken cancellation)
     {
         await EnsureDelegationAsync(node, cancellation);
-        return await Connection.OpenAsync(
-            node, cancellation, from: new($"{Prefix}{NameOf(Access)}/{Name}/{Guid.NewGuid():N}"));
+        return await SocketTransport.ConnectAsync(
+            node, new($"{Prefix}{NameOf(Access)}/{Name}/{Guid.NewGuid():N}"), cancellation);
     }
 
     public override string ToString() => $"{Name} ({NameOf(Access)})";
@@ -36,10 +39,18 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
         await Probing.WaitAsync(cancellation);
         try
         {
+            var file = new FileInfo(node);
+            var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
+            (string, DateTime)? socket = target is { Exists: true } ? (node, target.LastWriteTimeUtc) : null;
+            if (socket is not null && socket == _probed) return;
             if (!await MayReadAsync(node, from: null, cancellation))
-                throw new RequestRefusedException("'access' in the cluster file gives the gateway's user no right");
+                throw new RequestRefusedException("'access' in the cluster file gives the gateway's user no right")
+                {
+                    IsForbidden = true,
+                };
             if (await MayReadAsync(node, new(Prefix + RandomNumberGenerator.GetHexString(3)), cancellation))
                 throw new NodeUnavailableException("the node is too old for remote clients; upgrade and restart it");
+            _probed = socket;
         }
         finally
         {

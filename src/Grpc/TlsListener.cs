@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Ocf.Client;
 
 namespace Ocf.Grpc;
 
@@ -28,7 +29,7 @@ internal sealed class TlsListener(
 
     public IPEndPoint Address => address;
 
-    public void Listen(KestrelServerOptions kestrel, string? node)
+    public void Listen(KestrelServerOptions kestrel, ClusterOptions node)
     {
         // Kestrel sends a ping up to two seconds late. WatchedTransport waits for the answer.
         kestrel.Limits.Http2.KeepAlivePingDelay = timeout / 4;
@@ -115,7 +116,7 @@ internal sealed class TlsListener(
         return client;
     }
 
-    private async Task ServeAsync(ConnectionContext transport, string? node, ConnectionDelegate next)
+    private async Task ServeAsync(ConnectionContext transport, ClusterOptions node, ConnectionDelegate next)
     {
         var certificate = transport.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate;
         if (Identify(transport, certificate) is not { } client) return;

@@ -29,7 +29,7 @@ public sealed class GatewayTests : IDisposable
         Start(
             "ocf", "node", "run", "--config", At("cluster.yaml"), "--node", "only", "--data", At("data"),
             "--socket", At("node"));
-        Start("ocf-grpc", "--listen", At("grpc"), "--socket", At("node"));
+        Start("ocf-grpc", "--listen", At("grpc"), "--socket", At("node"), "--request-timeout", "300");
     }
 
     public void Dispose()
@@ -53,11 +53,19 @@ public sealed class GatewayTests : IDisposable
         while (await watch.ResponseStream.MoveNext() && !watch.ResponseStream.Current.Standing.IsQuorate)
             Assert.Equal("only", watch.ResponseStream.Current.MembershipTold.Node);
 
-        var change = new ChangeState { Patience = Timeout.Ticks };
-        change.Writes.Add(new StateWrite { Key = "limit", Value = "100" });
-        var changed = await OnlyAsync(node.ChangeState(change));
-        Assert.Equal(StateOutcome.Done, changed.StateChanged.Result.Outcome);
-        var read = await OnlyAsync(node.ReadState(new ReadState { Key = "limit", IsNewest = true }));
+        foreach (var ticks in new[] { Timeout.Ticks, 0, -1 })
+        {
+            var write = new StateWrite { Key = "limit", Value = "100" };
+            Answer[] answers =
+            [
+                await OnlyAsync(node.ChangeState(new ChangeState { Writes = { write }, Patience = ticks })),
+                await OnlyAsync(node.PublishEvent(new PublishEvent { Topic = "alerts", Patience = ticks })),
+                await OnlyAsync(node.PutInQueue(new PutInQueue { Queue = "jobs", Patience = ticks })),
+            ];
+            Assert.All(answers, answer => Assert.Equal(StateOutcome.Done, answer.StateChanged.Result.Outcome));
+        }
+
+        var read = await OnlyAsync(node.ReadState(new ReadState { Key = "limit" }));
         Assert.Equal("100", Assert.Single(read.StateTold.Entries).Value);
         Assert.NotEqual(0UL, read.Standing.View);
     }
@@ -104,7 +112,9 @@ public sealed class GatewayTests : IDisposable
         using var call = new ServerReflection.ServerReflectionClient(channel).ServerReflectionInfo();
         await call.RequestStream.WriteAsync(new ServerReflectionRequest { ListServices = "" });
         Assert.True(await call.ResponseStream.MoveNext());
-        Assert.Contains("ocf.Node", call.ResponseStream.Current.ListServicesResponse.Service.Select(each => each.Name));
+        Assert.Equal(
+            ["ocf.v1.Coordination", "ocf.Node"],
+            call.ResponseStream.Current.ListServicesResponse.Service.Select(each => each.Name));
     }
 
     private static TakeLock Exclusive() => new() { Name = "orders", Mode = LockMode.Exclusive };

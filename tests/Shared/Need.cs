@@ -16,6 +16,7 @@ public enum Need
     Python,
     Mypy,
     Grpc,
+    Wheel,
     Procps,
     Strace,
     Fonts,

@@ -49,6 +49,8 @@ internal static class TestMachine
         Need.Mypy => ("mypy", "apt-get install mypy", "has mypy"),
         Need.Grpc => ("gRPC for Python", "apt-get install python3-{grpcio,protobuf} protobuf-compiler{,-grpc} openssl",
             "has protoc grpc_python_plugin openssl && /usr/bin/python3 -c 'import grpc, google.protobuf'"),
+        Need.Wheel => ("the tools for a Python package", "apt-get install python3-{pip,venv}",
+            "/usr/bin/python3 -c 'import setuptools, wheel, pip, ensurepip'"),
         Need.Procps => ("ps", "apt-get install procps", "has ps"),
         Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
             "strace true && { [ $(id -u) = 0 ] || ! grep -v 0 /proc/sys/kernel/yama/ptrace_scope; }"),

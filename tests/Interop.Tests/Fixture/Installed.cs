@@ -57,8 +57,8 @@ public static class Installed
     {
         var folder = NewFolder();
         // A file and not a pipe, which a compiler server would keep open.
-        var command =
-            $"cd {folder}; '{Tree}/package' --output . node c grpc libraries > log 2>&1 || {{ cat log; false; }}";
+        const string packages = "node c grpc python libraries";
+        var command = $"cd {folder}; '{Tree}/package' --output . {packages} > log 2>&1 || {{ cat log; false; }}";
         new TestProcess("host", [], command) { Limit = TimeSpan.FromHours(1) }.Finish();
         return folder;
     }

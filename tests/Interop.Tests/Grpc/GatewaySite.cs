@@ -16,7 +16,7 @@ internal sealed class GatewaySite : IDisposable
         Cluster = new(2, $"nodes: {{n1: {{address: 10.78.0.1}}}}\naccess: {{{right}: ocf-grpc}}", start: false);
         Server.Run("id ocf-grpc || useradd --system --user-group ocf-grpc");
         Cluster.StartNode(1);
-        foreach (var block in Blocks("bash")) Server.Run(block.Replace("/usr/share", "$PREFIX/share"));
+        foreach (var block in Blocks("bash")) Server.Run(block);
         Server.Run("cp /etc/ocf-grpc/gateway.crt .");
         Cluster.AwaitQuorum(1);
     }
@@ -25,9 +25,9 @@ internal sealed class GatewaySite : IDisposable
 
     public Machine Server => Cluster[1];
 
-    public static IEnumerable<string> Blocks(string language) =>
-        Regex.Matches(File.ReadAllText($"{Installed.Tree}/docs/develop/grpc.md"), $"```{language}\n([^`]*)```")
-            .Select(block => block.Groups[1].Value.Replace("alice", "n1"));
+    public static IEnumerable<string> Blocks(string language, string page = "grpc") =>
+        Regex.Matches(File.ReadAllText($"{Installed.Tree}/docs/develop/{page}.md"), $"```{language}\n([^`]*)```")
+            .Select(block => block.Groups[1].Value.Replace("alice", "n1").Replace("/usr/share", "$PREFIX/share"));
 
     public void Dispose() => Cluster.Dispose();
 

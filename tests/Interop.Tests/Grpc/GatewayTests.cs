@@ -76,9 +76,8 @@ public sealed class GatewayTests
         site.Start(timeoutSeconds: 10);
         site.Server.WriteFile("manual.py", GatewaySite.Blocks("python").Single());
         var holder = site.Cluster[2].Start("nice -n -10 python3 manual.py");
-        holder.AwaitLine("GRANTED");
+        holder.AwaitLine("holding the lock with");
         var next = site.Call("billing", Wait, machine: 1);
-        holder.AwaitLine("WANTED");
         site.Cluster.Cut(2);
         holder.AwaitLine("not holding the lock");
         next.AwaitLine("GRANTED");

@@ -66,6 +66,7 @@ public sealed class PackageTests
         lintian --fail-on error,warning *.deb
         dpkg-deb --extract *.deb deb
         mkdir tar; tar -xf *.tar.gz -C tar --strip-components=1
+        cmp "$TREE/docs/ocf_v1.proto" deb/usr/share/ocf/ocf_v1.proto
         cmp tar/bin/ocf-grpc deb/usr/bin/ocf-grpc
         grep '^ExecStart=/usr/bin/ocf-grpc ' deb/lib/systemd/system/ocf-grpc.service
         grep '^ExecStart=/usr/local/bin/ocf-grpc ' tar/lib/systemd/system/ocf-grpc.service

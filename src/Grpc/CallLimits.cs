@@ -1,0 +1,53 @@
+using Grpc.Core;
+using Ocf.Kernel;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// The calls that one connection may have open. Most take a connection to the node, which has 1,024 for each right, so
+/// without a limit one remote client could lock the local ones out.
+/// </summary>
+internal sealed class CallLimits(ClientAccess right)
+{
+    private const int Requests = 64, RequestsOfRight = 96, Streams = 64, StreamsOfRight = 256, Holds = 512;
+
+    private static readonly Dictionary<ClientAccess, (SemaphoreSlim Requests, SemaphoreSlim Streams)> Shared =
+        Enum.GetValues<ClientAccess>().ToDictionary(
+            each => each, _ => (new SemaphoreSlim(RequestsOfRight), new SemaphoreSlim(StreamsOfRight)));
+
+    private readonly SemaphoreSlim _pings = new(Requests);
+    private readonly SemaphoreSlim _requests = new(Requests);
+    private readonly SemaphoreSlim _streams = new(Streams);
+    private readonly SemaphoreSlim _holds = new(Holds);
+
+    /// <summary>A request waits for its turn. A call that lasts is refused, as its turn might never come.</summary>
+    public async Task<T> RunAsync<T>(CallKind kind, Func<Task<T>> call, CancellationToken stop)
+    {
+        SemaphoreSlim[] limits = kind switch
+        {
+            CallKind.Ping => [_pings],
+            CallKind.Stream => [_streams, Shared[right].Streams],
+            CallKind.Hold => [_holds],
+            _ => [_requests, Shared[right].Requests],
+        };
+        var taken = 0;
+        try
+        {
+            for (; taken < limits.Length; taken++)
+                if (!await limits[taken].WaitAsync(Lasts(kind) ? 0 : Timeout.Infinite, stop))
+                    throw Statuses.Of(StatusCode.ResourceExhausted, WhyFull(kind));
+            return await call();
+        }
+        finally
+        {
+            foreach (var limit in limits[..taken]) limit.Release();
+        }
+    }
+
+    public static bool Lasts(CallKind kind) => kind is CallKind.Stream or CallKind.Hold;
+
+    private static string WhyFull(CallKind kind) => kind == CallKind.Hold
+        ? $"a connection has or awaits at most {Holds} holds; release some, or open another connection"
+        : $"a connection has at most {Streams} watches, subscriptions and jobs, and the clients of one right "
+            + $"{StreamsOfRight}; end some, or watch a common prefix";
+}

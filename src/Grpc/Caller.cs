@@ -1,0 +1,102 @@
+using System.Net.Sockets;
+using Grpc.Core;
+using Ocf.Client;
+using Ocf.Kernel;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// The client behind one connection of gRPC, as a <see cref="Client.Cluster"/> with its rights. So the retries and the
+/// resumption of watches are those of the .NET library.
+/// </summary>
+internal sealed class Caller
+{
+    private readonly RemoteClient? _remote;
+    private readonly CallLimits _limits;
+    private readonly List<ITransport> _transports = [];
+    private bool _isDead;
+
+    public Caller(ClusterOptions node, RemoteClient? remote)
+    {
+        (_remote, _limits) = (remote, new CallLimits(remote?.Access ?? ClientAccess.Administer));
+        Cluster = new Cluster(node) { Dial = DialAsync };
+    }
+
+    public Cluster Cluster { get; }
+
+    public OpenHolds Holds { get; } = new();
+
+    /// <summary>What other clients and operators read about it.</summary>
+    public string Name => _remote?.Name ?? "ocf-grpc";
+
+    /// <summary>The node checks the right too, but its refusal cannot name the certificate.</summary>
+    public void Demand(ClientAccess right)
+    {
+        if (_remote?.Access < right)
+            throw Statuses.Of(
+                StatusCode.PermissionDenied,
+                $"this needs the right '{RemoteClient.NameOf(right)}', and the certificate is of {_remote}");
+    }
+
+    /// <summary>Runs a call within its limits, and turns a fault into its status.</summary>
+    public async Task<T> ServeAsync<T>(CallKind kind, Func<CancellationToken, Task<T>> serve, CancellationToken ending)
+    {
+        if (kind is CallKind.Change or CallKind.Hold) Demand(ClientAccess.Use);
+        var timeout = Cluster.Options.RequestTimeout;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ending);
+        if (!CallLimits.Lasts(kind)) limit.CancelAfter(timeout);
+        try
+        {
+            return await _limits.RunAsync(kind, () => serve(limit.Token), limit.Token);
+        }
+        catch (Exception) when (ending.IsCancellationRequested)
+        {
+            throw Statuses.Of(StatusCode.Cancelled, "the client has ended the call");
+        }
+        catch (OperationCanceledException) when (limit.IsCancellationRequested)
+        {
+            var why = $"no node with quorum has answered in {timeout.TotalSeconds} s; see 'ocf status'";
+            throw kind == CallKind.Read ? Statuses.Unchanged(why) : Statuses.Of(StatusCode.DeadlineExceeded, why);
+        }
+        catch (Exception fault) when (Statuses.Of(fault) is { } status)
+        {
+            throw status;
+        }
+    }
+
+    /// <summary>The node sees a death, and so marks the value blocks of the client's locks as stale.</summary>
+    public void Abort()
+    {
+        lock (_transports)
+        {
+            _isDead = true;
+            _transports.ForEach(Break);
+            _transports.Clear();
+        }
+    }
+
+    private static void Break(ITransport transport)
+    {
+        try
+        {
+            transport.Break();
+        }
+        catch (Exception end) when (end is ObjectDisposedException or SocketException)
+        {
+            // It has ended already.
+        }
+    }
+
+    private async Task<ITransport> DialAsync(string path, CancellationToken stop)
+    {
+        var transport = await (_remote?.DialAsync(path, stop) ?? SocketTransport.ConnectAsync(path, stop));
+        lock (_transports)
+        {
+            _transports.RemoveAll(each => each.Descriptor is { IsClosed: true });
+            if (_isDead) Break(transport);
+            else _transports.Add(transport);
+        }
+
+        return transport;
+    }
+}

@@ -1,0 +1,262 @@
+using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
+using Ocf.Client;
+using Ocf.Grpc.V1;
+using static Ocf.Grpc.Fields;
+using Entry = Ocf.Grpc.V1.Entry;
+using Hold = Ocf.Grpc.V1.Hold;
+using LockMode = Ocf.Locks.LockMode;
+
+namespace Ocf.Grpc;
+
+/// <summary>The methods of <c>ocf_v1.proto</c>, which has their contracts.</summary>
+internal sealed class CoordinationService : Coordination.CoordinationBase
+{
+    private static readonly TimeSpan MaxTimeToLive = TimeSpan.FromDays(365);
+
+    public override Task<PingResponse> Ping(PingRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Ping, async (cluster, stop) =>
+        {
+            var membership = await cluster.GetMembershipAsync(stop);
+            return new PingResponse { Node = membership.Node, HasQuorum = membership.IsQuorate };
+        });
+
+    public override Task<Entry> Get(GetRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Read, async (cluster, stop) => EntryOf(
+            await cluster.State.GetAsync(Required(request.Key, "key"), stop)
+            ?? throw Statuses.Of(StatusCode.NotFound, $"there is no entry '{request.Key}'")));
+
+    public override Task List(ListRequest request, IServerStreamWriter<Entry> stream, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Read, async (cluster, stop) =>
+        {
+            foreach (var entry in await cluster.State.ListAsync(request.Prefix, stop))
+                await stream.WriteAsync(EntryOf(entry), stop);
+        });
+
+    public override Task<ChangeResponse> Change(V1.ChangeRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            TimeSpan? timeToLive =
+                request.HasTtlSeconds ? Seconds(request.TtlSeconds, "ttl_seconds", 0.001, MaxTimeToLive) : null;
+            var writes = request.Writes.Select(WriteOf).ToList();
+            return await cluster.State.TryWriteAsync(request.Expected, writes, timeToLive, stop) is { } revision
+                ? new ChangeResponse { Revision = revision }
+                : throw Statuses.Of(StatusCode.FailedPrecondition, "an entry is not as expected; read it again");
+        });
+
+    public override Task<AddResponse> Add(AddRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var amount = request.HasAmount ? request.Amount : 1;
+            return new AddResponse { Sum = await cluster.State.AddAsync(Required(request.Key, "key"), amount, stop) };
+        });
+
+    public override Task Watch(WatchRequest request, IServerStreamWriter<Update> stream, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
+        {
+            // A watch begins with what the node knows. A read makes it catch up first.
+            await cluster.State.GetAsync(request.Prefix, stop);
+            var updates = cluster.State.WatchAsync(request.Prefix, request.AfterRevision, request.Resynchronize, stop);
+            await foreach (var update in updates)
+                foreach (var part in PartsOf(update))
+                    await stream.WriteAsync(part, stop);
+        });
+
+    public override Task Lock(LockRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
+        HoldAsync(context, stream, async (cluster, stop) =>
+        {
+            var name = Required(request.Name, "name");
+            var mode = request.Shared ? LockMode.ProtectedRead : LockMode.Exclusive;
+            var options = new LockOptions { Program = CallerOf(context).Name };
+            var hold = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true) is { } wait
+                ? await cluster.Locks.TryAcquireAsync(name, mode, wait, options, stop) ?? throw NotGranted(name)
+                : await cluster.Locks.AcquireAsync(name, mode, options, stop);
+            return new Grant(hold, hold.Token, hold.Lost);
+        });
+
+    public override Task AcquirePermit(
+        AcquirePermitRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
+        HoldAsync(context, stream, async (cluster, stop) =>
+        {
+            var semaphore = cluster.Locks.Semaphore(Required(request.Name, "name"), Count(request.Limit, "limit"));
+            return GrantOf(Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: true) is { } wait
+                ? await semaphore.TryAcquireAsync(wait, stop) ?? throw NotGranted(request.Name)
+                : await semaphore.AcquireAsync(stop));
+        });
+
+    public override Task Lead(LeadRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
+        HoldAsync(context, stream, async (cluster, stop) =>
+        {
+            var name = Required(request.Name, "name");
+            var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
+            return GrantOf(await WithinAsync(wait, limit => cluster.LeadAsync(name, request.Text, limit), stop)
+                ?? throw NotGranted(name));
+        });
+
+    public override Task HoldKey(HoldKeyRequest request, IServerStreamWriter<Hold> stream, ServerCallContext context) =>
+        HoldAsync(context, stream, async (cluster, stop) =>
+        {
+            try
+            {
+                return GrantOf(await cluster.State.HoldAsync(Required(request.Key, "key"), request.Text, stop));
+            }
+            catch (RequestRefusedException refused)
+            {
+                if (refused.IsForbidden || await cluster.State.GetAsync(request.Key, stop) is null) throw;
+                throw Statuses.Of(StatusCode.AlreadyExists, refused.Message);
+            }
+        });
+
+    public override Task<Empty> Release(ReleaseRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, (_, stop) => CallerOf(context).Holds.ReleaseAsync(request.Id, stop));
+
+    public override Task<Receipt> Publish(PublishRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var topic = cluster.Topic(Required(request.Topic, "topic"));
+            var news = new NewEvent(request.Text)
+            {
+                Subject = request.Subject, Priority = RankOf(request.Priority), Publisher = CallerOf(context).Name,
+            };
+            if (request.HasData) news = news with { Bytes = request.Data.Memory };
+            return new Receipt { Number = await topic.PublishAsync(news, stop) };
+        });
+
+    public override Task Subscribe(
+        SubscribeRequest request, IServerStreamWriter<SubscribeResponse> stream, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
+        {
+            var topic = await cluster.Topic(Required(request.Topic, "topic")).OpenAsync(stop);
+            var after = await topic.InsistAsync(
+                Events.TopicAct.Open, request.Cursor, request.HasAfterNumber ? request.AfterNumber : null, stop);
+            var reading = await topic.BeginAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
+            await stream.WriteAsync(new SubscribeResponse { BeginsAfter = after }, stop);
+            await foreach (var next in reading.Events.WithCancellation(stop))
+                await stream.WriteAsync(new SubscribeResponse { Event = EventOf(next) }, stop);
+        });
+
+    public override Task<Empty> Acknowledge(AcknowledgeRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var topic = cluster.Topic(Required(request.Topic, "topic"));
+            var (cursor, number) = (Required(request.Cursor, "cursor"), Required(request.Number, "number"));
+            await topic.InsistAsync(Events.TopicAct.Acknowledge, cursor, number, stop);
+        });
+
+    public override Task<Receipt> Enqueue(EnqueueRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var (queue, rank) = (cluster.Queue(Required(request.Queue, "queue")), RankOf(request.Priority));
+            var number = request.HasMaxAttempts
+                ? await queue.PutAsync(request.Text, rank, Count(request.MaxAttempts, "max_attempts"), stop)
+                : await queue.PutAsync(request.Text, rank, stop);
+            return new Receipt { Number = number };
+        });
+
+    public override Task Take(TakeRequest request, IServerStreamWriter<Job> stream, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Stream, async (cluster, stop) =>
+        {
+            var queue = cluster.Queue(Required(request.Queue, "queue"));
+            var wait = Wait(request.HasWaitSeconds, request.WaitSeconds, canTry: false);
+            var (worker, message) = await WithinAsync(wait, limit => TakeAsync(queue, limit), stop)
+                ?? throw Statuses.Of(StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
+            await CallerOf(context).Holds.KeepAsync(
+                new Grant(worker, message.Token, CancellationToken.None, limit => worker.FinishAsync(message, limit)),
+                hold => stream.WriteAsync(
+                    new Job { Hold = hold, Number = message.Number, Text = message.Text, Attempt = message.Attempt },
+                    stop),
+                stop);
+        });
+
+    public override Task<Empty> Finish(FinishRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, (_, stop) => CallerOf(context).Holds.FinishAsync(request.Id, stop));
+
+    public override Task ListMessages(
+        ListMessagesRequest request, IServerStreamWriter<QueueMessage> stream, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Read, async (cluster, stop) =>
+        {
+            foreach (var item in await cluster.Queue(Required(request.Queue, "queue")).ListAsync(stop))
+                await stream.WriteAsync(MessageOf(item), stop);
+        });
+
+    public override Task<Empty> RemoveMessage(MessageRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var queue = cluster.Queue(Required(request.Queue, "queue"));
+            if (!await queue.RemoveAsync(Required(request.Number, "number"), stop))
+                throw Statuses.Of(StatusCode.NotFound, $"'{request.Queue}' has no message {request.Number}");
+        });
+
+    public override Task<Empty> RetryMessage(MessageRequest request, ServerCallContext context) =>
+        ServeAsync(context, CallKind.Change, async (cluster, stop) =>
+        {
+            var queue = cluster.Queue(Required(request.Queue, "queue"));
+            if (!await queue.RetryAsync(Required(request.Number, "number"), stop))
+                throw Statuses.Of(StatusCode.NotFound, $"'{request.Queue}' has no failed message {request.Number}");
+        });
+
+    private static Caller CallerOf(ServerCallContext context) =>
+        context.GetHttpContext().Features.GetRequiredFeature<Caller>();
+
+    private static Task<T> ServeAsync<T>(
+        ServerCallContext context, CallKind kind, Func<Cluster, CancellationToken, Task<T>> serve)
+    {
+        var caller = CallerOf(context);
+        return caller.ServeAsync(kind, stop => serve(caller.Cluster, stop), context.CancellationToken);
+    }
+
+    private static Task<Empty> ServeAsync(
+        ServerCallContext context, CallKind kind, Func<Cluster, CancellationToken, Task> serve) =>
+        ServeAsync<Empty>(context, kind, async (cluster, stop) =>
+        {
+            await serve(cluster, stop);
+            return new Empty();
+        });
+
+    private static Task<Empty> HoldAsync(
+        ServerCallContext context, IServerStreamWriter<Hold> stream,
+        Func<Cluster, CancellationToken, Task<Grant>> take) =>
+        ServeAsync(context, CallKind.Hold, async (cluster, stop) => await CallerOf(context).Holds.KeepAsync(
+            await take(cluster, stop), hold => stream.WriteAsync(hold, stop), stop));
+
+    /// <summary>Null when the wait is over.</summary>
+    private static async Task<T?> WithinAsync<T>(
+        TimeSpan? wait, Func<CancellationToken, Task<T>> take, CancellationToken stop) where T : class
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(wait ?? Timeout.InfiniteTimeSpan);
+        try
+        {
+            return await take(limit.Token);
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<Delivery> TakeAsync(ClusterQueue queue, CancellationToken stop)
+    {
+        while (true)
+        {
+            var worker = await queue.JoinAsync(stop);
+            try
+            {
+                return new Delivery(worker, await worker.TakeAsync(stop));
+            }
+            catch (Exception fault)
+            {
+                await worker.DisposeAsync();
+                // A worker loses its place with its node or the quorum, and then joins anew.
+                if (fault is not OutcomeUnknownException) throw;
+            }
+        }
+    }
+
+    private static Grant GrantOf(IHold hold) => new(hold, hold.Token, hold.Lost);
+
+    private static RpcException NotGranted(string name) => Statuses.Of(
+        StatusCode.FailedPrecondition, $"'{name}' was not granted in time: others have it, or the cluster recovers");
+
+    private sealed record Delivery(QueueWorker Worker, Groups.QueuedMessage Message);
+}

@@ -1,0 +1,59 @@
+using Grpc.Core;
+using Ocf.Groups;
+using Ocf.Hosting;
+
+namespace Ocf.Grpc;
+
+/// <summary>
+/// A client that leaves out <c>is_newest</c> would miss writes that have returned on another node. So a node with
+/// quorum catches up before such a read. One without quorum answers with what it knows, as released clients expect.
+/// </summary>
+internal sealed class CurrentReads(ClientConnection connection, TimeSpan timeout)
+{
+    private static readonly TimeSpan QuorumCheckInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>A burst of reads must not use up the 64 calls that the node allows a connection.</summary>
+    private readonly SemaphoreSlim _turns = new(8);
+
+    public async Task PrepareAsync(ReadState read, CancellationToken ending)
+    {
+        if (read.IsNewest || read.Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal)) return;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ending);
+        limit.CancelAfter(timeout);
+        await _turns.WaitAsync(ending);
+        try
+        {
+            await CatchUpAsync(limit.Token);
+        }
+        catch (OperationCanceledException) when (!ending.IsCancellationRequested)
+        {
+            throw Statuses.Of(
+                StatusCode.Unavailable, $"the node has not caught up in {timeout.TotalSeconds} s; see 'ocf status'");
+        }
+        finally
+        {
+            _turns.Release();
+            await limit.CancelAsync();
+        }
+    }
+
+    private async Task CatchUpAsync(CancellationToken stop)
+    {
+        Task? newest = null;
+        while ((await ReadNothingAsync(isNewest: false, stop)).IsQuorate)
+        {
+            newest ??= ReadNothingAsync(isNewest: true, stop);
+            if (await Task.WhenAny(newest, Task.Delay(QuorumCheckInterval, stop)) != newest) continue;
+            await newest;
+            return;
+        }
+    }
+
+    private async Task<Standing> ReadNothingAsync(bool isNewest, CancellationToken stop)
+    {
+        var read = new ReadState("", IsPrefix: false, isNewest, IsWatch: false, After: 0);
+        var told = await connection.AskAsync(read, stop).FirstAsync(stop);
+        Statuses.ThrowIfRefused(told);
+        return told.Standing;
+    }
+}

@@ -1,0 +1,23 @@
+using Google.Protobuf;
+using Google.Protobuf.Reflection;
+using ServiceDescriptor = Google.Protobuf.Reflection.ServiceDescriptor;
+
+namespace Ocf.Grpc;
+
+/// <summary>The two services as <c>protoc</c> has compiled them, with the comments that reflection shows.</summary>
+internal static class Descriptors
+{
+    private static readonly Dictionary<string, ServiceDescriptor> Services = Load();
+
+    public static ServiceDescriptor Coordination => Services["ocf.v1.Coordination"];
+
+    public static ServiceDescriptor Node => Services["ocf.Node"];
+
+    private static Dictionary<string, ServiceDescriptor> Load()
+    {
+        using var stream = typeof(Descriptors).Assembly.GetManifestResourceStream("ocf.binpb");
+        var files = FileDescriptorSet.Parser.ParseFrom(stream).File.Select(file => file.ToByteString());
+        return FileDescriptor.BuildFromByteStrings(files).SelectMany(file => file.Services)
+            .ToDictionary(service => service.FullName);
+    }
+}

@@ -1,0 +1,108 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Locks;
+
+namespace Ocf.Grpc;
+
+/// <summary>Checks the fields of <c>ocf_v1.proto</c>, and converts them to and from the client's types.</summary>
+internal static class Fields
+{
+    /// <summary>gRPC libraries refuse a message above 4 MiB, and the state can have 16.</summary>
+    private const int UpdateBytes = 1 << 20;
+
+    public static string Required(string text, string field) => text != "" ? text : throw Missing(field);
+
+    public static ulong Required(ulong number, string field) => number != 0 ? number : throw Missing(field);
+
+    public static int Count(uint count, string field) =>
+        count is > 0 and <= int.MaxValue ? (int)count : throw Invalid($"'{field}' must count from 1, and is {count}");
+
+    /// <summary>Null for no limit.</summary>
+    /// <param name="canTry">The node can answer without a commit, so a wait of zero can succeed.</param>
+    public static TimeSpan? Wait(bool isGiven, double seconds, bool canTry) =>
+        isGiven ? Seconds(seconds, "wait_seconds", canTry ? 0 : 0.001, TakeLock.MaxPatience) : null;
+
+    public static TimeSpan Seconds(double seconds, string field, double least, TimeSpan most) =>
+        seconds >= least && seconds <= most.TotalSeconds
+            ? TimeSpan.FromSeconds(seconds)
+            : throw Invalid(
+                $"'{field}' is from {least} to {most.TotalSeconds}, not {seconds}; leave it out for no limit");
+
+    /// <summary>The node counts the other way round, which would make an absent priority the highest.</summary>
+    public static int RankOf(V1.Priority priority) => priority is >= V1.Priority.Normal and <= V1.Priority.Urgent
+        ? PutInQueue.LowestPriority - (int)priority
+        : throw Invalid($"'priority' is from 0 to 3, not {(int)priority}");
+
+    public static StateWrite WriteOf(V1.Write write)
+    {
+        var key = Required(write.Key, "key");
+        return write switch
+        {
+            { HasText: true } => new(key, write.Text),
+            { HasData: true } => new(key, null, new Payload(write.Data.Memory)),
+            { HasInteger: true } => new(key, null, Integer: write.Integer),
+            { Delete: true } => new(key, null),
+            _ => throw Invalid("a write needs 'text', 'data', 'integer' or 'delete: true'"),
+        };
+    }
+
+    public static V1.Entry EntryOf(Entry entry)
+    {
+        var sent = new V1.Entry
+        {
+            Key = entry.Key, Revision = entry.Revision, Created = entry.Created, Holder = entry.Holder,
+        };
+        if (entry.Integer is { } integer) sent.Integer = integer;
+        else if (entry.Bytes is { } bytes) sent.Data = ByteString.CopyFrom(bytes);
+        else sent.Text = entry.Value;
+        return sent;
+    }
+
+    public static IEnumerable<V1.Update> PartsOf(StateUpdate update)
+    {
+        var (part, bytes) = (new V1.Update { Revision = update.Revision, IsSnapshot = update.IsWhole }, 0);
+        var changes = update.Removed.Select(key => new V1.Update { Deleted = { key } })
+            .Concat(update.Entries.Select(entry => new V1.Update { Entries = { EntryOf(entry) } }));
+        foreach (var change in changes)
+        {
+            if (bytes >= UpdateBytes)
+            {
+                part.HasMore = true;
+                yield return part;
+                (part, bytes) = (new V1.Update { Revision = update.Revision }, 0);
+            }
+
+            part.MergeFrom(change);
+            bytes += change.CalculateSize();
+        }
+
+        yield return part;
+    }
+
+    public static V1.Event EventOf(TopicEvent published)
+    {
+        var sent = new V1.Event
+        {
+            Number = published.Number, Subject = published.Subject, Priority = PriorityOf(published.Priority),
+            Publisher = published.Publisher, Missed = published.Missed,
+        };
+        if (published.IsBinary) sent.Data = ByteString.CopyFrom(published.Data.Span);
+        else sent.Text = published.Text;
+        return sent;
+    }
+
+    public static V1.QueueMessage MessageOf(QueueItem item) => new()
+    {
+        Number = item.Number, Text = item.Text, Priority = PriorityOf(item.Priority), Attempts = item.Attempts,
+        HasFailed = item.State == QueueItemState.Failed, Holder = item.Node,
+    };
+
+    private static V1.Priority PriorityOf(int rank) => (V1.Priority)(PutInQueue.LowestPriority - rank);
+
+    private static RpcException Missing(string field) => Invalid($"'{field}' is required");
+
+    private static RpcException Invalid(string why) => Statuses.Of(StatusCode.InvalidArgument, why);
+}

@@ -1,0 +1,33 @@
+"""Locks, elections, state, events and queues of an Ocf cluster, through the gateway ocf-grpc.
+
+    with Client("alice:5417", ca="gateway.crt", cert="billing.crt", key="billing.key") as cluster:
+        with cluster.lock("invoices") as hold:
+            while not hold.lost.wait(1):
+                write_invoices(fencing_token=hold.token)
+"""
+
+from ._client import Client
+from ._errors import (
+    CompactedError,
+    ConflictError,
+    ForbiddenError,
+    LostError,
+    NotFoundError,
+    OcfError,
+    OutcomeUnknownError,
+    RefusedError,
+    UnavailableError,
+    WaitTimeoutError,
+)
+from ._feed import Feed
+from ._hold import Hold
+from ._queue import Job, Queue
+from ._state import State
+from ._topic import Topic
+from ._values import Entry, Event, Priority, QueueMessage, Update, Value
+
+__all__ = [
+    "Client", "CompactedError", "ConflictError", "Entry", "Event", "Feed", "ForbiddenError", "Hold", "Job", "LostError",
+    "NotFoundError", "OcfError", "OutcomeUnknownError", "Priority", "Queue", "QueueMessage", "RefusedError", "State",
+    "Topic", "UnavailableError", "Update", "Value", "WaitTimeoutError",
+]

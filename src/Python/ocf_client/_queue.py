@@ -1,0 +1,104 @@
+"""Work queues."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from types import TracebackType
+
+from . import _errors as errors
+from . import ocf_v1_pb2 as pb
+from ._gateways import Gateways
+from ._session import Session, Stream
+from ._values import Priority, QueueMessage, decode_priority, encode_priority
+
+
+class Job:
+    """A message that this client works on. A `with` block finishes it, or gives it back if the block raises."""
+
+    def __init__(self, stream: Stream[pb.Job], request_timeout: float) -> None:
+        """Use `Queue.take`."""
+        job = next(stream)
+        self.number: int = job.number
+        self.text: str = job.text
+        self.attempt: int = job.attempt
+        self.token: int = job.hold.token
+        self._id = job.hold.id
+        self._stream = stream
+        self._timeout = request_timeout
+        self._is_open = True
+
+    def finish(self) -> None:
+        """Removes the message. After `LostError` or `OutcomeUnknownError` another worker may get it."""
+        self._end("Finish", pb.FinishRequest(id=self._id))
+
+    def release(self) -> None:
+        """Gives the message back. That counts as a failed attempt."""
+        with suppress(errors.OcfError):  # The end of its call does the same.
+            self._end("Release", pb.ReleaseRequest(id=self._id))
+
+    def __enter__(self) -> "Job":
+        return self
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
+    ) -> None:
+        if error is not None:
+            self.release()
+        elif self._is_open:
+            self.finish()
+
+    def _end(self, method: str, request: pb.FinishRequest | pb.ReleaseRequest) -> None:
+        session = self._stream.session
+        if not self._is_open:
+            raise errors.RefusedError(f"message {self.number} was finished or released already")
+        self._is_open = False
+        if not session.is_valid():
+            raise errors.LostError(f"message {self.number} is lost: {session.why_ended}")
+        try:
+            session.call(method, request, pb.Empty, self._timeout)
+        finally:
+            self._stream.cancel()
+
+
+class Queue:
+    """Durable messages, of which each goes to one worker at a time."""
+
+    def __init__(self, gateways: Gateways, name: str) -> None:
+        """Use `Client.queue`."""
+        self.name = name
+        self._gateways = gateways
+
+    def put(self, text: str, *, priority: Priority = Priority.NORMAL, max_attempts: int | None = None) -> int:
+        """Adds a message, and returns its number. After `max_attempts`, by default 10, it stays as failed."""
+        request = pb.EnqueueRequest(
+            queue=self.name, text=text, priority=encode_priority(priority), max_attempts=max_attempts
+        )
+        return self._gateways.change("Enqueue", request, pb.Receipt).number
+
+    def take(self, *, timeout: float | None = None) -> Job:
+        """Waits for a message. Raises `WaitTimeoutError` after `timeout` seconds, which must be above 0."""
+
+        def attempt(session: Session, wait: float | None) -> Job:
+            request = pb.TakeRequest(queue=self.name, wait_seconds=wait)
+            return Job(session.stream("Take", request, pb.Job), self._gateways.request_timeout)
+
+        return self._gateways.wait(attempt, timeout)
+
+    def list(self) -> Sequence[QueueMessage]:
+        """The messages that are not finished, oldest first."""
+        request = pb.ListMessagesRequest(queue=self.name)
+        return self._gateways.read(
+            lambda session, rest: [*map(_decode, session.stream("ListMessages", request, pb.QueueMessage, rest))]
+        )
+
+    def remove(self, number: int) -> None:
+        """Removes a message in any state, or raises `NotFoundError`."""
+        self._gateways.change("RemoveMessage", pb.MessageRequest(queue=self.name, number=number), pb.Empty)
+
+    def retry(self, number: int) -> None:
+        """Queues a failed message with all its attempts again, or raises `NotFoundError`."""
+        self._gateways.change("RetryMessage", pb.MessageRequest(queue=self.name, number=number), pb.Empty)
+
+
+def _decode(sent: pb.QueueMessage) -> QueueMessage:
+    priority = decode_priority(sent.priority)
+    return QueueMessage(sent.number, sent.text, priority, sent.attempts, sent.has_failed, sent.holder or None)

@@ -1,0 +1,5 @@
+from collections.abc import MutableMapping, Sequence
+
+RepeatedCompositeFieldContainer = Sequence
+RepeatedScalarFieldContainer = Sequence
+ScalarMap = MutableMapping

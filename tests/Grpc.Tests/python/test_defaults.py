@@ -1,0 +1,30 @@
+"""A client with generated stubs leaves out the fields that it does not know."""
+
+from unittest import TestCase
+
+import grpc
+from ocf_client import ocf_v1_pb2 as pb
+from programs import LONG, connect
+
+
+class Defaults(TestCase):
+    def setUp(self) -> None:
+        self.client = self.enterContext(connect())
+        self.channel = grpc.insecure_channel("unix:first", [("grpc.default_authority", "localhost")])
+        self.addCleanup(self.channel.close)
+
+    def call(self, method: str, request: bytes) -> bytes:
+        send = self.channel.unary_unary(f"/ocf.v1.Coordination/{method}", response_deserializer=bytes)
+        return send(request, LONG)
+
+    def test_an_empty_request_is_refused_unless_it_only_reads(self) -> None:
+        for method in {*pb.DESCRIPTOR.services_by_name["Coordination"].methods_by_name} - {"Ping", "List", "Watch"}:
+            with self.subTest(method):
+                self.assertRaisesRegex(grpc.RpcError, "INVALID_ARGUMENT", self.call, method, b"")
+
+    def test_a_write_without_a_value_deletes_nothing(self) -> None:
+        self.call("Add", pb.AddRequest(key="one").SerializeToString())
+        for write in pb.Write(key="one"), pb.Write(key="one", delete=False):
+            request = pb.ChangeRequest(writes=[write]).SerializeToString()
+            self.assertRaisesRegex(grpc.RpcError, "INVALID_ARGUMENT", self.call, "Change", request)
+        self.assertEqual(1, self.client.state.add("one", 0))
