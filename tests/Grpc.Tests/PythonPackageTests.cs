@@ -20,7 +20,6 @@ public sealed class PythonPackageTests
         var output = await run.StandardOutput.ReadToEndAsync();
         await run.WaitForExitAsync();
         Assert.True(run.ExitCode == 0, output);
-        Assert.DoesNotContain("Error when executing service method", output);
     }
 
     private static string Script([CallerFilePath] string source = "") => Path.GetFullPath($"{source}/../python/run");

@@ -32,7 +32,7 @@ public sealed class ApplicationTests
     }
 
     [Fact]
-    public void A_plain_read_is_current_with_quorum_and_is_answered_without()
+    public void A_plain_read_is_current_and_clients_outlast_the_quorum_of_their_node()
     {
         using var cluster = new Cluster();
         foreach (var number in new[] { 1, 2 })
@@ -40,9 +40,13 @@ public sealed class ApplicationTests
         cluster[2].Run(GatewaySite.Blocks("bash").Single(block => block.StartsWith("protoc")));
         var client = cluster[2].Start($"python3 '{Installed.Beside("reads.py")}'");
         Assert.Equal("stale 0", client.AwaitLine("stale"));
+        var holder = cluster[2].Start(
+            $"PYTHONPATH=$(echo '{Installed.Packages}'/*.whl) python3 '{Installed.Beside("failover.py")}'");
+        holder.AwaitLine("leading on n2");
         // The read begins while the node still believes in its quorum.
         cluster.Cut(2);
         client.WriteLine("");
         client.AwaitLine("known 399");
+        holder.AwaitLine("leading on n1");
     }
 }

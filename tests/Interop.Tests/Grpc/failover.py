@@ -1,0 +1,8 @@
+"""Takes the lead again after each loss, through whichever gateway has quorum."""
+from ocf_client import Client
+
+cluster = Client("unix:n2.grpc,unix:n1.grpc", session_timeout=10)
+while True:
+    lead = cluster.lead("scheduler")
+    print("leading on", cluster.leader("scheduler").holder, flush=True)
+    lead.lost.wait()
