@@ -16,6 +16,7 @@ from ._session import M, Session, now
 T = TypeVar("T")
 
 RETRY_PAUSE_SECONDS = 0.2
+_CONNECT_SECONDS = 5
 
 
 class Gateways:
@@ -33,7 +34,8 @@ class Gateways:
         self._session_timeout = session_timeout
         self._process = os.getpid()
         self._connecting = threading.Lock()
-        self._session = self._connect()
+        # This round is not repeated, so a slow gateway gets all the time if no other one waits for its turn.
+        self._session = self._connect(request_timeout if len(addresses) == 1 else _CONNECT_SECONDS)
 
     @property
     def is_inherited(self) -> bool:
@@ -102,7 +104,7 @@ class Gateways:
     def _replace(self, ended: Session, deadline: float) -> None:
         try:
             if self._session is ended:
-                self._session = self._connect()
+                self._session = self._connect(_CONNECT_SECONDS)
         except errors.UnavailableError:
             if now() >= deadline:
                 raise
@@ -110,14 +112,14 @@ class Gateways:
         if self.is_closed:
             self.close()
 
-    def _connect(self) -> Session:
+    def _connect(self, timeout: float) -> Session:
         """Tries each gateway once, the last used one last. One without quorum will do only if there is no other."""
         has_choice = len(self._addresses) > 1
         failures: list[errors.OcfError] = []
         for address in list(self._addresses):
             self._addresses.rotate(-1)
             try:
-                session = Session(address, self._credentials, self._session_timeout)
+                session = Session(address, self._credentials, self._session_timeout, timeout)
             except errors.OcfError as error:
                 failures.append(error)
                 continue

@@ -19,7 +19,6 @@ log = logging.getLogger("ocf_client")
 
 _SERVICE = "/ocf.v1.Coordination/"
 _PINGS_PER_TIMEOUT = 6
-_SHORTEST_CONNECT_SECONDS = 5
 _ERRORS = {
     grpc.StatusCode.INVALID_ARGUMENT: errors.RefusedError,
     grpc.StatusCode.RESOURCE_EXHAUSTED: errors.RefusedError,
@@ -41,7 +40,9 @@ def now() -> float:
 class Session:
     """Valid until `timeout` after the last answered ping was *sent*, so that a delayed answer prolongs nothing."""
 
-    def __init__(self, address: str, credentials: grpc.ChannelCredentials | None, timeout: float) -> None:
+    def __init__(
+        self, address: str, credentials: grpc.ChannelCredentials | None, timeout: float, connect_timeout: float
+    ) -> None:
         self.address = address
         self.why_ended = ""
         self._timeout = timeout
@@ -56,7 +57,7 @@ class Session:
         else:
             self._channel = grpc.secure_channel(address, credentials, options)
         try:
-            self.has_quorum = self._ping(max(timeout, _SHORTEST_CONNECT_SECONDS))
+            self.has_quorum = self._ping(max(timeout, connect_timeout))
         except BaseException:
             self._channel.close()
             raise
