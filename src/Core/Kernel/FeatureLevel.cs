@@ -77,4 +77,5 @@ internal static class FeatureLevel
     public const int RebootLimits = 4; // A node that is fenced again within the `fence-loop-window` stays off
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
+    public const int Databases = 4; // The agent `ocf:ocf:postgresql`
 }

@@ -35,11 +35,13 @@ internal sealed partial record GetAttributes([Max(AttributeName.Longest)] string
 /// <param name="Node">The node that answers.</param>
 /// <param name="Level">The protocol level of its view; zero without one.</param>
 /// <param name="IsCatchingUp">The node has quorum, and may still lack changes from before its view.</param>
+/// <param name="Generation">See <see cref="ClusterGeneration.Number"/>. It changes only when the node restarts.</param>
 [Wire(16, 3), Since(3)]
 internal sealed partial record AttributesListed(
     [Max(AttributeName.Longest)] string Node, bool IsQuorate, int Level, bool IsCatchingUp,
     [Max(NodeSet.Capacity)] IReadOnlyList<AttributeOwner> Nodes,
-    [Max(AttributesListed.MaxAttributes)] IReadOnlyList<ListedAttribute> Attributes) : ClientAnswer
+    [Max(AttributesListed.MaxAttributes)] IReadOnlyList<ListedAttribute> Attributes,
+    [Since(FeatureLevel.Databases)] ulong Generation = 0) : ClientAnswer
 {
     /// <summary>So many of the longest values fit a frame.</summary>
     public const int MaxAttributes = 24;
@@ -58,13 +60,24 @@ internal sealed partial record AttributeOwner(
 internal sealed partial record ListedAttribute(AttributeName Name, [Max(StateLimits.Value)] string Value);
 
 /// <summary>An attribute as it is now. Null: there is none of that name.</summary>
-public readonly record struct AttributeValue(AttributeName Name, string? Value);
+public readonly record struct AttributeValue(AttributeName Name, string? Value)
+{
+    /// <summary>That of its entry in the scope <see cref="AttributeName.Database"/>; else zero.</summary>
+    internal ulong Revision { get; private init; }
+
+    internal static AttributeValue Of(AttributeName name, ClusterEntry entry) =>
+        new(name, entry.Value) { Revision = name.Scope == AttributeName.Database ? entry.Revision : 0 };
+}
 
 /// <summary>Tells the components of this node what all nodes now know of attributes.</summary>
 /// <param name="IsWhole">These are all that there are.</param>
 /// <param name="IsCurrent">See <see cref="ClusterEntriesChanged"/>.</param>
 public sealed record AttributesChanged(
-    IReadOnlyList<AttributeValue> Changes, bool IsWhole, bool IsCurrent = false) : Event;
+    IReadOnlyList<AttributeValue> Changes, bool IsWhole, bool IsCurrent = false) : Event
+{
+    /// <summary>See <see cref="ClusterGeneration.Number"/>. Set if these are all attributes.</summary>
+    internal ulong Generation { get; init; }
+}
 
 /// <summary>On the coordinator: it follows each <see cref="AttributesChanged"/> of that state.</summary>
 internal sealed record AttributesCurrent(StateCurrent State) : Event;

@@ -34,6 +34,9 @@ public readonly partial record struct AttributeName(
     /// <summary>The values of <see cref="Disk"/>.</summary>
     internal const string DiskIsLow = "low", DiskIsFull = "full";
 
+    /// <summary>The scope in which the agent of a database keeps its state, by compare-and-set.</summary>
+    internal const string Database = "database";
+
     internal const int Longest = 128;
     private const string Promotion = "master-";
 

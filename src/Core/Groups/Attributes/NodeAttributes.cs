@@ -31,6 +31,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private string[] _overdueScores = [];
     private string? _disk;
     private string _boot = "";
+    private ulong _generation;
     private bool _isBootTold;
     private bool _isBootRenewed;
     private bool _isQuorate;
@@ -74,9 +75,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             .. from entry in _known.Values
                let name = AttributeName.Of(entry.Key)
                where name is not null
-               select new AttributeValue(name.Value, entry.Value),
+               select AttributeValue.Of(name.Value, entry),
         ],
-        IsWhole: true, IsCurrent: true);
+        IsWhole: true, IsCurrent: true) { Generation = _generation };
 
     /// <summary>The attributes of an earlier boot are about to be removed.</summary>
     private bool IsOwnCopyGood => _wasCurrent && _knownBoot == _boot;
@@ -88,6 +89,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case Started started:
                 Invariant.That(!_isBootTold);
                 _boot = started.Boot;
+                _generation = started.Generation?.Number ?? 0;
                 break;
             case SetAttribute set:
                 OnSet(set, effects);
@@ -181,7 +183,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _currentIn != _view?.Id) || !IsOwnCopyGood;
         var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
-        var head = new AttributesListed(_self, _hasVotes, level, hasState && isBehind, nodes, []);
+        var head = new AttributesListed(_self, _hasVotes, level, hasState && isBehind, nodes, [], _generation);
         var parts = Visible(_knownBoot == _boot ? members : members - self)
             .Where(each => get.Name is null || each.Name.Name == get.Name)
             .Chunk(AttributesListed.MaxAttributes).DefaultIfEmpty([]).ToList();
@@ -334,7 +336,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
             if (changed.IsWhole || !(_held ??= new()).TryHold(now, name, CalmOf(name), effects))
-                values.Add(new AttributeValue(name, entry.Value));
+                values.Add(AttributeValue.Of(name, entry));
             // What several nodes find out at about the same time is told together.
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }
@@ -342,7 +344,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
         (_isBootTold, _wasCurrent) = (true, _wasCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
-            effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
+            effects.Raise(
+                new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
         if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnrenewedRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // An earlier incarnation may have reported a disk that has room now, and a renewal removes a report.

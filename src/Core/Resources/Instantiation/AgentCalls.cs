@@ -235,6 +235,13 @@ internal sealed class AgentCalls(LocalResources resources)
             return;
         }
 
+        // A copy that cannot prove itself yet is a healthy standby, and may be the only one that ever can.
+        if (isPromotion && resource.Applied.IsDatabase && AgentVerdict.Exited(reply, DatabaseSettings.Declined))
+        {
+            resources.Enter(resource, ResourceState.Started, effects);
+            return;
+        }
+
         var ban = isPromotion ? ResourceBan.Here : AgentVerdict.BanFor(reply);
         resource.Fail(reply, ban, effects);
         resources.Enter(resource, ResourceState.Failed, effects);

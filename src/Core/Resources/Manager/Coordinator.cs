@@ -362,7 +362,7 @@ internal sealed class Coordinator
         LastTargets = _lastTargets.All,
         MayRun = _lost.MayRun, Confined = Confined.Nodes,
         MayMigrate = _view.Current is { Level: >= FeatureLevel.LiveMigration },
-        PromotionScores = _said.Scores.All, Electable = Scores.Electable,
+        PromotionScores = _said.Scores.All, Electable = Scores.Electable, Databases = Scores.Databases,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All, PendingTickets = _said.Tickets.Pending,
         AreTicketsKnown = _said.Tickets.AreKnown,

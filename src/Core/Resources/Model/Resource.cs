@@ -68,4 +68,7 @@ public sealed record Resource(
     public int MaxPromoted => CloneOptions?.PromotedMax ?? Math.Min(1, Instance?.Owner.PromotedMax ?? 0);
 
     public bool IsPromotable => MaxPromoted > 0;
+
+    /// <summary>Its agent is Ocf's own for PostgreSQL, whose copies elect their primary.</summary>
+    internal bool IsDatabase => Agent == ResourceOptions.DatabaseAgent;
 }

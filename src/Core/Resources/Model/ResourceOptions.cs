@@ -7,6 +7,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class ResourceOptions
 {
+    public const string DatabaseAgent = "ocf:ocf:postgresql";
+
     private static readonly FlagType Flag = new();
     private static readonly TextType Text = new();
     private static readonly ScoreType AnyScore = new();
@@ -195,6 +197,16 @@ internal static class ResourceOptions
         .Add(
             "file", Text, it => it.File, (it, value) => it with { File = value },
             "The resource has failed when this file, socket or folder vanishes.");
+
+    /// <summary>
+    /// A database writes a checkpoint when it stops. Its failures expire, because the copy that has failed may be the
+    /// only one that can be promoted.
+    /// </summary>
+    public static Resource DefaultsOf(string? agent) => agent != DatabaseAgent ? Defaults : Defaults with
+    {
+        Monitor = TimeSpan.FromSeconds(1), StartTimeout = TimeSpan.FromMinutes(2),
+        StopTimeout = TimeSpan.FromMinutes(2), FailureTimeout = TimeSpan.FromSeconds(30),
+    };
 
     /// <summary>The option that limits that action of an agent.</summary>
     public static ResourceOption<Resource> TimeoutOf(string action) =>

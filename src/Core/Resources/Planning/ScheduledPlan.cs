@@ -134,6 +134,8 @@ internal sealed class ScheduledPlan
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
+        // Who may be promoted depends on which copies run.
+        if (_situation.Databases?[resource] is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.
         return now.State != ResourceState.Started || NodesAwaiting(AgentAction.Promote, resource).IsEmpty;
     }

@@ -48,7 +48,7 @@ internal static class SituationAttributes
             values.AddRange((now.Facts?[node.Index] ?? []).Select(fact => (FactsOf(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
-                var (status, score) = (table[node, i], now.PromotionScores?[i, node.Index]);
+                var (status, score) = (table[node, i], now.PromotionScoreOf(i, node));
                 if (status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null)
                     continue;
                 Add(

@@ -101,7 +101,7 @@ internal sealed class ConfigurationForesight(
             LastTargets = [.. next.Groups.Select(LastTargetOf)],
             MayRun = [.. next.Resources.Select(MayRun)],
             Confined = Confinement.Outlasts(_present, next) ? now.Confined : NodeSet.Empty,
-            PromotionScores = known.Scores.All,
+            PromotionScores = known.Scores.All, Databases = known.Scores.Databases,
             Facts = known.Facts.All,
             FailedBefore = known.Failures.Bans,
             Tickets =

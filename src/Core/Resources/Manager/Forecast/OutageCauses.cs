@@ -104,7 +104,7 @@ internal sealed class OutageCauses(Situation after, NodeId failed, bool[] isLost
     {
         foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
         foreach (var node in after.Table.RunningOn(resource))
-            if (after.PromotionScores?[resource, node.Index] >= 0)
+            if (after.PromotionScoreOf(resource, node) >= 0)
                 return null;
         return new(
             OutageCause.NoReplica, "no other instance has a promotion score that lets it take over",

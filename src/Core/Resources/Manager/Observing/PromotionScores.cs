@@ -28,6 +28,9 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// </summary>
     public IReadOnlyList<(int Resource, NodeId Node)> Electable { get; private set; } = [];
 
+    /// <inheritdoc cref="Situation.Databases"/>
+    public IReadOnlyList<DatabaseState?>? Databases { get; private set; } = NoEntries(configuration, generation: 0);
+
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
@@ -37,6 +40,22 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var isNews = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
             isNews |= name.Scope == PromotionBan.Scope ? TakeBan(name, value) : TakeReport(name, value);
+        return TakeDatabases(changed) | isNews;
+    }
+
+    private static DatabaseState?[]? NoEntries(ClusterConfiguration cluster, ulong generation) =>
+        cluster.Resources.Any(each => each.IsDatabase)
+            ? [.. cluster.Resources.Select(each => each.IsDatabase ? DatabaseState.In(generation) : null)]
+            : null;
+
+    private bool TakeDatabases(AttributesChanged changed)
+    {
+        if (Databases is null) return false;
+        var (all, isNews) = (changed.IsWhole ? NoEntries(configuration, changed.Generation) : [.. Databases], false);
+        foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.Database))
+            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource && all?[resource] is { } state)
+                (all[resource], isNews) = (state.With(change.Name.Key, change.Value, change.Revision), true);
+        Databases = all;
         return isNews;
     }
 

@@ -87,7 +87,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         if (!resource.IsPromotable) return null;
         var score = situation.IsStale || situation.CatchingUp.Contains(node)
             ? StalePolicy.ScoreOf(state)
-            : situation.PromotionScores?[resource.Index, node.Index];
+            : situation.PromotionScoreOf(resource.Index, node);
         var isOver = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
         return !isOver || score == Score.MinusInfinity ? score : null;
     }

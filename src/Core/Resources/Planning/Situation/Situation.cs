@@ -99,6 +99,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>By resource and node: how gladly it is promoted there, where its agents have said so.</summary>
     public int?[,]? PromotionScores { get; init; }
 
+    /// <summary>By resource; null for one that is no database, and as a whole if none is.</summary>
+    internal IReadOnlyList<DatabaseState?>? Databases { get; init; }
+
     /// <inheritdoc cref="Resources.PromotionScores.Electable"/>
     internal IReadOnlyList<(int Resource, NodeId Node)> Electable { get; init; } = [];
 

@@ -1,0 +1,109 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A copy that the manager promotes (paper 4.4.5). The manager's reasons may be outdated, so the copy opens an election,
+/// gathers the answers, fetches the WAL that it lacks, and commits itself as the primary before it becomes one.
+/// </summary>
+internal sealed class Candidacy(CopyInput input, DatabaseState published)
+{
+    /// <summary>An attempt holds up every other action on its instance, so it ends. The next one keeps its WAL.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>The manager may repeat a declined promotion at once.</summary>
+    private static readonly TimeSpan ShortestAttempt = TimeSpan.FromSeconds(1);
+
+    /// <summary>Without a record, a forced promotion cannot know which timelines the absent nodes have used.</summary>
+    private const int UnknownTimelines = 32;
+
+    private readonly DatabaseState _state =
+        published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
+
+    private DatabaseRecord Record => _state.Record;
+
+    private LocalCopy Local => input.Local;
+
+    private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
+
+    public static CopyStep GiveUp(CopyInput input) =>
+        input.Age < ShortestAttempt ? new CopyStep.Wait() : new CopyStep.Decline();
+
+    public CopyStep Decide()
+    {
+        var isOwn = Record.Attempt == input.Attempt;
+        if (isOwn && !Record.IsElecting) return new CopyStep.Promote(Record.Timeline, Record.Rule);
+        var isHopeless = Record.Forced != input.Self
+            && (Record.IsForeign(Local) || !Succession.Missing(_state, input.Nodes, Reachable).IsEmpty);
+        if (isHopeless || input.Age >= Timeout) return GiveUp(input);
+        if (!isOwn)
+            return new CopyStep.Commit(
+                Record with { Attempt = input.Attempt, Term = Record.Term + 1, IsElecting = true });
+
+        // This copy counts at once, since it is frozen itself before it wins.
+        var answered = Reachable.Those(HasAnswered) + input.Self;
+        var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
+        var lacksProof = !isForced && !Succession.Missing(_state, input.Nodes, answered).IsEmpty;
+        if (lacksProof || (input.Age < AnswerTimeout && !(Reachable - answered).Those(MayBeAhead).IsEmpty))
+            return StandbyRules.Freeze(Local) ?? new CopyStep.Wait();
+        if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
+        if (Local.Data == CopyData.Whole) return CatchUp(answered, isForced);
+        return _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None)
+            ? StandbyRules.Freeze(Local) ?? new CopyStep.Create()
+            : GiveUp(input);
+    }
+
+    /// <summary>A position from before the election may have grown since, by writes that were acknowledged.</summary>
+    private bool HasAnswered(NodeId node) =>
+        _state.ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
+
+    /// <summary>
+    /// Whether an answer may save writes that no rule protects, or a rewind. A primary that was shut down has sent all
+    /// its WAL.
+    /// </summary>
+    private bool MayBeAhead(NodeId node) => Record.Forced == input.Self
+        || (_state.ReportOf(node) is { Copy.Server: not ServerState.Down, Name: var name }
+            && (Record.Rule.Awaited.Contains(name) || Record.Near.Contains(name)
+                || (Record.Rule.IsAlone && Record.Primary == name)));
+
+    private CopyStep CatchUp(NodeSet answered, bool isForced)
+    {
+        var isAdopted = Record.Primary is null || Record.IsForeign(Local);
+        CopyReport[] others =
+        [
+            .. _state.ReportsOf(answered - input.Self)
+                .Where(each => each.Copy.Data == CopyData.Whole && each.Copy.System == Local.System)
+                .Where(each => isAdopted || each.Copy.Position.Timeline <= Record.Timeline)
+                .OrderByDescending(each => each.Copy.Position.Rank),
+        ];
+        if (others is not [var best, ..] || !Local.Position.IsBehind(best.Copy.Position)
+            || (isForced && Local.Obstacle != FollowObstacle.None))
+            return StandbyRules.Freeze(Local) ?? new CopyStep.Commit(Win(others, isForced));
+        // Until it is frozen, a copy may only seem to be behind.
+        if (Local.Upstream != best.Node) return StandbyRules.Freeze(Local) ?? new CopyStep.Follow(best.Node);
+        return Local.CannotFollow(best.Node) ? GiveUp(input) : new CopyStep.Wait(IsUrgent: true);
+    }
+
+    /// <summary>The record names holders from the start, so that this node may be lost before any standby follows.</summary>
+    private DatabaseRecord Win(CopyReport[] others, bool isForced)
+    {
+        var isAsync = input.Settings.Mode == ReplicationMode.Async;
+        var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(others.Select(each => each.Name));
+        var level = others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
+        IReadOnlyList<CopyName> complete = level.Length > 0 ? level[..1]
+            : isForced || Record.Near.Count > 0 ? []
+            : Record.Primary is { } former && former.Node != input.Self ? new[] { former }
+            : Record.Holders;
+        var used = _state.Reports.Where(each => each.Copy.System == Local.System)
+            .Max(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline));
+        return Record with
+        {
+            System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
+            Timeline = Math.Max(Record.Timeline, used) + (isForced && Record.Primary is null ? UnknownTimelines : 1),
+            Holders = PrimaryRules.Widen(complete, rule, _state.Exists), Near = isAsync ? level : [],
+        };
+    }
+}

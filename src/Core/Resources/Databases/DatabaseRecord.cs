@@ -1,0 +1,60 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>One copy of a database. Data that is wiped, rewound or copied anew is another copy.</summary>
+/// <param name="Id">Random, and stored with the data.</param>
+[Wire]
+internal readonly partial record struct CopyName(NodeId Node, [Fixed64] ulong Id);
+
+/// <summary>When a primary acknowledges a commit: PostgreSQL's <c>synchronous_standby_names</c>.</summary>
+/// <param name="IsAlone">As soon as it has flushed the commit itself.</param>
+/// <param name="Awaited">Otherwise when one of these has flushed it too. So without any, never.</param>
+[Wire]
+internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)] IReadOnlyList<CopyName> Awaited)
+{
+    /// <summary>With two, the loss of one stalls no commit. Each further one is one more that a failover needs.</summary>
+    public const int MaxAwaited = 2;
+
+    public static SyncRule Alone { get; } = new(true, []);
+
+    public static SyncRule Never { get; } = new(false, []);
+
+    /// <summary>Awaits the first of those copies.</summary>
+    public static SyncRule Awaiting(IEnumerable<CopyName> ranked) =>
+        new(false, [.. ranked.Distinct().Take(MaxAwaited).OrderBy(each => each.Node.Index)]);
+}
+
+/// <summary>
+/// Which copies of a database have its acknowledged writes (paper 4.4.5). It changes only by compare-and-set.
+/// </summary>
+/// <param name="Generation">That of the cluster in which it was written. It is void in any other.</param>
+/// <param name="System">PostgreSQL's system identifier.</param>
+/// <param name="Timeline">The highest that was given out. None is given out twice.</param>
+/// <param name="Primary">The copy that was elected last. It has every acknowledged write. Absent at first.</param>
+/// <param name="Rule">What the primary is to apply. It applies nothing else.</param>
+/// <param name="Holders">
+/// If there are any, each acknowledged write is on one of them, and the primary acknowledges none without them.
+/// </param>
+/// <param name="Near">The asynchronous standbys that were within <c>max_lag</c> when the primary last checked.</param>
+/// <param name="Attempt">The promotion that has opened the last election.</param>
+/// <param name="Term">Counts the elections.</param>
+/// <param name="Forced">The node that an operator lets win the next election without a proof.</param>
+[Wire, Since(FeatureLevel.Databases)]
+internal sealed partial record DatabaseRecord(
+    ulong Generation, [Fixed64] ulong System, int Timeline, CopyName? Primary, SyncRule Rule,
+    [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Holders, [Max(NodeSet.Capacity)] IReadOnlyList<CopyName> Near,
+    [Fixed64] ulong Attempt = 0, ulong Term = 0, bool IsElecting = false, NodeId? Forced = null)
+{
+    public static DatabaseRecord None { get; } = new(0, 0, 0, null, SyncRule.Never, [], []);
+
+    /// <summary>Names the last election. Terms repeat after a restore, and one attempt may open two.</summary>
+    public ulong Election => Attempt ^ Term;
+
+    public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
+
+    /// <summary>Whether that is another database than the cluster's.</summary>
+    public bool IsForeign(LocalCopy copy) => Primary is not null && copy.Data == CopyData.Whole && copy.System != System;
+
+    public string ToText() => DatabaseKeys.TextOf(this);
+}

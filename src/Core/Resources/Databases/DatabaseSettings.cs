@@ -1,0 +1,73 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What a commit waits for.</summary>
+internal enum ReplicationMode
+{
+    /// <summary>A standby, while there is one.</summary>
+    Sync,
+
+    /// <summary>A standby, also while there is none.</summary>
+    Strict,
+
+    /// <summary>No standby.</summary>
+    Async,
+}
+
+/// <summary>The parameters of Ocf's own PostgreSQL agent that its decisions depend on (paper 4.4.4).</summary>
+/// <param name="MaxLagBytes">An asynchronous standby that is further behind cannot replace a lost primary.</param>
+/// <param name="NodeNames">The nodes that may hold a copy; empty for all but remote nodes.</param>
+internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes, IReadOnlyList<string> NodeNames)
+{
+    public const string Agent = ResourceOptions.DatabaseAgent;
+
+    /// <summary>The exit code of a promotion that has left a healthy standby, and may be tried again.</summary>
+    public const int Declined = 75;
+
+    public const string ModeKey = "replication", MaxLagKey = "max_lag", NodesKey = "nodes";
+
+    private const ulong DefaultMaxLagBytes = 16 << 20;
+
+    public static DatabaseSettings Of(Resource resource) =>
+        Read(key => resource.Parameters.FirstOrDefault(each => each.Key == key).Value, out _);
+
+    /// <param name="parameter">Gives null for one that is not set.</param>
+    /// <param name="fault">The first parameter that is wrong. Its default stands in for it.</param>
+    public static DatabaseSettings Read(Func<string, string?> parameter, out (string Key, string Message)? fault)
+    {
+        var (word, size) = (parameter(ModeKey), parameter(MaxLagKey));
+        ReplicationMode? mode = word switch
+        {
+            null or "sync" => ReplicationMode.Sync,
+            "strict" => ReplicationMode.Strict,
+            "async" => ReplicationMode.Async,
+            _ => null,
+        };
+        var lag = size is null ? DefaultMaxLagBytes : ParseSize(size);
+        fault = mode is null ? (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{word}'")
+            : lag is null ? (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{size}'")
+            : size is not null && mode != ReplicationMode.Async ? (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'")
+            : null;
+        return new DatabaseSettings(
+            mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes,
+            parameter(NodesKey)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? []);
+    }
+
+    /// <summary>Reads a size with PostgreSQL's units, which are powers of 1,024. Null if the text is none.</summary>
+    public static ulong? ParseSize(string text)
+    {
+        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
+        return uint.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number)
+            ? (ulong)number << shift
+            : null;
+    }
+
+    public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Contains(node);
+
+    public NodeSet NodesIn(ClusterConfiguration cluster) =>
+        cluster.MemberNodes.Those(node => Admits(cluster.NameOf(node)));
+}

@@ -1,0 +1,57 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>All that the replicated state has of one database (paper 4.4.5).</summary>
+/// <param name="Revision">That of the record's entry, for the condition of a change.</param>
+/// <param name="Reports">In the order of their nodes, some of which may have been removed from the cluster.</param>
+internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IReadOnlyList<CopyReport> Reports)
+{
+    /// <summary>Before any entry is read.</summary>
+    /// <param name="generation">See <see cref="AttributesListed.Generation"/>.</param>
+    public static DatabaseState In(ulong generation) => new(DatabaseRecord.None with { Generation = generation }, 0, []);
+
+    /// <summary>The report of the elected primary, if it says that the copy serves.</summary>
+    public CopyReport? Serving => Record is { IsElecting: false, Primary: { } primary }
+        && ReportOf(primary.Node) is { Copy.Server: ServerState.Primary } report && report.Election == Record.Election
+            ? report
+            : null;
+
+    /// <param name="value">Null if the entry is gone.</param>
+    public DatabaseState With(string key, string? value, ulong revision)
+    {
+        var name = key[(key.LastIndexOf(StateLimits.Below) + 1)..];
+        if (name != DatabaseKeys.RecordName)
+            return DatabaseKeys.Parse<CopyReport>(value) is { } report && DatabaseKeys.ReportName(report.Node) == name
+                ? With(report)
+                : this with { Reports = [.. Reports.Where(each => DatabaseKeys.ReportName(each.Node) != name)] };
+
+        // A backup or a recovered minority may lack later elections, so its record would prove an outdated copy.
+        var record = DatabaseKeys.Parse<DatabaseRecord>(value);
+        if (record is null || record.Generation != Record.Generation)
+            record = In(Record.Generation).Record with { Timeline = record?.Timeline ?? 0 };
+        return this with { Record = record, Revision = value is null ? 0 : revision };
+    }
+
+    public DatabaseState With(CopyReport report) => this with
+    {
+        Reports = [.. Reports.Where(each => each.Node != report.Node).Append(report).OrderBy(each => each.Node.Index)],
+    };
+
+    public CopyReport? ReportOf(NodeId node) => Reports.FirstOrDefault(each => each.Node == node);
+
+    public IEnumerable<CopyReport> ReportsOf(NodeSet nodes) => Reports.Where(each => nodes.Contains(each.Node));
+
+    /// <summary>Whether its node had that very copy when it last reported.</summary>
+    public bool Exists(CopyName copy) => ReportOf(copy.Node) is { Copy.Data: CopyData.Whole } report
+        && report.Name == copy && !Record.IsForeign(report.Copy);
+
+    /// <summary>By how many bytes that node is behind the primary's last report; null if that is not known.</summary>
+    public ulong? LagOf(NodeId node)
+    {
+        if (Serving is not { Copy: var primary } || ReportOf(node) is not { } own || !Exists(own.Name)) return null;
+        var flushed = primary.Streams.Where(each => each.Copy == own.Name).Max(each => (ulong?)each.Flushed);
+        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, flushed ?? own.Copy.Position.Lsn);
+    }
+}

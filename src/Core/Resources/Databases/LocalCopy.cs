@@ -1,0 +1,114 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What the data directory of a copy holds.</summary>
+internal enum CopyData
+{
+    None,
+
+    /// <summary>A rewind or a copy has begun, and the data is not consistent yet.</summary>
+    Partial,
+    Whole,
+}
+
+/// <summary>What the server of a copy does.</summary>
+internal enum ServerState
+{
+    Down,
+
+    /// <summary>It runs as a standby, and accepts no connection yet.</summary>
+    Starting,
+    Standby,
+    Primary,
+}
+
+/// <summary>Why a standby cannot follow its upstream.</summary>
+internal enum FollowObstacle
+{
+    None,
+
+    /// <summary>It has WAL that is not in the history of the upstream.</summary>
+    Diverged,
+
+    /// <summary>The upstream has removed WAL that it needs, or a rewind cannot work.</summary>
+    WalMissing,
+}
+
+/// <summary>What repairs a copy in the background.</summary>
+internal enum CopyJob
+{
+    None,
+    Rewind,
+    Copy,
+}
+
+/// <summary>The end of a copy's flushed WAL.</summary>
+/// <param name="Timeline">That of its last record, not the one that it is about to follow.</param>
+[Wire]
+internal readonly partial record struct WalPosition(int Timeline, ulong Lsn)
+{
+    /// <summary>A later timeline began with all acknowledged writes, however long an earlier one has grown.</summary>
+    public (int, ulong) Rank => (Timeline, Lsn);
+
+    public bool IsBehind(WalPosition other) => Rank.CompareTo(other.Rank) < 0;
+}
+
+/// <summary>A standby that streams from the primary, and how far it has flushed.</summary>
+[Wire]
+internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed);
+
+/// <summary>What a keeper observes of the copy on its node (paper 4.4.4).</summary>
+/// <param name="Streams">Of a primary.</param>
+/// <param name="Id">See <see cref="CopyName"/>.</param>
+/// <param name="NewestTimeline">The highest of which it has a history file.</param>
+/// <param name="IsFinal">
+/// A standby without an upstream or a WAL receiver has replayed all its WAL. Until then its position may be too low.
+/// </param>
+/// <param name="Upstream">The node that it is set to follow, or from which its job reads.</param>
+/// <param name="Obstacle">Found with the last upstream. It outlasts a detach.</param>
+/// <param name="Fault">What has gone wrong last, for an operator.</param>
+/// <param name="Rule">Of a primary: the one that was applied last.</param>
+/// <param name="Barrier">The primary's position at some time after that rule was in force; absent until then.</param>
+/// <param name="Replayed">How far a standby shows its WAL to readers; zero if unknown.</param>
+[Wire]
+internal sealed partial record LocalCopy(
+    [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
+    [Fixed64] ulong System = 0, [Fixed64] ulong Id = 0, ServerState Server = ServerState.Down,
+    WalPosition Position = default, int NewestTimeline = 0, bool IsFinal = false, NodeId? Upstream = null,
+    bool IsStreaming = false, FollowObstacle Obstacle = FollowObstacle.None, CopyJob Job = CopyJob.None,
+    [Max(100)] int Percent = 0, [Max(LocalCopy.MaxFault)] string Fault = "", SyncRule? Rule = null,
+    ulong? Barrier = null, ulong Replayed = 0)
+{
+    /// <summary>In bytes.</summary>
+    public const int MaxFault = 1024;
+
+    public static LocalCopy Empty { get; } = new(Streams: []);
+
+    public bool CannotFollow(NodeId node) => Upstream == node && Obstacle != FollowObstacle.None;
+}
+
+/// <summary>What a keeper has published last. It outlives the keeper.</summary>
+/// <param name="Election">The last one that the keeper knew of before it observed the copy.</param>
+[Wire, Since(FeatureLevel.Databases)]
+internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election, LocalCopy Copy)
+{
+    /// <summary>Each report is a commit on all nodes, so mere progress is published only this often.</summary>
+    public static readonly TimeSpan ProgressPause = TimeSpan.FromSeconds(2);
+
+    public CopyName Name => new(Node, Copy.Id);
+
+    public bool IsNewsAfter(CopyReport? published, TimeSpan sinceThen) =>
+        sinceThen >= ProgressPause ? this != published : WithoutProgress() != published?.WithoutProgress();
+
+    public string ToText() => DatabaseKeys.TextOf(this);
+
+    private CopyReport WithoutProgress() => this with
+    {
+        Copy = Copy with
+        {
+            Position = Copy.IsFinal ? Copy.Position : Copy.Position with { Lsn = 0 }, Percent = 0, Replayed = 0,
+            Streams = [.. Copy.Streams.Select(each => each with { Flushed = 0 })],
+        },
+    };
+}

@@ -1,0 +1,61 @@
+namespace Ocf.Resources;
+
+/// <summary>
+/// A primary chooses its synchronous standbys (paper 4.4.4). It commits each rule before it applies it. The holders
+/// grow with that commit, and shrink by a later one.
+/// </summary>
+internal static class PrimaryRules
+{
+    /// <summary>The standbys of a new primary have this long to connect, before it goes on without them.</summary>
+    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+
+    public static CopyStep Decide(CopyInput input, DatabaseState state)
+    {
+        var (local, record) = (input.Local, state.Record);
+        if (record.IsElecting || record.Attempt != input.Attempt) return new CopyStep.Resign();
+        if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
+
+        WalStream[] streams =
+            [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
+        var rule = ChooseRule(
+            input, [.. streams.Select(each => each.Copy)], [.. record.Rule.Awaited.Where(IsUsable)]);
+        // What was acknowledged under an earlier rule lies before the barrier.
+        var hasCaughtUp = rule == record.Rule
+            && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
+        var near = streams.Where(each => each.Flushed + input.Settings.MaxLagBytes >= local.Position.Lsn)
+            .Select(each => each.Copy).Distinct();
+        var next = record with
+        {
+            Rule = rule,
+            Holders = hasCaughtUp ? rule.Awaited : Widen(record.Holders, rule, IsUsable),
+            Near = input.Settings.Mode == ReplicationMode.Async ? [.. near] : [],
+            Forced = null,
+        };
+        return next != record ? new CopyStep.Commit(next) : new CopyStep.Wait(!hasCaughtUp && input.Age < Grace);
+
+        bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.Exists(copy)
+            && state.ReportOf(copy.Node)?.Copy.CannotFollow(input.Self) == false;
+    }
+
+    /// <summary>
+    /// The holders under another rule, whose standbys may have nothing yet. Only all holders together have every write,
+    /// so the rest of them proves nothing once one is gone.
+    /// </summary>
+    public static CopyName[] Widen(IReadOnlyList<CopyName> holders, SyncRule rule, Func<CopyName, bool> isUsable) =>
+        rule.IsAlone || holders.Count == 0 || !holders.All(isUsable)
+            ? []
+            : [.. holders.Union(rule.Awaited).OrderBy(each => each.Node.Index)];
+
+    /// <summary>The stream to a lost node lasts until it times out, so the view tells of the loss first.</summary>
+    private static SyncRule ChooseRule(CopyInput input, CopyName[] streaming, CopyName[] awaited)
+    {
+        if (input.Settings.Mode == ReplicationMode.Async) return SyncRule.Alone;
+        var ranked = streaming.OrderBy(each => !awaited.Contains(each));
+        var rule = SyncRule.Awaiting(
+            ranked.Concat(input.Age < Grace ? awaited : []).Where(each => input.Members.Contains(each.Node)));
+        if (rule.Awaited.Count > 0) return rule;
+        return input.Settings.Mode == ReplicationMode.Strict
+            ? SyncRule.Awaiting(ranked.Concat(awaited))
+            : SyncRule.Alone;
+    }
+}

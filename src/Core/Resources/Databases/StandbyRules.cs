@@ -1,0 +1,44 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>A copy that is not to be promoted follows the elected primary, and nothing else (paper 4.4.4).</summary>
+internal static class StandbyRules
+{
+    public static CopyStep Decide(CopyInput input, DatabaseState state)
+    {
+        var (local, record) = (input.Local, state.Record);
+        if (record.IsForeign(local) && record.Forced != input.Self)
+            return local.Server == ServerState.Down ? new CopyStep.Wait() : new CopyStep.Stop();
+        if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
+            || record.IsForeign(local))
+            return Freeze(local) ?? new CopyStep.Wait();
+
+        if (local.Upstream is { } upstream && upstream != primary) return new CopyStep.Detach();
+        if (local.Job != CopyJob.None) return new CopyStep.Wait();
+        if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !local.CannotFollow(primary))
+            return new CopyStep.Start();
+        if (state.Serving is null) return new CopyStep.Wait();
+        if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return Repair(input, record, primary);
+        return local.Upstream is null ? new CopyStep.Follow(primary) : new CopyStep.Wait();
+    }
+
+    /// <summary>Whether the copy acknowledges nothing to any primary, and shows all that it has.</summary>
+    public static bool IsFrozen(LocalCopy local) => local is { Upstream: null, Job: CopyJob.None }
+        && (local.Data != CopyData.Whole || local is { Server: ServerState.Standby, IsFinal: true });
+
+    /// <summary>The next step towards <see cref="IsFrozen"/>; null if it is reached.</summary>
+    public static CopyStep? Freeze(LocalCopy local) => IsFrozen(local) ? null
+        : local.Upstream is not null || local.Job != CopyJob.None ? new CopyStep.Detach()
+        : local.Server == ServerState.Down ? new CopyStep.Start()
+        : new CopyStep.Wait(IsUrgent: true);
+
+    /// <summary>
+    /// The primary may just have died, and a holder may then have the only copy of a write. So it keeps its data until
+    /// the primary has committed a record without it.
+    /// </summary>
+    private static CopyStep Repair(CopyInput input, DatabaseRecord record, NodeId primary) =>
+        record.Holders.Contains(input.Name) || !input.Members.Contains(primary) ? new CopyStep.Wait()
+        : input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged } ? new CopyStep.Rewind(primary)
+        : new CopyStep.Copy(primary);
+}

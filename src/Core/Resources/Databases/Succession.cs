@@ -1,0 +1,68 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Whether some copies of a database suffice to elect a primary (paper 4.4.5). The manager asks this of the instances
+/// that run, as advice. A candidate asks it of the copies that have answered its election, as the proof.
+/// </summary>
+internal static class Succession
+{
+    /// <summary>The promotion score of an instance that has the role, or is taking it.</summary>
+    public const int PrimaryScore = 1000;
+
+    private const int ForcedScore = 500, CompleteScore = 100, HolderScore = 50, StandbyScore = 10, ReplayingScore = 1;
+
+    /// <summary>
+    /// The nodes whose copies are waited for; empty if those present have every acknowledged write between them. The
+    /// last primary suffices, or all holders, or one near standby. Without a record any node may have the newest data.
+    /// </summary>
+    public static NodeSet Missing(DatabaseState state, NodeSet nodes, NodeSet present)
+    {
+        var record = state.Record;
+        if (record.Primary is not { } primary) return nodes - present;
+        if (IsPresent(primary) || (record.Holders.Count > 0 && record.Holders.All(IsPresent))
+            || record.Near.Any(IsPresent))
+            return NodeSet.Empty;
+        return record.Holders.Concat(record.Near).Where(each => !IsPresent(each))
+            .Aggregate(NodeSet.Of(primary.Node), (missing, each) => missing + each.Node);
+
+        bool IsPresent(CopyName copy) => present.Contains(copy.Node) && state.Exists(copy);
+    }
+
+    /// <summary>
+    /// Only an operator can choose: there are several databases to adopt, or a copy has a timeline that the record has
+    /// not given out, as after a promotion by hand.
+    /// </summary>
+    public static bool IsAmbiguous(DatabaseState state, NodeSet present) => state.Record.Primary is null
+        ? CopiesOn(state, present).Select(each => each.System).Distinct().Count() > 1
+        : CopiesOn(state, present).Any(each => each.Position.Timeline > state.Record.Timeline);
+
+    /// <summary>Whether the node may win although nothing proves it right. A proof goes before the command.</summary>
+    public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
+        state.Record.Forced == node && !IsProvable(state, nodes, present, node);
+
+    /// <summary>The promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
+    public static int ScoreOf(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node)
+    {
+        var (record, own) = (state.Record, state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
+        var hasData = own.Data == CopyData.Whole || state.ReportsOf(present).All(it => it.Copy.Data == CopyData.None);
+        if (!hasData || !nodes.Contains(node)) return Score.MinusInfinity;
+        if (!IsProvable(state, nodes, present, node)) return record.Forced == node ? ForcedScore : Score.MinusInfinity;
+
+        var isBehind = CopiesOn(state, present).Any(each => own.Position.IsBehind(each.Position));
+        var name = new CopyName(node, own.Id);
+        return isBehind && own.Obstacle != FollowObstacle.None ? Score.MinusInfinity
+            : own.Server == ServerState.Starting ? ReplayingScore
+            : (record.Primary is null ? !isBehind : record.Primary == name) ? CompleteScore
+            : record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore
+            : StandbyScore;
+    }
+
+    private static bool IsProvable(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
+        Missing(state, nodes, present).IsEmpty && !IsAmbiguous(state, present)
+        && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
+
+    private static IEnumerable<LocalCopy> CopiesOn(DatabaseState state, NodeSet nodes) =>
+        state.ReportsOf(nodes).Where(each => state.Exists(each.Name)).Select(each => each.Copy);
+}

@@ -1,0 +1,33 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The promotion scores of a database follow from its record and from what runs (paper 4.4.5). So a failover waits for
+/// no agent to revise one, and a dry run has the scores that the cluster would have.
+/// </summary>
+internal static class DatabaseScores
+{
+    /// <summary>Of any resource; null if nothing is known.</summary>
+    public static int? PromotionScoreOf(this in Situation situation, int resource, NodeId node)
+    {
+        var said = situation.PromotionScores?[resource, node.Index];
+        if (situation.Databases?[resource] is not { } state || said == Score.MinusInfinity) return said;
+        var present = situation.KeepersOf(resource);
+        if (!present.Contains(node)) return Score.MinusInfinity;
+        if (situation.Table[node, resource].State != ResourceState.Started) return Succession.PrimaryScore;
+
+        // No constraint may demote a primary for a standby that has yet to catch up.
+        if (present.Overlaps(situation.Table.In(resource, ResourceState.Promoted))
+            && state.ReportOf(node) is not { Copy.IsStreaming: true })
+            return Score.MinusInfinity;
+        var cluster = situation.Configuration;
+        var nodes = DatabaseSettings.Of(cluster.Resources[resource]).NodesIn(cluster);
+        return Succession.ScoreOf(state, nodes, present, node);
+    }
+
+    /// <summary>The members on which an instance of the database would answer an election.</summary>
+    public static NodeSet KeepersOf(this in Situation situation, int resource) => situation.Members
+        & (situation.Table.RunningOn(resource) | situation.Table.In(resource, ResourceState.Promoting)
+            | situation.Table.In(resource, ResourceState.Demoting));
+}
