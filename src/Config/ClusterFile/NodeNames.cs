@@ -14,6 +14,8 @@ internal sealed class NodeNames(IReadOnlyList<NodeEntry> nodes, Diagnostics diag
 
     public string NameOf(NodeId id) => nodes.First(node => node.Id == id).Name;
 
+    public bool IsRemote(NodeId id) => nodes.First(node => node.Id == id).IsRemote;
+
     public NodeId? TryFind(string name)
     {
         foreach (var node in nodes)

@@ -19,7 +19,7 @@ internal sealed class ResourcesReader(
     public IReadOnlyList<ResourceGroup> Read(YamlNode? node)
     {
         foreach (var item in values.List(node, "'resources'"))
-            if (values.Named(sets.Fill(item), "resource") is { } resource)
+            if (values.Named(DatabaseText.Complete(sets.Fill(item)), "resource") is { } resource)
                 ReadTop(resource);
         return _groups;
     }
@@ -45,7 +45,7 @@ internal sealed class ResourcesReader(
         var meta = values.Mapping(reader.Take("meta"), $"'meta' of {where}");
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
-        var inherited = FinishMeta(meta, ResourceOptions.Defaults);
+        var inherited = FinishMeta(meta, ResourceOptions.DefaultsOf(reader.Mapping.TextOf("agent")));
         if (members is null)
         {
             resources.Add(ReadPrimitive(reader, id, inherited));
@@ -67,7 +67,8 @@ internal sealed class ResourcesReader(
 
         reader.Finish();
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
-        Add(reader, isUnique, group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores });
+        group = group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores };
+        Add(reader, isUnique, new DatabaseText(values, nodes, reader.Mapping).Read(group));
     }
 
     /// <summary>Adds the group, or its instances.</summary>

@@ -209,10 +209,11 @@ internal sealed class ClusterWriter(
 
     private static void AddPrimitive(MappingBuilder text, Resource resource, MappingBuilder meta)
     {
-        meta.AddOptions(ResourceOptions.Meta, resource);
+        var defaults = ResourceOptions.DefaultsOf(resource.Agent);
+        meta.AddOptions(ResourceOptions.Meta, resource, defaults);
         text.Add("agent", resource.Agent)
             .AddUnlessEmpty("params", ParameterText.Write(resource.Parameters))
-            .AddOptions(ResourceOptions.Operations, resource)
+            .AddOptions(ResourceOptions.Operations, resource, defaults)
             .AddUnlessEmpty("process", ProcessText.Write(resource.Process))
             .AddUnlessEmpty("watch", WatchText.Write(resource))
             .AddUnlessEmpty("on-fail", OnFailText.Write(resource.OnFail))

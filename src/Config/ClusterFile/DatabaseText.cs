@@ -1,0 +1,55 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the agent <c>ocf:ocf:postgresql</c> implies for its resource, and what it cannot work with.</summary>
+internal sealed class DatabaseText(ValueReader values, NodeNames nodes, YamlMapping resource)
+{
+    private static readonly TimeSpan ShortestStart = Candidacy.Timeout + TimeSpan.FromSeconds(5);
+
+    /// <summary>The resource as a promotable clone, if it has that agent.</summary>
+    public static YamlNode Complete(YamlNode item) => item is YamlMapping resource
+        && resource.TextOf("agent") == DatabaseSettings.Agent && resource.Find("clone") is var clone
+        && (clone is null || (clone is YamlMapping options && options.Find("promotable") is null))
+            ? resource.Put("clone", "promotable", "true")
+            : item;
+
+    /// <summary>Checks the group, and keeps it off the nodes that hold no copy.</summary>
+    public ResourceGroup Read(ResourceGroup group)
+    {
+        if (group.Members.FirstOrDefault(each => each.IsDatabase) is not { } database) return group;
+        if (database.Id != group.Id)
+        {
+            Refuse("group", $"database '{database.Id}' cannot be in a group; list it alone, and tie the others to it "
+                + $"with 'colocation: ... with promoted {database.Id}'");
+            return group;
+        }
+
+        if (database.CloneOptions is not { PromotedMax: 1 } clone || clone.Max != nodes.Count)
+            Refuse("clone", $"database '{database.Id}' has one primary, and one copy on each of its nodes; remove "
+                + $"'clone', and name the nodes in the parameter '{DatabaseSettings.NodesKey}'");
+        if (database.StartTimeout < ShortestStart)
+            Refuse("start-timeout", $"the promotion of '{database.Id}' includes an election; give it a 'start-timeout' "
+                + $"of at least {TimeText.Write(ShortestStart)}");
+        var settings = DatabaseSettings.Read(key => Parameter(key)?.Value, out var fault);
+        if (fault is var (wrong, message)) values.Diagnostics.Error(PlaceOf(wrong), Codes.Contradiction, message);
+        foreach (var name in settings.NodeNames)
+            if (nodes.Find(name, PlaceOf(DatabaseSettings.NodesKey)) is { } node && nodes.IsRemote(node))
+                Refuse("params", $"remote node '{name}' cannot hold a copy of a database; name only members");
+
+        var holders = nodes.Ids.Those(node => !nodes.IsRemote(node) && settings.Admits(nodes.NameOf(node)));
+        if (settings.Mode == ReplicationMode.Strict && holders.Count < 2)
+            Refuse("params", $"with one copy, a strict '{database.Id}' would never commit; add a node, or write "
+                + $"'{DatabaseSettings.ModeKey}: sync'");
+        var scores = group.Scores.ToArray();
+        foreach (var node in nodes.Ids - holders) scores[node.Index] = Score.MinusInfinity;
+        return group with { Scores = scores };
+    }
+
+    private YamlScalar? Parameter(string key) => (resource.Find("params") as YamlMapping)?.Find(key) as YamlScalar;
+
+    private Place PlaceOf(string parameter) => Parameter(parameter)?.Place ?? resource.Place;
+
+    private void Refuse(string key, string why) =>
+        values.Diagnostics.Error((resource.Find(key) ?? resource).Place, Codes.Contradiction, why);
+}
