@@ -61,6 +61,22 @@ internal interface IServiceTruth : IExactTruth
 
     /// <summary>The nodes that a committed promotion ban of the resource's clone covers now.</summary>
     NodeSet BannedFromPromotion(int resource);
+
+    /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
+    IDatabaseTruth? Database(int resource);
+}
+
+/// <summary>What the copies of a database really do.</summary>
+internal interface IDatabaseTruth
+{
+    /// <summary>The primaries whose commits return.</summary>
+    NodeSet Acknowledging { get; }
+
+    /// <summary>The standbys that receive from a primary, and have caught up.</summary>
+    NodeSet Streaming { get; }
+
+    /// <summary>The copies that are being rewound or copied.</summary>
+    NodeSet Repairing { get; }
 }
 
 /// <summary>An action that an agent has begun.</summary>
@@ -97,4 +113,6 @@ internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long
 /// How many of them are on each copy that a primary has declared fit. With synchronous replication that is all of them.
 /// </param>
 /// <param name="Kept">How many of them this copy has.</param>
-internal sealed record DataPromotion(NodeId Node, int Resource, long Acknowledged, long Protected, long Kept);
+/// <param name="IsForced">An operator has accepted a loss.</param>
+internal sealed record DataPromotion(
+    NodeId Node, int Resource, long Acknowledged, long Protected, long Kept, bool IsForced = false);

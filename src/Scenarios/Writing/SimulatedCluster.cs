@@ -17,7 +17,7 @@ public static class SimulatedCluster
 
     /// <summary>
     /// The mapping <c>cluster</c> of a scenario file. Parameters of agents and commands of heuristics stay behind,
-    /// because among them are passwords. Only those that change the course of a fencing are kept.
+    /// because among them are passwords. Only those that change the course of a fencing or an election are kept.
     /// </summary>
     /// <param name="devices">Null if all fence devices take the usual time.</param>
     public static string Write(ClusterConfiguration cluster, DeviceModels? devices = null)
@@ -77,6 +77,10 @@ public static class SimulatedCluster
 
     private static ResourceGroup WithoutParameters(ResourceGroup group) => group with
     {
-        Members = [.. group.Members.Select(member => member with { Parameters = [] })],
+        Members = [.. group.Members.Select(member => member with { Parameters = [.. ModelledOf(member)] })],
     };
+
+    private static IEnumerable<KeyValuePair<string, string>> ModelledOf(Resource resource) =>
+        resource.Parameters.Where(each => resource.IsDatabase
+            && each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey);
 }

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -24,6 +25,9 @@ public sealed record RunOptions
     /// Planted: every disk says "durable" at once and gets there much later, as drives with a write-back cache did.
     /// </summary>
     public bool DisksLie { get; init; }
+
+    /// <summary>Planted: other decisions for the copies of a database.</summary>
+    internal Func<CopyInput, CopyStep> CopyRules { get; init; } = Resources.CopyRules.Decide;
 
     /// <summary>Planted: a node sends wrong messages, so that it is no bug if one is dropped.</summary>
     internal bool HasFaultyPeer { get; init; }

@@ -237,6 +237,7 @@ internal sealed class ScenarioRun
             Clocks = scenario.Clocks,
             Agents = scenario.Agents,
             DisksLie = options.DisksLie,
+            CopyRules = options.CopyRules,
             HasFaultyPeer = options.HasFaultyPeer,
             CrashAt = options.CrashAt,
             Reordering = options.Reordering,

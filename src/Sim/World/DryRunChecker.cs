@@ -122,9 +122,14 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     /// <summary>No agent is broken there, and no monitor has yet to find a failure.</summary>
     private bool IsKnown(SimNode node, Situation now) => world.Configuration.Resources.All(each =>
-        !node.Agents.Faults.IsBroken(each.Index) && world.Truth.IsActive(each.Index, node.Id)
+        !node.Agents.Faults.IsBroken(each.Index) && !IsHealing(each.Index) && world.Truth.IsActive(each.Index, node.Id)
         == (now.Configuration.FindResource(each.Id) is >= 0 and var index
             && now.Table[node.Id, index].State.IsRunning()));
+
+    /// <summary>A copy of a database that catches up becomes eligible by itself.</summary>
+    private bool IsHealing(int resource) => world.Truth.Replication(resource) is { } copies
+        && world.Truth.Promotion(resource).ActiveOn is { IsEmpty: false } primary
+        && !(copies.Streaming | primary).Contains(world.Truth.Resource(resource).ActiveOn);
 
     /// <summary>What agents, clients and timers change by themselves, as a node knows it that stays.</summary>
     private string Inputs(ForeseenState foreseen)
@@ -132,7 +137,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (world.Nodes.FirstOrDefault(node => node.IsRunning && !foreseen.Ending.Contains(node.Id))?.Stack
             is not { } stack) return "";
         var ending = foreseen.Ending.Select(world.Configuration.NameOf);
-        var attributes = stack.Of<IAttributes>().All.Changes.Where(each => !ending.Contains(each.Name.Owner));
+        var attributes = stack.Of<IAttributes>().All.Changes
+            .Where(each => !ending.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.Database);
         var tickets = string.Join(' ', stack.StatusOf("tickets")?.Values ?? []);
         return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
     }

@@ -57,5 +57,6 @@ internal sealed class MachineSleep(World world, SimNode node)
 
     private bool IsOfThisMachine(Occurrence occurrence) =>
         occurrence.Part == node.Disk || occurrence.Part == node.Agents || occurrence.Part == node.Watchdog
+        || (occurrence.Part as SimKeeper)?.Node == node
         || (occurrence.Part == node && occurrence.Code != NodeInput.Message);
 }

@@ -16,6 +16,7 @@ internal sealed class PhysicalTruth
     private readonly PeerWord?[] _words;
     private readonly NodeSet[] _outdated;
     private readonly SimDatabase?[] _databases;
+    private readonly SimReplication?[] _replications;
 
     public PhysicalTruth(World world)
     {
@@ -30,6 +31,8 @@ internal sealed class PhysicalTruth
         _words = [.. world.Configuration.Resources.Select(
             each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
         _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.Of(world, each))];
+        _replications = [.. world.Configuration.Resources.Select(
+            each => each.IsDatabase ? new SimReplication(world, each.Index) : null)];
         Prohibitions = new Prohibitions(world);
         Demotions = new RecordedDemotions(world);
         Copies = new RunningCopies(this);
@@ -97,6 +100,18 @@ internal sealed class PhysicalTruth
 
     /// <summary>Null for a resource without data.</summary>
     public SimDatabase? Database(int resource) => _databases[resource];
+
+    /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
+    public SimReplication? Replication(int resource) => _replications[resource];
+
+    public SimKeeper? Keeper(int resource, NodeId node) => _replications[resource]?.Keepers[node.Index];
+
+    public void DataChanged(int resource) => Touch(resource);
+
+    public void Reinstalled(NodeId node)
+    {
+        foreach (var replication in _replications) replication?.Erase(node);
+    }
 
     public void FaultChanged()
     {
@@ -222,6 +237,7 @@ internal sealed class PhysicalTruth
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
         _databases[resource]?.Refresh();
+        Keeper(resource, node)?.Begin();
         if (owner is not null)
             _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
                 : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver
@@ -263,6 +279,7 @@ internal sealed class PhysicalTruth
     {
         var wasPromoted = _promotions[resource].ActiveOn.Contains(node);
         _promotions[resource].Stopped(node, _world.Simulation.Now);
+        Keeper(resource, node)?.Demote();
         if (!wasPromoted) return;
         _databases[resource]?.Demote(node);
         Touch(resource);
@@ -275,6 +292,7 @@ internal sealed class PhysicalTruth
         var wasActive = IsActive(resource, node);
         _resources[resource].Stopped(node, _world.Simulation.Now);
         if (!wasActive) return;
+        Keeper(resource, node)?.End(isClean: true);
         _databases[resource]?.Refresh();
         Touch(resource);
         _world.Report(node, new ResourceChanged(resource, ResourceChange.Stop));
@@ -294,6 +312,7 @@ internal sealed class PhysicalTruth
     {
         if (!IsActive(resource, node)) return;
         Touch(resource);
+        Keeper(resource, node)?.End(isClean: false);
         _resources[resource].IsDisturbed = true;
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);
@@ -326,6 +345,7 @@ internal sealed class PhysicalTruth
 
     public void LostWithPower(NodeId node)
     {
+        for (var i = 0; i < _replications.Length; i++) Keeper(i, node)?.End(isClean: false);
         for (var i = 0; i < _words.Length; i++)
             if (IsActive(i, node))
                 _words[i]?.Lose(node);
@@ -385,5 +405,6 @@ internal sealed class PhysicalTruth
     {
         foreach (var node in _world.Configuration.AllNodes) Machines[node.Index].RefreshTroubles(_world, node);
         foreach (var data in _databases) data?.Refresh();
+        foreach (var replication in _replications) replication?.Refresh();
     }
 }

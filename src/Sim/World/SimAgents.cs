@@ -2,6 +2,7 @@ using System.Globalization;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -16,6 +17,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
     private const int Ended = 0;
     private const int TimedOut = 1;
+    private const int Answered = 2;
 
     /// <summary>
     /// How long after its timeout an agent that cannot be killed is given up: the real runner first asks it to end.
@@ -96,13 +98,15 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 : null,
             Deadline = _world.Simulation.Now + call.Timeout.Ticks,
             Unprepared = call.Action == AgentAction.Promote ? DatabaseAgentOf(call.Resource) : null,
+            Keeper = call.Action == AgentAction.Promote ? _world.Truth.Keeper(call.Resource, _node.Id) : null,
         };
         _running.Add(run);
         if (run.Fault is { How: not ResourceFaultKind.Slow }) _world.Truth.Resource(call.Resource).IsDisturbed = true;
         _world.Truth.ActionBegins(call, _node.Id);
         if (call.Action == AgentAction.Start) _world.Operators.Confirmed.OnStart(_node.Id, call.Resource);
         run.Journey?.Begin();
-        var usual = ModelOf(call.Resource).Of(call.Action);
+        // The time of a promotion passes in the keeper.
+        var usual = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
         var duration = _dice.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : usual);
         var neverEnds = run.Fault?.How == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.How == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
@@ -118,6 +122,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             TakeEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
+        else if (occurrence.Code == Answered) OnAnswered(run, (int)occurrence.Number);
+        else if (run is { Keeper: { } keeper, Works: true }) AwaitElection(run, keeper);
         else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
         else OnEnded(run);
     }
@@ -145,6 +151,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void LoseDaemon()
     {
         if (_running.Count > 0) _world.Watcher.Coverage.Count(AgentProbes.AgentKilled);
+        foreach (var run in _running) run.Keeper?.AbandonPromotion();
         if (_node.HasPower)
             foreach (var run in _running)
                 if (run.HasEffect && !DrawEffect(run))
@@ -178,6 +185,21 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             _world.Simulation.Schedule(
                 isDone ? 0 : RetryPause, new Occurrence(this, code, _node.IncarnationCount, 0, run));
         });
+    }
+
+    private void AwaitElection(AgentRun run, SimKeeper keeper)
+    {
+        var timeout = new Occurrence(this, TimedOut, _node.IncarnationCount, 0, run);
+        _running.Add(run);
+        _world.Simulation.Schedule(Math.Max(0, run.Deadline - _world.Simulation.Now), timeout);
+        keeper.BeginPromotion(code => _world.Simulation.Schedule(0, timeout with { Code = Answered, Number = code }));
+    }
+
+    private void OnAnswered(AgentRun run, int exitCode)
+    {
+        if (exitCode == DatabaseSettings.Declined) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
+        if (exitCode == Success) OnEnded(run);
+        else Reply(run, AgentOutcome.Exited, exitCode, "");
     }
 
     private void OnTimedOut(AgentRun run)
@@ -281,6 +303,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void Reply(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
+        run.Keeper?.AbandonPromotion();
         if (outcome == AgentOutcome.Exited) SetAttributes(resource.Index);
         if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
         {
@@ -288,7 +311,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        if (outcome == AgentOutcome.Exited && resource.IsPromotable)
+        if (outcome == AgentOutcome.Exited && resource is { IsPromotable: true, IsDatabase: false })
         {
             var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), resource.Id);
             // PAF's scores outlast a boot.
@@ -330,7 +353,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
         var isActive = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
-        var expected = outcome == AgentOutcome.Exited && (isActive || (isProbe && exitCode == NotRunning));
+        var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.Declined;
+        var expected = outcome == AgentOutcome.Exited
+            && (isActive || isDeclined || (isProbe && exitCode == NotRunning));
         _world.Watcher.ActionEnded(_node.Id, run.Call, outcome, expected, isActive);
         if (!expected) _world.Truth.ActionFailed(run.Call, _node.Id, outcome, exitCode);
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
@@ -363,9 +388,12 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         /// <summary>Of a promotion that has yet to mark the other copies of the data as outdated.</summary>
         public DatabaseAgent? Unprepared { get; set; }
 
+        /// <summary>Of a promotion that has its effect only by an election.</summary>
+        public SimKeeper? Keeper { get; init; }
+
         public bool Works => Fault is null or { How: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
 
-        public bool HasEffect => Works && Unprepared is null && Call.Action != AgentAction.Monitor;
+        public bool HasEffect => Works && Unprepared is null && Keeper is null && Call.Action != AgentAction.Monitor;
     }
 
     private sealed record ScoreTold(Action Then) : IClient

@@ -246,6 +246,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Disk.Replace(isRolledBack);
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
         if (how == DiskFaultKind.Reinstalled) Program.Evidence = default;
+        if (how == DiskFaultKind.Reinstalled) _world.Truth.Reinstalled(Id);
         _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
         _world.Report(Id, new PartChanged(

@@ -260,6 +260,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<DataPromotion> NewlyPromoted => world.Truth.NewlyPromoted;
 
+    public IDatabaseTruth? Database(int resource) => world.Truth.Replication(resource);
+
     public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
 
     public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.BannedFromPromotion(resource);
@@ -289,7 +291,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>Only a monitor notices that the primary is gone.</summary>
     public NodeSet Candidates(ResourceGroup group)
     {
-        var nodes = Nodes;
+        var nodes = world.Truth.Replication(group.Members[0].Index)?.Candidates ?? Nodes;
         foreach (var member in group.Members)
         foreach (var node in world.Nodes)
             if (node.Agents.DatabaseAgentOf(member.Index) is { } agent

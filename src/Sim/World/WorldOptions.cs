@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -42,6 +43,9 @@ internal sealed record WorldOptions
     /// Planted: every disk says "durable" at once and gets there much later, as drives with a write-back cache did.
     /// </summary>
     public bool DisksLie { get; init; }
+
+    /// <summary>Planted: other decisions for the copies of a database.</summary>
+    public Func<CopyInput, CopyStep> CopyRules { get; init; } = Resources.CopyRules.Decide;
 
     /// <summary>Planted: a node sends wrong messages, so that it is no bug if one is dropped.</summary>
     public bool HasFaultyPeer { get; init; }

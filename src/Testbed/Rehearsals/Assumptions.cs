@@ -22,7 +22,7 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (Services(each => each.Members.Select(RehearsalModels.TypeOf).Any(type => type is "podman" or "docker"))
             is [_, ..] containers)
             yield return $"{containers}: only the containers are rehearsed, not a start or a promotion inside them.";
-        if (Services(each => each.NeedsPrimary) is [_, ..] primaries)
+        if (Services(each => each.NeedsPrimary && !each.Members.First().IsDatabase) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
         foreach (var each in given.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))

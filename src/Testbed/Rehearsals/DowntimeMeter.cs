@@ -108,6 +108,7 @@ internal sealed class DowntimeMeter
             var index = group.Members[i].Index;
             nodes &= Steady((index, false), World.Truth.Resource(index).ActiveOn);
             if (needsPrimary) nodes &= Steady((index, true), World.Truth.Promotion(index).ActiveOn);
+            if (needsPrimary && World.Truth.Replication(index) is { } copies) nodes &= copies.Acknowledging;
         }
 
         return nodes;

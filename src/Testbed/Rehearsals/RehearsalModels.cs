@@ -68,7 +68,7 @@ internal sealed class RehearsalModels
     public IEnumerable<TimeSource> SourcesOf(IEnumerable<string> agents) =>
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
 
-    /// <summary>A resource with a model of its own gets an agent name of its own.</summary>
+    /// <summary>A resource with a model of its own gets an agent name of its own, unless that has a meaning.</summary>
     private Resource Time(Resource resource)
     {
         var (model, basis) = Find(_known.Agents.All, resource.Agent) is { } own ? (own, TimeBasis.Measured)
@@ -94,7 +94,7 @@ internal sealed class RehearsalModels
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
         var isOwn = history.Count > 0 || model.Attributes.Count > 0
             || _sources.GetValueOrDefault(resource.Agent, source) != source;
-        var name = isOwn ? $"{resource.Agent}@{resource.Id}" : resource.Agent;
+        var name = isOwn && !resource.IsDatabase ? $"{resource.Agent}@{resource.Id}" : resource.Agent;
         _agents.Set(name, model);
         _sources[name] = source;
         return resource with { Agent = name };

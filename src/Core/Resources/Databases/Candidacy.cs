@@ -3,12 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A copy that the manager promotes (paper 4.4.5). The manager's reasons may be outdated, so the copy opens an election,
+/// A copy that the manager promotes (paper 4.4.5). Its reasons may be outdated, so the copy opens an election,
 /// gathers the answers, fetches the WAL that it lacks, and commits itself as the primary before it becomes one.
 /// </summary>
 internal sealed class Candidacy(CopyInput input, DatabaseState published)
 {
-    /// <summary>An attempt holds up every other action on its instance, so it ends. The next one keeps its WAL.</summary>
+    /// <summary>An attempt holds up other actions on its instance, so it ends. Fetched WAL is kept.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     /// <summary>How long a candidate waits for answers that its proof does not need.</summary>
@@ -87,7 +87,7 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         return Local.CannotFollow(best.Node) ? GiveUp(input) : new CopyStep.Wait(IsUrgent: true);
     }
 
-    /// <summary>The record names holders from the start, so that this node may be lost before any standby follows.</summary>
+    /// <summary>It names holders at once, so that this node may be lost before any standby follows.</summary>
     private DatabaseRecord Win(CopyReport[] others, bool isForced)
     {
         var isAsync = input.Settings.Mode == ReplicationMode.Async;

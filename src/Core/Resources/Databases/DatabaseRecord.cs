@@ -13,7 +13,7 @@ internal readonly partial record struct CopyName(NodeId Node, [Fixed64] ulong Id
 [Wire]
 internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)] IReadOnlyList<CopyName> Awaited)
 {
-    /// <summary>With two, the loss of one stalls no commit. Each further one is one more that a failover needs.</summary>
+    /// <summary>With two, the loss of one stalls no commit. But a failover needs all of them.</summary>
     public const int MaxAwaited = 2;
 
     public static SyncRule Alone { get; } = new(true, []);
@@ -54,7 +54,8 @@ internal sealed partial record DatabaseRecord(
     public DatabaseRecord Forcing(NodeId node) => this with { Forced = node };
 
     /// <summary>Whether that is another database than the cluster's.</summary>
-    public bool IsForeign(LocalCopy copy) => Primary is not null && copy.Data == CopyData.Whole && copy.System != System;
+    public bool IsForeign(LocalCopy copy) =>
+        Primary is not null && copy.Data == CopyData.Whole && copy.System != System;
 
     public string ToText() => DatabaseKeys.TextOf(this);
 }

@@ -61,12 +61,13 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     {
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
         int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
-        return uint.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number)
-            ? (ulong)number << shift
-            : null;
+        return ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number)
+            && number <= ulong.MaxValue >> shift
+                ? number << shift
+                : null;
     }
 
-    public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Contains(node);
+    public bool Admits(string node) => NodeNames.Count == 0 || NodeNames.Any(each => NodeName.Same(each, node));
 
     public NodeSet NodesIn(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Those(node => Admits(cluster.NameOf(node)));

@@ -22,8 +22,8 @@ internal static class PrimaryRules
         // What was acknowledged under an earlier rule lies before the barrier.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
-        var near = streams.Where(each => each.Flushed + input.Settings.MaxLagBytes >= local.Position.Lsn)
-            .Select(each => each.Copy).Distinct();
+        var floor = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
+        var near = streams.Where(each => each.Flushed >= floor).Select(each => each.Copy).Distinct();
         var next = record with
         {
             Rule = rule,

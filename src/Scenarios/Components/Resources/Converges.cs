@@ -137,7 +137,21 @@ internal sealed class Converges(ITruth truth) : IChecker
         return Demand(nodes, doubts.About(group, nodes, Role.Started), left => FindStopped(group, left, runnable))
             ?? Demand(
                 runnable.ForPromotion(group, nodes), doubts.About(group, nodes, Role.Promoted),
-                left => FindUnpromoted(group, left));
+                left => FindUnpromoted(group, left))
+            ?? Demand(nodes, doubts.About(group, nodes, Role.Promoted), left => FindUnhealed(group.Members[0], left));
+    }
+
+    /// <summary>Beside a primary each copy of a database streams, and commits return unless they must wait.</summary>
+    private string? FindUnhealed(Resource resource, NodeSet nodes)
+    {
+        if ((truth as IServiceTruth)?.Database(resource.Index) is not { } database) return null;
+        var primary = truth.PromotedOn(resource.Index) & nodes;
+        var standbys = (truth.ActiveOn(resource.Index) & nodes) - primary;
+        if (primary.IsEmpty) return null;
+        if (standbys - database.Streaming is { IsEmpty: false } idle)
+            return $"{resource.Id} does not stream to {truth.Cluster.NamesOf(idle)}";
+        var mustWait = standbys.IsEmpty && DatabaseSettings.Of(resource).Mode == ReplicationMode.Strict;
+        return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
     }
 
     /// <summary>Takes nodes in doubt out of the demand until it is met. Only those exemptions are counted.</summary>

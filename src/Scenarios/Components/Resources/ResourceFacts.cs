@@ -20,7 +20,18 @@ internal static class ResourceFacts
             "outdated",
             "outdated(vip): on how many nodes it runs without a parameter that has changed",
             Outdated),
+        OfCopies("writable", "on how many nodes it acknowledges writes", each => each.Acknowledging),
+        OfCopies("streaming", "how many of its standbys have caught up with a primary", each => each.Streaming),
+        OfCopies("repairing", "how many of its copies are being rewound or copied", each => each.Repairing),
     ];
+
+    private static Fact OfCopies(string name, string meaning, Func<IDatabaseTruth, NodeSet> nodesOf)
+    {
+        return Fact.OfResources(name, $"{name}(db): {meaning} (ocf:ocf:postgresql)", Count);
+
+        int? Count(IFacts facts, int[] resources) =>
+            (facts as IServiceTruth)?.Database(resources[0]) is { } database ? nodesOf(database).Count : null;
+    }
 
     private static NodeSet? PreviousOwners(IFacts facts, int[] resources)
     {

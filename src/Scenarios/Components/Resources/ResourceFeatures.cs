@@ -61,6 +61,10 @@ internal static class ResourceFeatures
         },
         new("promotion bans", 10, AddPromotionBans) { Fits = draft => PromotableClones(draft).Length > 0 },
         new("a primary that serves until its stop", 10, AddLingeringPrimary),
+        new("a database that heals itself", 6, AddPostgreSql)
+        {
+            Excludes = ["an upgrade", "an upgrade by clean restarts"],
+        },
     ];
 
     private static string[] PromotableClones(Draft draft) =>
@@ -91,6 +95,18 @@ internal static class ResourceFeatures
         draft.Add("resources", "id: vip, agent: 'ocf:heartbeat:IPaddr2'");
         draft.Add("constraints", "colocation: vip with promoted db");
         draft.Add("constraints", "order: promote db then start vip");
+    }
+
+    private static void AddPostgreSql(Draft draft)
+    {
+        var mode = draft.OneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
+        draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}}}");
+        draft.AddStep("at: 8s..30s, " + draft.OneOf(
+            "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
+            "for: 2s..10s, ban: {resource: pg, node: primary(pg)}"));
+        if (draft.OneOf("alone", "address") == "alone") return;
+        draft.Add("resources", "id: pg-vip, agent: 'ocf:heartbeat:IPaddr2'");
+        draft.Add("constraints", "colocation: pg-vip with promoted pg");
     }
 
     /// <summary>Its stop is slow, so that faults meet the time between the demotion and the next promotion.</summary>

@@ -5,8 +5,11 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
 {
     public static Exemption AsynchronousLag { get; } = new(
         "asynchronous-lag",
-        "With `rep_mode: async` a promotion loses the writes that had not reached a standby which still counted as "
-        + "streaming.");
+        "With `rep_mode: async` or `replication: async` a promotion loses the writes that had not reached a standby "
+        + "which still counted as streaming, or as within `max_lag`.");
+
+    public static Exemption ForcedPromotion { get; } = new(
+        "forced-promotion", "An operator has forced the promotion of a copy, and so has given up what it lacks.");
 
     public Aspect Judges => Aspect.Resources;
 
@@ -28,8 +31,10 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
 
     private Exemption? FindExemption(DataPromotion promotion) =>
         promotion.Kept >= promotion.Protected ? AsynchronousLag
+        : promotion.IsForced ? ForcedPromotion
         : truth.MayHaveLostState ? SharedExemptions.StateLost
         : truth.Exemptions.Quorums is { IsSurvivorGivenUp: true } quorums
-            && (truth.Cluster.Quorum.TwoNode || quorums.IsRevived) ? SharedExemptions.SurvivorGivenUp
+            && (truth.Cluster.Quorum.TwoNode || (quorums.IsRevived && truth.Database(promotion.Resource) is null))
+            ? SharedExemptions.SurvivorGivenUp
         : null;
 }

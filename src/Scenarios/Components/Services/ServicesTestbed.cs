@@ -14,7 +14,7 @@ internal static class ServicesTestbed
         + "the coordinator had, and at how old they were.",
         static truth => truth is IServiceTruth exact ? new LostWrites(exact) : null)
     {
-        Exemptions = [LostWrites.AsynchronousLag, StateLost, SurvivorGivenUp],
+        Exemptions = [LostWrites.AsynchronousLag, LostWrites.ForcedPromotion, StateLost, SurvivorGivenUp],
         WhyUnknown = "no report shows which writes a copy of a database has",
     };
 

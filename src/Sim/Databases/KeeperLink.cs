@@ -1,0 +1,68 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>One connection of a simulated keeper to its node: a watch of its entries, and writes.</summary>
+internal sealed class KeeperLink(SimNode node, string resource, Action onNews) : IClient
+{
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly HashSet<string> _writing = [];
+    private DatabaseState _reading = DatabaseState.In(node.Stack?.Of<IAttributes>().All.Generation ?? 0);
+    private ClientCall _watch;
+
+    /// <summary>Null until a linearizable read has been answered, and after the end.</summary>
+    public DatabaseState? State { get; private set; }
+
+    public bool HasEnded { get; private set; }
+
+    public void Open()
+    {
+        _watch = node.Clients.Connect(this);
+        var read = new ReadState(DatabaseKeys.PrefixOf(resource), IsPrefix: true, IsNewest: true, IsWatch: true, 0);
+        node.Schedule(0, NodeInput.Command, 0, read with { Call = _watch });
+    }
+
+    public void Close()
+    {
+        if (HasEnded) return;
+        node.Clients.Disconnect(_watch);
+        node.Schedule(0, NodeInput.Command, 0, new CallEnded(_watch, HasDied: true));
+        Ended();
+    }
+
+    public bool TryPublish(CopyReport report) => TryWrite(DatabaseKeys.Report(resource, node.Id), report.ToText(), []);
+
+    public bool TryCommit(DatabaseRecord record, ulong revision) => DatabaseKeys.Record(resource) is var key
+        && TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
+
+    public void Told(ClientAnswer answer, bool isLast)
+    {
+        if (answer is not StateTold told || isLast)
+        {
+            Close();
+            return;
+        }
+
+        if (told.IsWhole) _reading = DatabaseState.In(_reading.Record.Generation);
+        foreach (var entry in told.Entries) _reading = _reading.With(entry.Key, entry.Value, entry.Changed);
+        foreach (var gone in told.Gone) _reading = _reading.With(gone.Key, null, 0);
+        if (told.IsMore) return;
+        State = _reading;
+        onNews();
+    }
+
+    public void Ended() => (HasEnded, State) = (true, null);
+
+    /// <summary>A write that has timed out may still be committed.</summary>
+    private bool TryWrite(string key, string text, StateCondition[] conditions)
+    {
+        if (HasEnded || !_writing.Add(key)) return false;
+        new SimCall(node, _ => _writing.Remove(key))
+            .Ask(new ChangeState(conditions, [new StateWrite(key, text)], "", WriteTimeout));
+        return true;
+    }
+}

@@ -1,0 +1,249 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The process that keeps one copy of a database, from the start of its instance to its end. It decides nothing: it
+/// asks <see cref="CopyRules"/>, as the real one does. A step takes effect some time after it was decided.
+/// </summary>
+internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, Dice dice) : IWorldPart
+{
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000;
+
+    private KeeperLink? _link;
+    private CopyStep? _step;
+    private Action<int>? _onPromoted;
+    private Instant _since;
+    private Instant _publishedAt;
+    private ulong _attempt;
+    private ulong _revision;
+    private long _turn;
+    private bool _isCommitting;
+    private bool _isForced;
+
+    public SimNode Node => world.Nodes[id.Index];
+
+    /// <summary>Null while the instance does not run.</summary>
+    public DatabaseSettings? Settings { get; private set; }
+
+    public NodeSet Members => world.Truth.Beliefs.ViewOf(id)?.Nodes ?? NodeSet.Of(id);
+
+    private SimServer Server => all.Servers[id.Index];
+
+    private Resource Definition => world.Configuration.Resources[resource];
+
+    public bool IsEligible(NodeSet running) => Settings is { } settings && _link?.State is { } state
+        && Succession.ScoreOf(state, settings.NodesIn(Node.Program.File), running & Members, id) >= 0;
+
+    public void Begin()
+    {
+        Settings = DatabaseSettings.Of(Definition);
+        Sleep(1);
+    }
+
+    public void End(bool isClean)
+    {
+        if (Settings is null) return;
+        all.Refresh();
+        _attempt = 0;
+        if (_step is CopyStep.Promote promote && dice.CoinFlip()) Promote(promote);
+        StopServer(isClean);
+        _link?.Close();
+        (Settings, _link, _step) = (null, null, null);
+        Answer(AgentVerdict.NotRunning);
+    }
+
+    /// <param name="then">Gets the exit code of the action.</param>
+    public void BeginPromotion(Action<int> then)
+    {
+        _onPromoted = then;
+        if (Settings is null) Answer(AgentVerdict.NotRunning);
+        else if (Server.IsPrimary) Answer(AgentVerdict.Success);
+        else (_attempt, _since) = (all.NextId(), Node.Now);
+        Wake();
+    }
+
+    /// <summary>The action has been killed.</summary>
+    public void AbandonPromotion()
+    {
+        if (_onPromoted is not null) (_attempt, _onPromoted) = (0, null);
+    }
+
+    public void Demote()
+    {
+        if (!Server.IsPrimary) return;
+        (_attempt, _step) = (0, null);
+        StopServer(isClean: true);
+        Wake();
+    }
+
+    public void Happen(in Occurrence occurrence)
+    {
+        if (occurrence.Number != _turn || Settings is null) return;
+        all.Refresh();
+        if (_step is { } step)
+        {
+            _step = null;
+            if (!TryFinish(step))
+            {
+                Sleep(RetryMs);
+                return;
+            }
+
+            all.Refresh();
+        }
+
+        if (Settings is { } settings) Decide(settings);
+    }
+
+    private void Decide(DatabaseSettings settings)
+    {
+        if (_link is not { HasEnded: false } && Node.IsRunning) (_link = new(Node, Definition.Id, Wake)).Open();
+        var input = Observe(settings);
+        _isCommitting &= input.State is null || input.State.Revision == _revision;
+        Publish(input);
+        var step = world.Options.CopyRules(input);
+        if (step is CopyStep.Commit { Record: var next } && input.State is { } known) Commit(known, next);
+        if (step is CopyStep.Wait && input.State is not null && !_isCommitting) Vouch(settings);
+        _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
+        Sleep(step switch
+        {
+            CopyStep.Wait { IsUrgent: true } => UrgentPollMs,
+            CopyStep.Wait or CopyStep.Commit => PollMs,
+            CopyStep.Create => dice.Between(300, 1000),
+            CopyStep.Promote => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
+                / TimeSpan.TicksPerMillisecond,
+            _ => dice.Between(1, 20),
+        });
+    }
+
+    private CopyInput Observe(DatabaseSettings settings) => new(
+        settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), _attempt,
+        Node.Now - _since);
+
+    private void Publish(CopyInput input)
+    {
+        if (CopyRules.Report(input) is { } report
+            && report.IsNewsAfter(input.State?.ReportOf(id), Node.Now - _publishedAt)
+            && _link?.TryPublish(report) == true)
+            _publishedAt = Node.Now;
+    }
+
+    private void Commit(DatabaseState known, DatabaseRecord next)
+    {
+        if (_link?.TryCommit(next, known.Revision) != true) return;
+        (_isCommitting, _revision) = (true, known.Revision);
+        _isForced = known.Record.Forced == id;
+    }
+
+    /// <summary>A primary that leaves the record as it is says that each near standby is within the limit.</summary>
+    private void Vouch(DatabaseSettings settings)
+    {
+        if (settings.Mode == ReplicationMode.Async && Server is { IsPrimary: true, Wal: { } wal })
+            all.Writes.Add(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
+    }
+
+    private bool TryFinish(CopyStep step)
+    {
+        switch (step)
+        {
+            case CopyStep.Create:
+                Server.Create();
+                Report("is created");
+                break;
+            case CopyStep.Start:
+                Server.Start();
+                break;
+            case CopyStep.Stop:
+                StopServer(isClean: true);
+                break;
+            case CopyStep.Follow follow:
+                Server.Follow(follow.Node);
+                Report($"follows {NameOf(follow.Node)}");
+                break;
+            case CopyStep.Detach:
+                Server.Detach();
+                break;
+            case CopyStep.Rewind rewind:
+                return TryBegin(CopyJob.Rewind, rewind.Node);
+            case CopyStep.Copy copy:
+                return TryBegin(CopyJob.Copy, copy.Node);
+            case CopyStep.Apply { Rule: var rule }:
+                Server.Apply(rule);
+                Report(Describe(rule));
+                break;
+            case CopyStep.Promote promote:
+                Promote(promote);
+                break;
+            case CopyStep.Decline:
+                _attempt = 0;
+                Report("declines the promotion");
+                Answer(DatabaseSettings.Declined);
+                break;
+            case CopyStep.Resign:
+                Report("is no longer the elected primary");
+                Node.Agents.Die(resource);
+                break;
+            default:
+                throw new InvariantViolation($"no simulated keeper takes the step {step}");
+        }
+
+        return true;
+    }
+
+    /// <summary>A promotion that nobody waits for any more leaves its timeline, and a server that is down.</summary>
+    private void Promote(CopyStep.Promote step)
+    {
+        all.Writes.OnPromoted(id, Server.Promote(step.Timeline, step.Rule), _isForced);
+        Report($"begins timeline {step.Timeline}, and {Describe(step.Rule)}");
+        _since = Node.Now;
+        if (_attempt == 0)
+        {
+            Server.Stop(isClean: false);
+            return;
+        }
+
+        world.Truth.Promoted(resource, id);
+        Answer(AgentVerdict.Success);
+    }
+
+    private void StopServer(bool isClean)
+    {
+        all.Refresh();
+        Server.Stop(isClean);
+        all.Refresh();
+        if (isClean && Settings is { } settings) Publish(Observe(settings));
+    }
+
+    private bool TryBegin(CopyJob job, NodeId from)
+    {
+        if (!Server.TryBegin(job, from)) return false;
+        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {NameOf(from)}");
+        return true;
+    }
+
+    private void Answer(int exitCode)
+    {
+        (var then, _onPromoted) = (_onPromoted, null);
+        then?.Invoke(exitCode);
+    }
+
+    private void Wake()
+    {
+        if (_step is null) Sleep(0);
+    }
+
+    private void Sleep(long ms) =>
+        world.Simulation.Schedule(ms * TimeSpan.TicksPerMillisecond, new Occurrence(this, 0, Number: ++_turn));
+
+    private string Describe(SyncRule rule) => rule.IsAlone ? "commits alone"
+        : rule.Awaited.Count == 0 ? "commits nothing"
+        : $"commits with {string.Join(" or ", rule.Awaited.Select(each => NameOf(each.Node)))}";
+
+    private string NameOf(NodeId node) => world.Configuration.NameOf(node);
+
+    private void Report(string what) => world.Report(id, new Told("database", $"{Definition.Id} {what}"));
+}

@@ -1,0 +1,36 @@
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>The WAL that one primary has written. Two of them can have the same number, as in PostgreSQL.</summary>
+/// <param name="parent">The WAL that it continues; null for a new database.</param>
+internal sealed class SimTimeline(ulong system, int number, SimWal? parent)
+{
+    public ulong System => system;
+
+    public int Number => number;
+
+    public SimWal? Parent => parent;
+}
+
+/// <summary>The WAL of a copy, from the creation of its database on. It counts writes.</summary>
+internal readonly record struct SimWal(SimTimeline Timeline, long End)
+{
+    public const int BytesPerWrite = 1024;
+
+    public WalPosition Position => new(Timeline.Number, (ulong)End * BytesPerWrite);
+
+    public SimWal UpTo(long end) => Timeline.Parent is { } parent && end <= parent.End
+        ? parent.UpTo(end)
+        : this with { End = Math.Clamp(end, 0, End) };
+
+    /// <summary>How many writes both have.</summary>
+    public long SharedWith(SimWal? other)
+    {
+        for (SimWal? own = this; own is { } left; own = left.Timeline.Parent)
+        for (var theirs = other; theirs is { } right; theirs = right.Timeline.Parent)
+            if (left.Timeline == right.Timeline)
+                return Math.Min(left.End, right.End);
+        return 0;
+    }
+}

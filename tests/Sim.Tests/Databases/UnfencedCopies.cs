@@ -1,0 +1,233 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>
+/// Keepers without a manager or fencing: any of them may be promoted at any time, and nothing stops a former primary.
+/// Each reads the state late, its writes land late and in any order, and its members are made up.
+/// </summary>
+internal sealed class UnfencedCopies
+{
+    private readonly Random _random;
+    private readonly Func<CopyInput, CopyStep> _rules;
+    private readonly DatabaseSettings _settings;
+    private readonly Machine[] _machines;
+    private readonly List<DatabaseState> _history = [DatabaseState.In(0)];
+    private readonly List<Func<DatabaseState, DatabaseState>> _writes = [];
+    private SimWal? _acknowledged;
+    private SimWal? _newest;
+    private ulong _lastId;
+    private string? _offence;
+
+    public UnfencedCopies(int seed, Func<CopyInput, CopyStep> rules)
+    {
+        (_random, _rules) = (new Random(seed), rules);
+        _settings = new DatabaseSettings(OneIn(3) ? ReplicationMode.Strict : ReplicationMode.Sync, 0, []);
+        _machines = NodeSet.FirstNodes(_random.Next(2, 5)).Select(node => new Machine(node));
+    }
+
+    /// <summary>The promotions that had acknowledged writes to keep.</summary>
+    public int Successions { get; private set; }
+
+    private NodeSet Nodes => NodeSet.FirstNodes(_machines.Length);
+
+    /// <summary>Null if nothing went wrong.</summary>
+    public string? Run()
+    {
+        for (var i = 0; i < 4000 && _offence is null; i++)
+        {
+            var machine = _machines[_random.Next(_machines.Length)];
+            if (OneIn(25)) Disturb(machine);
+            if (OneIn(2)) Serve(machine);
+            else if (!machine.IsStalled) Keep(machine);
+            if (_writes.Count == 0 || OneIn(2)) continue;
+            var next = _random.Next(_writes.Count);
+            _history.Add(_writes[next](_history[^1]));
+            _writes.RemoveAt(next);
+        }
+
+        return _offence;
+    }
+
+    private void Disturb(Machine machine)
+    {
+        (machine.IsStalled, machine.IsSlow, machine.IsLate) = (OneIn(6), OneIn(4), OneIn(2));
+        machine.Members = Nodes.Those(_ => !OneIn(5));
+        if (OneIn(8))
+        {
+            (machine.Attempt, machine.Step, machine.Seen) = (0, null, _history.Count - 1);
+            machine.Stop();
+            if (OneIn(10) && _newest is not null) Replace(machine, null, CopyData.None);
+        }
+        else if (machine.Local.Server != ServerState.Primary && machine.Step is null)
+        {
+            if (OneIn(_machines.Any(each => each.Attempt != 0) ? 8 : 1)) machine.Attempt = NextId();
+            else if (OneIn(3)) machine.Attempt = 0;
+        }
+    }
+
+    private void Keep(Machine machine)
+    {
+        (var step, machine.Step) = (machine.Step, null);
+        if (step is not null)
+        {
+            Take(machine, step);
+            return;
+        }
+
+        if (!OneIn(4)) machine.Seen = _history.Count - 1;
+        var (state, age) = (_history[machine.Seen], TimeSpan.FromSeconds(machine.IsLate ? 10 : 0));
+        var input = new CopyInput(
+            _settings, machine.Node, Nodes, machine.Members, state, Observe(machine), machine.Attempt, age);
+        if (CopyRules.Report(input) is { } report && report.IsNewsAfter(state.ReportOf(machine.Node), TimeSpan.Zero))
+            _writes.Add(now => now.With(report));
+        step = _rules(input);
+        if (step is CopyStep.Commit { Record: var next })
+            _writes.Add(now => now.Revision == state.Revision ? new(next, now.Revision + 1, now.Reports) : now);
+        else if (step is not CopyStep.Wait) machine.Step = step;
+    }
+
+    private LocalCopy Observe(Machine machine) => machine.Wal is not { } wal ? machine.Local : machine.Local with
+    {
+        System = wal.Timeline.System, Position = (machine.HasReplayed ? wal : wal.UpTo(wal.End - 5)).Position,
+        IsFinal = machine is { HasReplayed: true, Local: { Server: ServerState.Standby, Upstream: null } },
+        Streams =
+        [
+            .. from each in _machines
+               where each.Source == machine
+               select new WalStream(each.Name, each.Wal?.Position.Lsn ?? 0),
+        ],
+    };
+
+    private void Take(Machine machine, CopyStep step)
+    {
+        switch (step)
+        {
+            case CopyStep.Create:
+                Replace(machine, new SimWal(new SimTimeline(NextId(), 1, null), 1), CopyData.Whole);
+                break;
+            case CopyStep.Start:
+                machine.Local = machine.Local with { Server = ServerState.Standby };
+                break;
+            case CopyStep.Follow follow:
+                machine.Local = machine.Local with { Upstream = follow.Node, Obstacle = FollowObstacle.None };
+                break;
+            case CopyStep.Detach:
+                (machine.Source, machine.Local) = (null, machine.Local with { Upstream = null, Job = CopyJob.None });
+                break;
+            case CopyStep.Rewind or CopyStep.Copy:
+                Replace(machine, null, CopyData.Partial);
+                var source = (step as CopyStep.Rewind)?.Node ?? (step as CopyStep.Copy)?.Node;
+                machine.Local = machine.Local with { Job = CopyJob.Copy, Upstream = source };
+                break;
+            case CopyStep.Apply apply:
+                machine.Local = machine.Local with { Rule = apply.Rule, Barrier = null };
+                break;
+            case CopyStep.Promote promote:
+                Promote(machine, promote);
+                break;
+            default:
+                machine.Attempt = 0;
+                if (step is not CopyStep.Decline) machine.Stop();
+                break;
+        }
+    }
+
+    /// <summary>A winner may be overtaken before it is promoted. It then must acknowledge nothing.</summary>
+    private void Promote(Machine machine, CopyStep.Promote step)
+    {
+        var before = Assert.NotNull(machine.Wal);
+        foreach (var each in _machines.Where(each => each.Source == machine)) each.Source = null;
+        machine.Wal = new SimWal(new SimTimeline(before.Timeline.System, step.Timeline, before), before.End + 1);
+        machine.Local = machine.Local with { Server = ServerState.Primary, Rule = machine.Rule = step.Rule };
+        if (step.Timeline == _newest?.Timeline.Number) _offence = "a timeline is used twice";
+        if (step.Timeline < _newest?.Timeline.Number) return;
+        _newest = machine.Wal;
+        if (_acknowledged is not null) Successions++;
+        if (before.SharedWith(_acknowledged) < _acknowledged?.End) _offence = "a promotion loses a write";
+    }
+
+    private void Serve(Machine machine)
+    {
+        if (machine is { Local: { Server: ServerState.Primary, Rule: { } rule }, Wal: { } wal })
+        {
+            machine.Wal = wal with { End = wal.End + 1 };
+            if (machine.Rule.IsAlone) Acknowledge(machine.Wal.Value);
+            if (machine.Local.Barrier is null && OneIn(4))
+                (machine.Rule, machine.Local) = (rule, machine.Local with { Barrier = machine.Wal?.Position.Lsn });
+        }
+
+        machine.HasReplayed |= machine.Local.Server != ServerState.Down && !machine.IsSlow;
+        machine.Source = null;
+        if (machine.Local.Upstream is not { } node
+            || _machines[node.Index] is not { Local.Server: not ServerState.Down, Wal: { } sent } source) return;
+        if (machine.Wal is not { } own) Replace(machine, sent, CopyData.Whole);
+        else if (own.SharedWith(sent) == own.End) Receive(machine, source, machine.IsSlow ? own : sent);
+        else machine.Local = machine.Local with { Obstacle = FollowObstacle.Diverged };
+    }
+
+    private void Receive(Machine standby, Machine source, SimWal wal)
+    {
+        (standby.Source, standby.Wal) = (source, wal);
+        if (source.Local.Server == ServerState.Primary && source.Rule.Awaited.Contains(standby.Name)
+            && wal.Timeline == source.Wal?.Timeline) Acknowledge(wal);
+    }
+
+    private void Acknowledge(SimWal wal)
+    {
+        if (wal.Timeline != _newest?.Timeline && wal.SharedWith(_newest) < wal.End)
+            _offence = "a former primary acknowledges a write";
+        if (!(wal.End <= _acknowledged?.End)) _acknowledged = wal;
+    }
+
+    private void Replace(Machine machine, SimWal? wal, CopyData data)
+    {
+        machine.Stop();
+        (machine.Wal, machine.Local) = (wal, LocalCopy.Empty with { Data = data, Id = NextId() });
+    }
+
+    private ulong NextId() => ++_lastId << 32;
+
+    private bool OneIn(int count) => _random.Next(count) == 0;
+
+    private sealed class Machine(NodeId node)
+    {
+        public NodeId Node => node;
+
+        public CopyName Name => new(node, Local.Id);
+
+        public LocalCopy Local { get; set; } = LocalCopy.Empty;
+
+        public SimWal? Wal { get; set; }
+
+        /// <summary>The one that is in force.</summary>
+        public SyncRule Rule { get; set; } = SyncRule.Never;
+
+        public Machine? Source { get; set; }
+
+        public NodeSet Members { get; set; }
+
+        /// <summary>Decided, and not yet taken.</summary>
+        public CopyStep? Step { get; set; }
+
+        public ulong Attempt { get; set; }
+
+        /// <summary>The place of its keeper in the history of the state.</summary>
+        public int Seen { get; set; }
+
+        public bool HasReplayed { get; set; }
+
+        /// <summary>Its keeper stands still, and its server does not.</summary>
+        public bool IsStalled { get; set; }
+
+        /// <summary>Its server replays and flushes nothing.</summary>
+        public bool IsSlow { get; set; }
+
+        /// <summary>Its keeper has waited long enough for what it can do without.</summary>
+        public bool IsLate { get; set; }
+
+        public void Stop() =>
+            (Source, HasReplayed, Local) = (null, false, LocalCopy.Empty with { Data = Local.Data, Id = Local.Id });
+    }
+}
