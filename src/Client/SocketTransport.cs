@@ -10,7 +10,7 @@ internal sealed class SocketTransport : ITransport
 
     private readonly NetworkStream _stream;
 
-    private SocketTransport(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
+    public SocketTransport(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
 
     public SafeSocketHandle Descriptor => _stream.Socket.SafeHandle;
 

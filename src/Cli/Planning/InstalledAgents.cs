@@ -19,17 +19,19 @@ internal sealed class InstalledAgents : IDoctorTools
     public XElement? MetadataOf(string provider, string type)
     {
         var path = Path.Combine(Root, "resource.d", provider, type);
-        if (!_known.TryGetValue(path, out var metadata)) _known[path] = metadata = File.Exists(path) ? Ask(path) : null;
-        return metadata;
+        if (_known.TryGetValue(path, out var metadata)) return metadata;
+        return _known[path] = new AgentName(provider, type).IsBuiltIn
+            ? Ask(AgentCommands.Program, AgentName.BuiltInArgument)
+            : File.Exists(path) ? Ask(path) : null;
     }
 
-    private static XElement? Ask(string path)
+    private static XElement? Ask(string path, params string[] first)
     {
         using var children = new ChildRunner();
         try
         {
             var environment = Launch.Of([path], ("OCF_ROOT", Root)).Environment;
-            var agent = new ChildSpec(path, ["meta-data"], environment, "", Timeout, IsUrgent: false);
+            var agent = new ChildSpec(path, [.. first, "meta-data"], environment, "", Timeout, IsUrgent: false);
             var text = children.RunAsync(agent with { MaxOutput = AgentHost.MaxMetaData }).Result.Output;
             using var reader = XmlReader.Create(
                 new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore });

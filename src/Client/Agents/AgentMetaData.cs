@@ -6,10 +6,11 @@ namespace Ocf.Client;
 internal static class AgentMetaData
 {
     public static XElement Of(
-        string description, IEnumerable<ResourceParameter> parameters, IEnumerable<string> actions, TimeSpan timeout) =>
+        string name, string description, IEnumerable<ResourceParameter> parameters, IEnumerable<string> actions,
+        TimeSpan timeout) =>
         new(
             "resource-agent",
-            new XAttribute("name", AppDomain.CurrentDomain.FriendlyName),
+            new XAttribute("name", name),
             new XElement("version", "1.1"),
             Texts(description),
             new XElement("parameters", parameters.Select(Of)),

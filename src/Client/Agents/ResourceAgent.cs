@@ -14,6 +14,9 @@ public abstract class ResourceAgent(string description, params ResourceParameter
     /// <summary>The timeout that the meta-data advises for each action.</summary>
     protected virtual TimeSpan Timeout => TimeSpan.FromSeconds(20);
 
+    /// <summary>The type of the agent, for its meta-data.</summary>
+    internal virtual string Name => AppDomain.CurrentDomain.FriendlyName;
+
     /// <summary>Carries out the action that the first argument of the program names.</summary>
     /// <returns>The exit code of the program.</returns>
     public async Task<int> RunAsync(string[] arguments)
@@ -54,7 +57,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         string[] names = [.. actions.Keys, "monitor", "meta-data"];
         if (action == "meta-data")
         {
-            Console.WriteLine(AgentMetaData.Of(description, parameters, names, Timeout));
+            Console.WriteLine(AgentMetaData.Of(Name, description, parameters, names, Timeout));
             return 0;
         }
 
@@ -73,7 +76,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         return (int)state;
     }
 
-    private OrderedDictionary<string, Func<AgentContext, Task>> Actions()
+    internal virtual OrderedDictionary<string, Func<AgentContext, Task>> Actions()
     {
         var actions = new OrderedDictionary<string, Func<AgentContext, Task>>
         {

@@ -42,6 +42,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         // Nodes that share a machine need separate folders for the state files of agents.
         if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } run) environment.Add($"HA_VARRUN={run}");
         if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
+        if (call.Nodes.Count > 0) environment.Add($"OCF_NODES={string.Join(' ', call.Nodes)}");
         if (Cib != "") environment.Add($"CIB_file={Cib}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
         foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");

@@ -48,7 +48,9 @@ internal sealed class AgentHost(
     public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, "")?.OfResource.TryRemove() == true;
 
     private string PathOf(AgentName agent) =>
-        agent.IsService ? Path.Combine(commands.Folder, AgentCommands.ServiceAgent) : agent.PathUnder(root);
+        agent.IsBuiltIn ? AgentCommands.Program
+        : agent.IsService ? Path.Combine(commands.Folder, AgentCommands.ServiceAgent)
+        : agent.PathUnder(root);
 
     /// <param name="done">Called once, on another thread.</param>
     public void Run(AgentInvocation call, Action<AgentRun> done) => _files.Resolve(call.Parameters, parameters =>
@@ -73,6 +75,7 @@ internal sealed class AgentHost(
             path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, isUrgent);
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
+        if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;

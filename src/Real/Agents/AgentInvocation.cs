@@ -30,6 +30,9 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>The name of the node at the other end of a live migration; null if it is none.</summary>
     public string? OtherNode { get; init; }
 
+    /// <summary>For the built-in agent: <c>NUMBER,NAME,ADDRESS,...</c> of each node that is not remote.</summary>
+    internal IReadOnlyList<string> Nodes { get; init; } = [];
+
     /// <summary>Its fencing token; zero if there is none.</summary>
     public ulong Token { get; init; }
 

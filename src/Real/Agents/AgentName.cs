@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Real;
 
 /// <summary>
@@ -7,6 +9,12 @@ namespace Ocf.Real;
 /// <param name="Provider">Of a service its class.</param>
 public sealed record AgentName(string Provider, string Type, bool IsService = false)
 {
+    /// <summary>The first argument with which <c>ocf</c> is its own agent for PostgreSQL.</summary>
+    internal const string BuiltInArgument = "--postgresql-agent";
+
+    /// <summary>A node runs its own program for it, so the two match wherever they are installed.</summary>
+    internal bool IsBuiltIn => ToString() == DatabaseSettings.Agent;
+
     /// <summary>Null for what is no agent, or would lead out of the agents' directory.</summary>
     public static AgentName? TryParse(string name) => name.Split(':') switch
     {

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Real;
@@ -144,6 +145,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             InClone = resource.CloneOptions,
             UniqueInstance = resource.Instance,
             Token = call.Token,
+            Nodes = name.IsBuiltIn ? configuration.MemberNodes.Select(Describe) : [],
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
             Notification = call.News is { } news ? Describe(news, resource) : null,
         };
@@ -167,6 +169,9 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Processes?.OnAgentEnded(call, reply);
         }
     }
+
+    private string Describe(NodeId node) =>
+        $"{node.Index},{configuration.NameOf(node)},{string.Join(',', configuration.Nodes[node.Index].Addresses)}";
 
     private AgentNotification Describe(PeerNews news, Resource resource)
     {

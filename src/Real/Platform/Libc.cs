@@ -61,8 +61,8 @@ internal static partial class Libc
     private static bool TryDescribe(string path, Span<uint> status)
     {
         const int workingFolder = -100;
-        const uint basics = 0x7ff;
-        return Describe(workingFolder, path, 0, basics, status) == 0;
+        const uint basicsAndBirth = 0xfff;
+        return Describe(workingFolder, path, 0, basicsAndBirth, status) == 0;
     }
 
     /// <summary>Null if it cannot be read.</summary>
@@ -78,6 +78,13 @@ internal static partial class Libc
         Span<uint> status = stackalloc uint[64];
         var wide = MemoryMarshal.Cast<uint, ulong>(status);
         return TryDescribe(path, status) ? (wide[17], wide[4]) : null;
+    }
+
+    /// <summary>When a file was made, which no copy of it keeps. Zero if the file system does not say.</summary>
+    public static ulong BirthOf(string path)
+    {
+        Span<uint> status = stackalloc uint[64];
+        return TryDescribe(path, status) && (status[0] & 0x800) != 0 ? (ulong)status[20] << 32 | status[22] : 0;
     }
 
     public static bool IsBlockDevice(string path)
