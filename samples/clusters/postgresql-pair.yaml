@@ -1,5 +1,5 @@
 # Two nodes with PostgreSQL: a primary, a replica, and an address that follows the primary.
-# The paths are those of Debian 12. docs/operate/postgresql.md prepares the machines.
+# The paths are those of Debian 12. docs/operate/pgsql.md prepares the machines.
 name: postgresql-pair
 key-file: cluster.key
 nodes:
@@ -49,9 +49,11 @@ resources:
     meta: {priority: 1}
     monitor: 3s
     monitor-timeout: 60s
-    start-timeout: 60s
-    stop-timeout: 60s
+    start-timeout: 120s
+    stop-timeout: 120s
   - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 10.0.0.100, cidr_netmask: 24}}
 constraints:
   - colocation: vip with promoted db
-  - order: promote db then start vip
+  # The replicas stream through the address. It outlasts the demotion, so that they get the primary's last WAL.
+  - {order: promote db then start vip, symmetrical: false}
+  - {order: demote db then stop vip, kind: Optional, symmetrical: false}

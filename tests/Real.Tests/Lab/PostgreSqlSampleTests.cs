@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// The samples with PostgreSQL as they are, prepared by <c>docs/operate/postgresql.md</c>, with Debian's resource
+/// The samples with PostgreSQL as they are, prepared by <c>docs/operate/pgsql.md</c>, with Debian's resource
 /// agents and fence agents. Needs root, and the packages that <c>./test</c> installs.
 /// </summary>
 [Slow(BeginsFirst = true)]
@@ -12,7 +12,7 @@ public sealed class PostgreSqlSampleTests(ITestOutputHelper output)
     [Theory]
     [InlineData("postgresql.yaml", 3)]
     [InlineData("postgresql-pair.yaml", 2)]
-    public async Task The_sample_fails_over_and_loses_no_acknowledged_row(string sample, int nodes)
+    public async Task The_sample_switches_and_fails_over_and_loses_no_acknowledged_row(string sample, int nodes)
     {
         using var folder = new TemporaryFolder();
         var script = Beside.Me("postgres-sample.sh");

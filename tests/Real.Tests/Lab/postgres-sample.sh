@@ -1,5 +1,5 @@
 #!/bin/sh
-# A sample of samples/clusters as it is, prepared by the commands of docs/operate/postgresql.md, under writing clients. The
+# A sample of samples/clusters as it is, prepared by the commands of docs/operate/pgsql.md, under writing clients. The
 # machines n1.. have the host names db1.., two power supplies and a management board each.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
@@ -91,7 +91,7 @@ switch_on() {
 
 # Runs on a machine the block of the page that begins with this comment.
 follow_page() {
-    commands=$(sed -n "/^# $2\$/,/^\`\`\`/p" "$root/docs/operate/postgresql.md" | sed '$d')
+    commands=$(sed -n "/^# $2\$/,/^\`\`\`/p" "$root/docs/operate/pgsql.md" | sed '$d')
     on "$1" bash -ec "${commands:?the page has no block: $2}"
 }
 
@@ -162,6 +162,18 @@ bring_back() {
     until_done 600 grep -q 'My data may be inconsistent' "$folder/nodes/n$lost"
     follow_page "$lost" 'On the old primary'
     await_return "$lost"
+}
+
+# A server that has diverged may connect for a moment, but never gets a row of the new timeline.
+switch_over() {
+    say "db$primary hands its role over"
+    follow_page "$primary" 'On the primary'
+    former=$primary primary=$replica
+    answers "$primary" 'select pg_is_in_recovery()' f || fail "db$primary is not promoted"
+    await_writes
+    before=$(identity) newest=$(tail -n 1 "$folder/acknowledged")
+    until_done 300 answers "$former" "select count(*) from numbers where number = $newest" 1
+    await_return "$former"
 }
 
 three_nodes() {
@@ -235,6 +247,7 @@ odd=$!
 client 2 &
 even=$!
 await_writes
+switch_over
 if [ "$3" = 2 ]; then pair; else three_nodes; fi
 touch "$folder/enough"
 wait $odd $even
