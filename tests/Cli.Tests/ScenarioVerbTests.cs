@@ -32,6 +32,8 @@ public sealed class ScenarioVerbTests
         ["resource reload"] = "config: {reload: vip}",
         ["resource move"] = "move: {resource: vip, to: n1}",
         ["resource ban"] = "ban: {resource: vip, node: n1}",
+        ["resource switchover"] = "switchover: {resource: vip, to: n2}",
+        ["resource force-promote"] = "force-promote: {resource: vip, to: n2}",
         ["resource unmove"] = "unmove: vip",
         ["resource unmanage"] = "unmanage: vip",
         ["resource manage"] = "manage: vip",

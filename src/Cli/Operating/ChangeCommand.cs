@@ -17,12 +17,15 @@ internal static class ChangeCommand
             (resource.Arity, resource.Description) = (ArgumentArity.ZeroOrOne, "Its id or group (default: all)");
         var usual = kind.Subject == OperatorSubject.Node ? "the one asked"
             : kind.Action == OperatorAction.Move ? "any other, by a ban where it runs"
+            : kind.IsSwitchover ? "the standby with the least lag"
             : "where it runs";
         var node = new Argument<string?>("NODE")
         {
             Description = $"Which node (default: {usual})",
             Arity = ArgumentArity.ZeroOrOne,
         };
+        if (kind.Action == OperatorAction.ForcePromote)
+            (node.Arity, node.Description) = (ArgumentArity.ExactlyOne, "The node of that copy");
         Argument<string?>[] arguments = kind.Subject switch
         {
             OperatorSubject.Node => [node],
@@ -80,6 +83,9 @@ internal static class ChangeCommand
             }
 
             if (MayHarm(each.Action)) await previews.GuardAsync(PreviewOf(each));
+            // No data is given up before the operator has been shown the loss.
+            if (each.Action == OperatorAction.ForcePromote)
+                Previews.Confirm($"{each}", LossOf(each, await previews.GetAsync(PreviewOf(each))), terminal);
             Report(each, await RunAsync(each, socket, stop), terminal);
             if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
@@ -93,7 +99,7 @@ internal static class ChangeCommand
     /// <summary>The others take nothing away, or only what they name and what needs that.</summary>
     private static bool MayHarm(OperatorAction action) => action is OperatorAction.Leave or OperatorAction.Lock
         or OperatorAction.Standby or OperatorAction.Move or OperatorAction.Ban or OperatorAction.Unmove
-        or OperatorAction.Unmaintenance or OperatorAction.Manage;
+        or OperatorAction.Unmaintenance or OperatorAction.Manage or OperatorAction.Switchover;
 
     private static PreviewCommand PreviewOf(ClusterCommand command)
     {
@@ -107,6 +113,10 @@ internal static class ChangeCommand
             throw new CommandFailure(ExitCode.NoSuchObject, $"{command}: {unknown.Message}");
         }
     }
+
+    private static IReadOnlyList<Consequence> LossOf(ClusterCommand asked, Previewed preview) => preview.Objection == ""
+        ? preview.Consequences
+        : throw new CommandFailure(ExitCode.Unsatisfied, $"{asked}: refused, nothing was changed: {preview.Objection}");
 
     private static Previewed WithOptions(ClusterCommand command, Previewed preview) => preview with
     {
@@ -149,6 +159,11 @@ internal static class ChangeCommand
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
             throw new CommandFailure(ExitCode.NotRunning, $"{asked}: it does not run: {obstacle}");
         var end = !outcome.HasChanged ? "nothing to change" : asked.NoWait ? "accepted" : "done";
+        if (asked is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
+            end += (from resource in outcome.Status?.Resources ?? []
+                    where resource.IsPartOf(clone)
+                    from primary in resource.Rivals
+                    select $", {primary.Node} is the primary").FirstOrDefault();
         terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
     }
 }

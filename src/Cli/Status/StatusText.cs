@@ -36,6 +36,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         WriteSummary(status, rows, now);
         WriteNodes(status);
         WriteResources(rows);
+        foreach (var database in status.Facts.Databases) WriteDatabase(database);
         if (status.Attributes is { } attributes) WriteAttributes(attributes);
         WriteWaits(status);
         WriteSurvival(status.Survival);
@@ -132,6 +133,21 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false)
         }
 
         if (rows.Count == 0) Item("No resources");
+    }
+
+    private void WriteDatabase(DatabaseSummary database)
+    {
+        writer.WriteLine();
+        Title($"Database {database.Id} ({database.Replication} replication)");
+        if (database.Copies.Count == 0) Item("No copies");
+        foreach (var copy in database.Copies)
+        {
+            var role = copy.Role == CopyRole.None ? "" : $"{copy.Role.Word()}, ";
+            var position = copy.Timeline == 0 ? "" : $", timeline {copy.Timeline} at {CopyWords.Lsn(copy.Position)}";
+            var lag = copy.Lag is { } bytes ? $", lag {CopyWords.Size(bytes)}" : "";
+            Item($"{copy.Node}: {role}{copy.Activity}{position}{lag}");
+            if (copy.Fault != "") writer.WriteLine($"      {copy.Fault.ReplaceLineEndings(" ")}");
+        }
     }
 
     private void WriteWaits(ClusterStatus status)

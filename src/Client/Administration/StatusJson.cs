@@ -49,6 +49,7 @@ internal static class StatusJson
             // A node reports only what is not as an operator wants it.
             else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
         });
+        if (status.Facts.Databases.Count > 0) WriteDatabases(json, status.Facts.Databases);
         WriteTroubles(json, status);
         WriteWaits(json, status.Details.Waits);
         WriteSurvival(json, status.Survival);
@@ -72,6 +73,24 @@ internal static class StatusJson
             if (finding.Reason != "") json.WriteString("reason", finding.Reason);
         });
     }
+
+    private static void WriteDatabases(Utf8JsonWriter json, IReadOnlyList<DatabaseSummary> all) =>
+        Array(json, "databases", all, database =>
+        {
+            json.WriteString("id", database.Id);
+            json.WriteString("replication", database.Replication);
+            Array(json, "copies", database.Copies, copy =>
+            {
+                json.WriteString("node", copy.Node);
+                json.WriteString("role", copy.Role.Word());
+                json.WriteString("state", copy.Phase.Word());
+                if (copy.Timeline > 0) json.WriteNumber("timeline", copy.Timeline);
+                if (copy.Timeline > 0) json.WriteString("position", CopyWords.Lsn(copy.Position));
+                if (copy.Lag is { } lag) json.WriteNumber("lagBytes", lag);
+                if (copy.Percent is { } percent) json.WriteNumber("percent", percent);
+                if (copy.Fault != "") json.WriteString("fault", copy.Fault);
+            });
+        });
 
     private static void WriteAttributes(Utf8JsonWriter json, IReadOnlyList<Groups.ListedAttribute> all) =>
         Array(json, "attributes", all, each =>

@@ -69,6 +69,7 @@ internal static class FeatureLevel
     public const int MemberTrials = 4; // All members check a change first, and one that cannot follow hands over
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int CheckedMoves = 4; // A move that does not happen is refused or withdrawn
+    public const int Switchovers = 4; // `switchover`, `force-promote`, and the copies of a database in the status
     public const int Countdowns = 4; // Lifetimes need no wall clock, and members compare their clocks
     public const int SharedClaimants = 4; // A dry run on any member knows which members reach the witness
     public const int Complaints = 4; // A node that sends invalid messages is excluded

@@ -7,28 +7,32 @@ namespace Ocf.Monitor;
 /// <summary>Health checks for load balancers, as in Patroni: 200 means that this node should get the traffic.</summary>
 internal static class HealthRoutes
 {
-    private const string Running = "running", Promoted = "promoted", Unpromoted = "unpromoted";
+    public const string Running = "running", Promoted = "promoted", Unpromoted = "unpromoted";
 
     /// <summary>An earlier release sends all resources, which no check should have to search.</summary>
     private static readonly ConditionalWeakTable<ClusterStatus, ILookup<string, ResourceSummary>> Indexes = [];
 
     public static void Map(Routes routes, IClusterObserver observer)
     {
-        Check("/health", (snapshot, _) => HasQuorum(snapshot.Status)
+        Check("/health", (snapshot, _, _) => HasQuorum(snapshot.Status)
             ? (200, $"{snapshot.Status.Details.Node} has quorum")
             : (503, $"{snapshot.Status.Details.Node} has no quorum"));
         foreach (var role in new[] { Running, Promoted, Unpromoted })
-            Check($"/{role}/*", (snapshot, id) => Judge(snapshot, role, id));
+            Check($"/{role}/*", (snapshot, id, _) => Judge(snapshot, role, id));
+        foreach (var check in DatabaseCheck.All)
+        foreach (var route in new[] { $"/{check.Name}", $"/{check.Name}/*" })
+            Check(route, check.Judge, reads: SnapshotReader.AllDatabases);
 
-        void Check(string route, Func<Snapshot, string, (int, string)> judge) => routes.Map(route, async context =>
-        {
-            var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var named] ? named : "";
-            var snapshot = await observer.GetHealthAsync(id, context.RequestAborted);
-            var (code, line) = !snapshot.IsAnswering ? (503, snapshot.Problem)
-                : snapshot.MayBeOutdated() ? (503, "other members do not hear this node, and may have replaced it")
-                : judge(snapshot, id);
-            await context.AnswerAsync(code, line);
-        }, RouteKind.HealthCheck);
+        void Check(string route, Func<Snapshot, string, IQueryCollection, (int, string)> judge, string? reads = null) =>
+            routes.Map(route, async context =>
+            {
+                var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var named] ? named : "";
+                var snapshot = await observer.GetHealthAsync(reads ?? id, context.RequestAborted);
+                var (code, line) = !snapshot.IsAnswering ? (503, snapshot.Problem)
+                    : snapshot.MayBeOutdated() ? (503, "other members do not hear this node, and may have replaced it")
+                    : judge(snapshot, id, context.Request.Query);
+                await context.AnswerAsync(code, line);
+            }, RouteKind.HealthCheck);
     }
 
     /// <summary>The survivor of a pair counts: its peer can be promoted only after this node is fenced.</summary>

@@ -13,8 +13,8 @@ internal sealed class MetricsRoute(IClusterObserver observer, IReadOnlyList<Fami
 
     public static IReadOnlyList<Family> OfNode { get; } =
     [
-        .. MembershipMetrics.All, .. ResourceMetrics.All, .. RedundancyMetrics.All, .. DaemonMetrics.All,
-        .. ExporterMetrics.All,
+        .. MembershipMetrics.All, .. ResourceMetrics.All, .. DatabaseMetrics.All, .. RedundancyMetrics.All,
+        .. DaemonMetrics.All, .. ExporterMetrics.All,
     ];
 
     public async Task HandleAsync(HttpContext context)

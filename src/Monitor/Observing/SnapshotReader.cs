@@ -10,6 +10,9 @@ namespace Ocf.Monitor;
 /// <summary>Asks the node for the parts of a <see cref="Snapshot"/>, all with the right to read.</summary>
 internal static class SnapshotReader
 {
+    /// <summary>In the place of an id: the databases, with their copies.</summary>
+    public const string AllDatabases = "all databases";
+
     private const int MaxAttempts = 2;
     private const string CloneEnding = "-clone";
 
@@ -51,8 +54,12 @@ internal static class SnapshotReader
     public static async Task<Snapshot> ReadHealthAsync(
         Cluster cluster, IReadOnlySet<string>? ids, CancellationToken cancellation)
     {
+        var facts = ids?.Contains(AllDatabases) == false
+            ? HealthFacts.None
+            : HealthFacts.Join((await AskAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts);
+        var named = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
         // The empty id names nothing, whereas an empty list would ask for everything.
-        string[] only = ids is null ? [] : [.. ids.SelectMany(SpellingsOf).Where(CanBeId).Union([""])];
+        var only = named?.Union([""]).ToArray() is { Length: <= GetStatus.MaxOnly } some ? some : [];
         var request = new GetStatus(true, GetStatus.InteractiveTimeout, "", only);
         for (var attempt = 1; ; attempt++)
         {
@@ -66,7 +73,7 @@ internal static class SnapshotReader
             await Task.WhenAll(peers, quorum);
             ulong?[] views = [(await quorum).View, inventory.View];
             if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
-            return new Snapshot(status, cluster.Time.GetUtcNow())
+            return new Snapshot(status with { Facts = facts }, cluster.Time.GetUtcNow())
             {
                 Only = ids,
                 Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],

@@ -33,7 +33,8 @@ internal static class PageDocument
 
     private static Html Sections(Assessment cluster, RecentHistory history, ResourceQuery query) => $"""
         {new OverviewSection(cluster).Render()}{new NodeSection(cluster).Render()}
-        <div id="columns"><div>{new ResourceSection(cluster, query).Render()}
+        <div id="columns"><div>{Html.Each(cluster.Status.Facts.Databases, DatabaseSection.Render)}
+        {new ResourceSection(cluster, query).Render()}
         {new EventSection(history.Events, cluster.Now).Render()}</div>
         <div>{SurvivalSection.Render(cluster.Survival)}{new FailoverSection(history, cluster.Now).Render()}
         {new FencingSection(cluster).Render()}</div></div>

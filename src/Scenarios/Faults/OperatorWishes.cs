@@ -36,7 +36,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     public void Add(OperatorAction action, NodeId node, int subject, bool overtakes, bool hasLifetime = false)
     {
         var kind = OperatorActionKind.Of(action);
-        if (kind.Change is null) return;
+        if (kind.Change is null || kind.IsSwitchover) return;
         var isAboutNode = kind.Subject == OperatorSubject.Node;
         if (overtakes) _open.Add(MatterOf(action, node, subject));
         else _open.Remove(MatterOf(action, node, subject));

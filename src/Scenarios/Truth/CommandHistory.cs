@@ -84,6 +84,9 @@ internal sealed class CommandHistory(Settling settling)
                 known.Moved.Set(all - node);
                 known.MoveEnds = until;
                 break;
+            case OperatorAction.Switchover or OperatorAction.ForcePromote:
+                known.Moved.Mark(all - node);
+                break;
             case OperatorAction.Unmove:
                 known.Banned.Set(NodeSet.Empty);
                 known.Moved.Set(NodeSet.Empty);

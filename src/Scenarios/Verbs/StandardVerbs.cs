@@ -28,6 +28,8 @@ public static class StandardVerbs
         Unstandby.Word,
         Move.Word,
         Unmove.Word,
+        Switchover.Word,
+        Switchover.ForcedWord,
         Maintenance.Word,
         LockNode.Word,
         Unmanage.Word,

@@ -20,7 +20,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
         matter.Open.RemoveAll(given => given.IsOver);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
-        if (OperatorActionKind.Of(action).Change is not null) facts.Lost.OnGiven(about);
+        if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false }) facts.Lost.OnGiven(about);
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
         var order = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, matter);
@@ -55,6 +55,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
             var given = world.Operators.Give(listener, command with { IsMove = isMove });
             (given.IsRetry, order.Last) = (order.Last is not null, given);
             matter.Open.Add(given);
+            // It is meant for this moment, and leaves nothing in force that a repetition would have to restore.
+            if (OperatorActionKind.Of(command.Action).IsSwitchover) return;
             overtaken.RemoveAll(each => each.Command == given.Command);
             foreach (var each in overtaken) each.IsAwaited = given.IsAwaited = true;
             script.When(() => !order.IsWanted || given.IsOver || !listener.IsHealthy, () =>

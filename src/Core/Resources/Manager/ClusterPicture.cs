@@ -29,6 +29,9 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     /// <summary>That of the coordinator, or on a member with a whole picture the same plan made anew.</summary>
     public Plan Plan => view.IsHead ? coordinator.Plan : _plan ??= Planner.Make(coordinator.Observe(_own));
 
+    /// <summary>However little this node knows.</summary>
+    public Situation Known => coordinator.Observe(Reports);
+
     /// <summary>Null without quorum, or while a member has not reported. A dry run waits for no state.</summary>
     public Situation? Now => !view.IsQuorate || !IsWhole ? null
         : coordinator.Observe(Reports) is var now && now.IsStale ? now

@@ -40,7 +40,8 @@ internal sealed class Coordinator
         Grants = new DepartureGrants(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
         Tickets = new TicketSurvey(view, this);
         Grants.MayEndQuorum = Tickets.TryClose;
-        Requests = new OperatorRequests(view, Reports, decisions, Spread, WhyNotMoved);
+        Moves = new OpenMoves(view, decisions, this);
+        Requests = new OperatorRequests(view, Reports, decisions, Spread, Moves.Admit);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
@@ -70,6 +71,8 @@ internal sealed class Coordinator
     public NodeSet Detached => _fencing.Detached.Nodes & Configuration.AllNodes;
 
     public OperatorRequests Requests { get; }
+
+    public OpenMoves Moves { get; }
 
     public TicketSurvey Tickets { get; }
 
@@ -385,8 +388,6 @@ internal sealed class Coordinator
     public MemberReport Report(ViewId view) => new(
         view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
         _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? Remembered.Nodes : NodeSet.Empty);
-
-    private string? WhyNotMoved(OperatorRequest move) => MoveCheck.WhyRefused(Observe(Reports), _decisions.State, move);
 
     private void SendReport(Effects effects)
     {

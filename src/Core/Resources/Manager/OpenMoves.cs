@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -14,6 +15,24 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
 
     private readonly List<(NodeId From, MoveOutcomeWanted Move)> _asked = [];
 
+    // The switchovers whose candidate this node has seen in its promotion.
+    private readonly List<GroupOverride> _attempted = [];
+    private readonly List<(ViewId View, ulong Revision)> _revoked = [];
+
+    /// <summary>Null if the move is to be tried; else its failure, or "" if it is so already.</summary>
+    public string? Admit(OperatorRequest move, Effects effects)
+    {
+        var now = coordinator.Observe(coordinator.Reports);
+        if (!OperatorActionKind.Of(move.Action).IsSwitchover) return MoveCheck.WhyRefused(now, decisions.State, move);
+        var check = new SwitchoverCheck(now, decisions.State, move.Action, move.Subject);
+        if (check.WhyRefused(move.Node) is { } why) return why;
+        if (check.IsSoAlready(move.Node)) return "";
+        // The permit precedes the mark in the log, so the plan has it before the mark can be judged.
+        if (check.LossOf(move.Node).Any() && check.Copies is { } copies)
+            Permit(copies.Id, copies.State, move.Node, effects);
+        return null;
+    }
+
     public void OnWanted(NodeId from, MoveOutcomeWanted wanted)
     {
         _asked.RemoveAll(each => each.Move.View != view.Id || each == (from, wanted));
@@ -23,6 +42,10 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
     /// <summary>After each step. An outcome is reported only when no crash can change it.</summary>
     public void Advance(Effects effects)
     {
+        var decides = view.IsCoordinator && coordinator.Reports.AreComplete;
+        if (decides && decisions.HasOpenMoves) WithdrawDeclined(effects);
+        else _attempted.Clear();
+        if (decides) RevokePermits(effects);
         if (!(decisions.HasOpenMoves || _asked.Count > 0) || !coordinator.IsStable) return;
         if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
         var now = coordinator.Observe(coordinator.Reports);
@@ -33,6 +56,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
                 if (word.Moving is { } node)
                     decisions.EndMove(
                         word, MoveCheck.WhyNotMoved(now, word.Group, node, word.IsMovingAway) is null, effects);
+            RevokePermits(effects);
             coordinator.OnDecided(effects);
         }
         else if (decisions.TryConfirm(effects))
@@ -42,6 +66,52 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
             _asked.Clear();
         }
     }
+
+    /// <summary>
+    /// A candidate that declines its promotion would be preferred again and again. The cluster would never settle, and
+    /// have no primary meanwhile.
+    /// </summary>
+    private void WithdrawDeclined(Effects effects)
+    {
+        _attempted.RemoveAll(each => decisions.State.WordOn(each.Group) != each);
+        foreach (var word in decisions.State.Overrides)
+        {
+            if (word is not { IsSwitchover: true, Moving: { } node } || !view.Members.Contains(node)
+                || DatabaseOf(word.Group) is not { } database) continue;
+            var state = coordinator.Reports.Table[node, database.Index].State;
+            if (state == ResourceState.Promoting && !_attempted.Contains(word)) _attempted.Add(word);
+            if (state != ResourceState.Started || !_attempted.Remove(word) || !decisions.TryConfirm(effects)) continue;
+            decisions.EndMove(word, hasSucceeded: false, effects);
+            coordinator.OnDecided(effects);
+            return;
+        }
+    }
+
+    private Resource? DatabaseOf(string group) => view.Configuration.Groups
+        .ElementAtOrDefault(view.Configuration.FindGroup(group))?.Members
+        .FirstOrDefault(each => each.Agent == DatabaseSettings.Agent);
+
+    /// <summary>
+    /// A permit that has led to no promotion would give up writes at some later time, when no operator expects it. So
+    /// it ends once its mark has, whichever command or crash has removed that.
+    /// </summary>
+    private void RevokePermits(Effects effects)
+    {
+        var all = coordinator.Scores.Databases;
+        for (var i = 0; i < all?.Count; i++)
+        {
+            if (all[i] is not { Record.Forced: { } node } state) continue;
+            var id = view.Configuration.Resources[i].Id;
+            var word = decisions.State.WordOn(view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id);
+            if ((word.IsSwitchover && word.Moving == node) || _revoked.Contains((view.Id, state.Revision))) continue;
+            if (_revoked.Count >= all.Count) _revoked.RemoveAt(0);
+            _revoked.Add((view.Id, state.Revision));
+            Permit(id, state, null, effects);
+        }
+    }
+
+    private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects) =>
+        effects.Raise(new ComponentCommand(ForcedPromotion.Permit(resource, state, node)) { OnlyIn = view.Id });
 
     /// <summary>A move that is still in force has succeeded, whatever has happened to the group since.</summary>
     private string FailureOf(MoveOutcomeWanted move, Situation now)

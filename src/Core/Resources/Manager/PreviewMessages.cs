@@ -46,9 +46,10 @@ public sealed partial record PreviewCommand(
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.Refusal($"there is no node '{Node}'");
         string[] subjects = CommandSubjects.Takes(kind, Subject, cluster) ? [Subject]
-            : Action == OperatorAction.Move ? []
+            : Action == OperatorAction.Move || kind.IsSwitchover ? []
             : [.. CommandSubjects.InstancesOf(kind, Subject, cluster)];
         if (subjects is []) return Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
+        if (kind.IsSwitchover) return Now is { } known ? OfSwitchover(known, node) : Previewed.Of(null);
         if (Now is not { } now)
             return Previewed.Of(CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
                 ? Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster))
@@ -56,6 +57,19 @@ public sealed partial record PreviewCommand(
         var run = DryRun.OfCommand(now, Manager.Decisions, Action, node, subjects);
         var parts = Describe(run, subjects.All(each => IsSoAlready(now, node, each)));
         return [parts[0] with { Objection = ObjectionTo(now, node, subjects[0]) ?? "" }, .. parts[1..]];
+    }
+
+    private Previewed[] OfSwitchover(Situation now, NodeId named)
+    {
+        var check = new SwitchoverCheck(now, Manager.Decisions, Action, Subject);
+        var node = Node == "" && Action == OperatorAction.Switchover ? check.Choose() : named;
+        var why = (Manager as ResourceManager)?.View.Current?.Level < FeatureLevel.Switchovers
+            ? OperatorCommands.TooNew
+            : check.WhyRefused(node);
+        if (why is not null) return [new Previewed(OperatorOutcome.Done, "", []) { Objection = why }];
+        var run = check.Foresee(node);
+        return Previewed.Of(
+            run.Steps, Consequences.Of(run, Host.Stack).Concat(check.LossOf(node)), check.IsSoAlready(node));
     }
 
     private string? ObjectionTo(Situation now, NodeId node, string subject) => Action switch

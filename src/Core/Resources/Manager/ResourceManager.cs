@@ -33,7 +33,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
             QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire, GetSurvival.Wire, SurvivalTold.Wire,
             SurvivalWanted.Wire, SurvivalReport.Wire, ReadinessWanted.Wire, ReadinessReport.Wire,
-            GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire,
+            GetHealthFacts.Wire, HealthFacts.Wire, WarningsWanted.Wire, WarningsReport.Wire, GetDatabases.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
         Hears =
@@ -71,7 +71,6 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly OperatorDecisions _decisions;
     private readonly OperatorCommands _commands;
     private readonly Coordinator _coordinator;
-    private readonly OpenMoves _moves;
     private readonly ClockComparison _clocks;
     private readonly ClusterPicture _picture;
     private readonly StatusCalls _status;
@@ -89,10 +88,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _decisions = new OperatorDecisions(_view);
         _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
-        _moves = new OpenMoves(_view, _decisions, _coordinator);
         _clocks = new ClockComparison(_view);
         _picture = new ClusterPicture(_view, _coordinator);
-        _status = new StatusCalls(_view, _picture);
+        _status = new StatusCalls(_view, _picture, _commands.Calls);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
         _leaveCommands = new LeaveCommands(_view, _coordinator);
@@ -273,6 +271,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants:
                 _reports.Step(input, effects);
                 break;
+            case OrderGiven { Action: OperatorAction.Switchover, Node: "", Once: "" } open:
+                _status.OnRequest(input.Now, open, effects);
+                break;
             case OperatorCommand or OrderGiven or AwaitSettled or StopCluster:
             case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
                 _commands.Step(input, effects);
@@ -314,7 +315,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                     _coordinator.OnDecided(effects);
                 break;
             case MoveOutcomeWanted wanted:
-                _moves.OnWanted(input.From, wanted);
+                _coordinator.Moves.OnWanted(input.From, wanted);
                 break;
             case ClockComparisonWanted or ClockRoundDue or ClockReadDue or ClockWanted or ClockReport:
                 _clocks.Step(input, effects);
@@ -340,7 +341,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case WarningsWanted or WarningsReport:
                 _status.Warnings.Step(input, effects);
                 break;
-            case GetHealthFacts:
+            case GetHealthFacts or GetDatabases:
             case GetStatus or PreviewRequest or GetConfiguredCib:
                 _status.OnRequest(input.Now, (HostedRequest)input.Event, effects);
                 break;
@@ -386,7 +387,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             && _coordinator.Departure.TryFinish(
                 _commands.AwaitsOthers && !_leaveCommands.IsAwaitedByLowerNode, effects))
             _commands.OnLeft(effects);
-        _moves.Advance(effects);
+        _coordinator.Moves.Advance(effects);
         _commands.Calls.Advance(now, effects);
         _status.AnswerDue(now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);

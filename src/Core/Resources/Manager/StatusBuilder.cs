@@ -55,8 +55,18 @@ public sealed class StatusBuilder
         return new HealthFacts(
             !_cluster.Properties.FencingEnabled, silent.Select(_cluster.NameOf),
             [.. NodeWarnings.AboutPeers(Stack, _members), .. warnings], [.. targets.List(schedule)],
-            [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))]);
+            [.. _cluster.Groups.SelectMany(group => ServiceTargets.DisabledIn(group, _manager.Decisions))],
+            ReadDatabases());
     }
+
+    internal DatabaseSummary[] ReadDatabases() => _manager is not ResourceManager { Picture: var picture } ? [] :
+    [
+        .. from resource in _cluster.Resources
+           where resource.Agent == DatabaseSettings.Agent
+           select DatabaseCopies.Of(resource, picture.Known, node => (_reported + Self).Contains(node)
+               ? InstanceOn(node, resource.Index).State
+               : ResourceState.Unknown).Summarize(),
+    ];
 
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),

@@ -4,11 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Answers the requests that need to know what every member runs (paper 3.3.2): the status and previews. A member that
-/// does not coordinate answers from reports that it asked for after the request came, so a client sees the effect of a
-/// command that is done.
+/// Answers the requests that need to know what every member runs (paper 3.3.2): the status, previews, and a switchover
+/// without a candidate. A member that does not coordinate answers from reports that it asked for after the request
+/// came, so a client sees the effect of a command that is done.
 /// </summary>
-internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
+internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, CommandCalls commands)
 {
     /// <summary>If more requests wait, the oldest is answered with the reports that have come.</summary>
     private const int MaxWaiting = 1000;
@@ -28,6 +28,13 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
             return;
         }
 
+        if (request is GetDatabases)
+        {
+            var databases = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).ReadDatabases();
+            Send(request, (HealthFacts.None with { Databases = databases }).Split(), effects);
+            return;
+        }
+
         if (request is GetStatus { Only.Count: > 0 } some
             && new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(some, now) is var local
             && !local.Resources.Any(each => each.Rivals.Any()))
@@ -36,7 +43,8 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
             return;
         }
 
-        var timeout = StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
+        var timeout = request is OrderGiven ? GetStatus.InteractiveTimeout
+            : StatusIn(request) is not { Timeout: var wanted } ? PreviewRequest.Timeout
             : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
             : wanted < MaxTimeout ? wanted : MaxTimeout;
         _waiting.Enqueue((request, picture.Rounds, Warnings.Arrivals, now + timeout));
@@ -72,6 +80,12 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
     private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
     {
         Invariant.That(view.Members.Contains(picture.Reports.Reported));
+        if (request is OrderGiven switchover)
+        {
+            ChooseCandidate(switchover, now, effects);
+            return;
+        }
+
         if (StatusIn(request) is not { } status)
         {
             Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);
@@ -83,6 +97,26 @@ internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
             ? builder.ReadFacts(Warnings.ReportedSince(arrivals), Warnings.SilentSince(arrivals)).Split()
             : [];
         Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
+    }
+
+    /// <summary>The choice is made once, so a command that is repeated in the next view does not switch back.</summary>
+    private void ChooseCandidate(OrderGiven order, Instant now, Effects effects)
+    {
+        if (view.Configuration.FindGroup(order.Subject) >= 0)
+        {
+            if (picture.Now is not { } known)
+            {
+                effects.Answer(
+                    order.Call, new OrderAnswered(OperatorOutcome.Refused, $"a candidate is {Previewed.NotKnown}"));
+                return;
+            }
+
+            var decisions = order.Host.Stack.Of<IManager>().Decisions;
+            var node = new SwitchoverCheck(known, decisions, order.Action, order.Subject).Choose();
+            order = order with { Node = view.Configuration.NameOf(node) };
+        }
+
+        commands.OnOrder(now, order, effects);
     }
 
     private static void Send(HostedRequest request, IReadOnlyList<ClientAnswer> parts, Effects effects)

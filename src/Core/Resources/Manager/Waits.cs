@@ -48,7 +48,8 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
             else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
                 && !group.StaysUnpromoted
                 && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared))
-                yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
+                yield return ForCopies(group, now)
+                    ?? Wait(group.Id, "no instance may be promoted", ForPromotion(group, now, picture.Plan));
         }
     }
 
@@ -96,10 +97,23 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
         .. cluster.Properties.MaintenanceMode ? [EndMaintenanceMode] : Array.Empty<Remedy>(),
     ];
 
+    /// <summary>Null unless the group is a database that cannot elect a primary.</summary>
+    private WaitSummary? ForCopies(ResourceGroup group, Situation now)
+    {
+        if (DatabaseCopies.Of(group, now) is not { } copies
+            || new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
+        var returns = (forced.Missing & cluster.AllNodes).Select(node => ForNode(group, node, now));
+        var losses = forced.Candidates.Select(node => new Remedy(
+            $"only to {forced.LossOf(node)}", $"ocf resource force-promote {group.Id} {cluster.NameOf(node)}"));
+        return Wait(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
+    }
+
     private IEnumerable<Remedy> ForPromotion(ResourceGroup group, Situation now, Plan plan)
     {
         if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
         if (now.MissingTicket(group, forPromotion: true) is { } ticket) return [Grant(ticket)];
+        if (DatabaseCopies.Of(group, now) is not null)
+            return ForPlacement(group, now, plan).Append(new("for details", $"ocf why {group.Id}"));
         var score = new Remedy(
             "if the agent sets no promotion score, and NODE is certain to have the newest data",
             $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");

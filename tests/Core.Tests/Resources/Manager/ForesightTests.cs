@@ -11,7 +11,8 @@ public sealed class ForesightTests
     private readonly ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, 2, 1, 1));
 
     public static TheoryData<OperatorAction> Actions =>
-        [.. OperatorActionKind.All.Select(kind => kind.Action).Except([OperatorAction.Leave])];
+        [.. OperatorActionKind.All.Where(kind => !kind.IsSwitchover).Select(kind => kind.Action)
+            .Except([OperatorAction.Leave])];
 
     [Theory]
     [MemberData(nameof(Actions))]

@@ -24,7 +24,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
         var isKnown = CommandSubjects.Takes(kind, order.Subject, cluster);
         // One key cannot stand for many commands, and no node can take all instances.
-        var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move;
+        var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move && !kind.IsSwitchover;
         var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
         var notFound = node is null ? $"there is no node '{order.Node}'"
             : !isKnown && instances.Count == 0 ? CommandSubjects.WhyNotFound(kind, order.Subject, cluster)
@@ -126,6 +126,7 @@ internal sealed class CommandCalls(ManagerView view, Action<OperatorCommand, Eff
         !kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false })
             ? $"'{kind.Word}' takes no key, but the incarnation of the node"
         : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
+        : kind.IsSwitchover && order.Node == "" ? "name the node that is to be promoted"
         : !IsTimeout(order.Patience) ? BadTimeout
         : order is { IsForced: true, Action: not (OperatorAction.Leave or OperatorAction.Move) }
             ? "only 'leave' and 'move' can be forced"

@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decisions)
 {
     public const string Unmanaged = "it is unmanaged or in maintenance mode; manage it again first";
+    public const string TooNew = "an earlier release does not know this order: have all nodes join with this one";
 
     private readonly List<WaitingCommand> _waiting = [];
     private (ViewId View, NodeSet Nodes) _ended;
@@ -134,6 +135,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         // What an earlier coordinator has accepted and not confirmed may still be committed.
         var isInDoubt = !move.IsKept && move.FirstSentIn != outcome.View;
         var failure = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
+        move.WasSoAlready |= !move.IsKept && !isInDoubt;
         End(move, outcome.Failure == "" ? OperatorOutcome.Done : failure, outcome.Failure, effects);
     }
 
@@ -211,7 +213,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
                 view.Id, waiting.Id, waiting.Subject, move.Node, IsAway: move.Action == OperatorAction.Ban));
         else if (waiting.IsKept || !view.IsQuorate) return;
         else if (view.Current?.Level < LevelOf(waiting))
-            GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
+            GiveUp(waiting, TooNew, effects);
         else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
             End(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
         else if (waiting.Command.Once == "" || view.Current is { Level: >= FeatureLevel.CommandKeys })
@@ -262,7 +264,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That(!waiting.IsKept);
         var (command, subject) = (waiting.Command, waiting.Subject);
         waiting.FirstSentIn ??= view.Id;
-        waiting.IsChecked = command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves;
+        waiting.IsChecked = OperatorActionKind.Of(command.Action).IsSwitchover
+            || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);
         if (command.Once != "") waiting.KeyBefore ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);

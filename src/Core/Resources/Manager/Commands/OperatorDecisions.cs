@@ -161,7 +161,7 @@ internal sealed class OperatorDecisions
     /// <summary>Keeps the move of a group that is <see cref="GroupOverride.Moving"/>, or withdraws it.</summary>
     public void EndMove(GroupOverride word, bool hasSucceeded, Effects effects)
     {
-        var next = State.Numbered(_view.Id.Packed, "").Overriding(word with { Moving = null });
+        var next = State.Numbered(_view.Id.Packed, "").Overriding(word.Lasting with { Moving = null });
         Decide(hasSucceeded ? next : next.Without(word.Group, word.IsMovingAway ? word.Moving : null), effects);
     }
 

@@ -11,10 +11,10 @@ namespace Ocf.Resources;
 /// earlier could outlive the command, and the next coordinator would confirm what no node has done.
 /// </remarks>
 /// <param name="spread">Has the newest operator state kept.</param>
-/// <param name="whyNotMoved">Null if the move is expected to succeed.</param>
+/// <param name="admitMove">Null if the move is to be tried; else its failure, or "" if it is so already.</param>
 internal sealed class OperatorRequests(
     ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> spread,
-    Func<OperatorRequest, string?> whyNotMoved)
+    Func<OperatorRequest, Effects, string?> admitMove)
 {
     /// <summary>No more can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
@@ -70,7 +70,7 @@ internal sealed class OperatorRequests(
             return false;
         if (isNew) _takenUpTo[from.Index] = request.Id;
         // The refusal is sent reliably, so it arrives before the confirmation of a repetition.
-        if (isToBeDone && request.IsMove && whyNotMoved(request) is { } why)
+        if (isToBeDone && request.IsMove && admitMove(request, effects) is { } why)
             effects.Send(from, new MoveOutcome(view.Id, request.Id, why));
         else isDecision = Accept(from, request, isToBeDone, first, effects);
         return true;

@@ -22,8 +22,8 @@ internal sealed class HealthVerdict
         var warnings = NodeWarnings.OfAll(_details, facts).Select(each => new HealthFinding(HealthLevel.Warning, each));
         Findings =
         [
-            .. OfNodes().Concat(OfResources()).Concat(OfFencing()).Concat(OfForecast(forecast)).Concat(warnings)
-                .OrderByDescending(each => each.Level),
+            .. OfNodes().Concat(OfResources()).Concat(OfDatabases()).Concat(OfFencing()).Concat(OfForecast(forecast))
+                .Concat(warnings).OrderByDescending(each => each.Level),
         ];
     }
 
@@ -44,6 +44,14 @@ internal sealed class HealthVerdict
     {
         NodeCondition.Unclean => HealthLevel.Critical,
         NodeCondition.Online => node.HasReported ? HealthLevel.Ok : HealthLevel.Unknown,
+        _ => HealthLevel.Warning,
+    };
+
+    /// <summary>Whether a copy that does not run should, is a question about its node or its resource.</summary>
+    public static HealthLevel LevelOf(CopySummary copy) => copy.Phase switch
+    {
+        CopyPhase.Offline or CopyPhase.Stopped => HealthLevel.Inactive,
+        CopyPhase.Running or CopyPhase.Streaming when copy.Fault == "" => HealthLevel.Ok,
         _ => HealthLevel.Warning,
     };
 
@@ -87,6 +95,21 @@ internal sealed class HealthVerdict
             else if (!resource.IsManaged) yield return new(HealthLevel.Warning, "unmanaged", resource.Id);
             foreach (var failure in failures)
                 yield return new(HealthLevel.Warning, Failed, $"{resource.Id} on {failure.Node}", failure.Reason);
+        }
+    }
+
+    /// <summary>An instance counts as started while its agent waits, rewinds or copies.</summary>
+    private IEnumerable<HealthFinding> OfDatabases()
+    {
+        foreach (var database in _facts.Databases)
+        {
+            if (database.IsBlocked)
+                yield return new(HealthLevel.Critical, "commits wait", database.Id, "no synchronous standby streams");
+            foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
+                yield return new(
+                    LevelOf(copy),
+                    copy.Phase is CopyPhase.Running or CopyPhase.Streaming ? "degraded" : "not streaming",
+                    $"{database.Id} on {copy.Node}", copy.Fault == "" ? copy.Activity : copy.Fault);
         }
     }
 

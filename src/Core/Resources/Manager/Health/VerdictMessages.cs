@@ -16,6 +16,10 @@ internal sealed partial record GetHealthFacts(TimeSpan Timeout, [Max(WireBounds.
     public GetStatus Status => new(IsDetailed: true, Timeout, Explain);
 }
 
+/// <summary>Asks for <see cref="HealthFacts"/> with the databases alone. The node waits for no other.</summary>
+[Wire(7, 47), Since(FeatureLevel.Switchovers)]
+internal sealed partial record GetDatabases : HostedRequest;
+
 /// <summary>What health depends on beside the status. Each list is the concatenation of those in all parts.</summary>
 /// <param name="Silent">The members whose warnings have not come in time.</param>
 /// <param name="Warnings">Those that the status of this node lacks, as whole sentences.</param>
@@ -27,19 +31,20 @@ internal sealed partial record HealthFacts(
     [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Silent,
     [Max(HealthFacts.MaxItems, StatusSection.MaxWarning)] IReadOnlyList<string> Warnings,
     [Max(HealthFacts.MaxItems)] IReadOnlyList<ServiceTarget> Targets,
-    [Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> Disabled) : ClientAnswer
+    [Max(HealthFacts.MaxItems, WireBounds.Id)] IReadOnlyList<string> Disabled,
+    [Max(1)] IReadOnlyList<DatabaseSummary> Databases) : ClientAnswer
 {
     private const int MaxItems = 400;
 
     /// <summary>What is known of a node that runs an earlier release.</summary>
-    public static HealthFacts None { get; } = new(false, [], [], [], []);
+    public static HealthFacts None { get; } = new(false, [], [], [], [], []);
 
     internal override bool IsObservation => true;
 
     public static HealthFacts Join(IReadOnlyList<HealthFacts> parts) => new(
         parts.Any(part => part.IsFencingDisabled), [.. parts.SelectMany(part => part.Silent)],
         [.. parts.SelectMany(part => part.Warnings)], [.. parts.SelectMany(part => part.Targets)],
-        [.. parts.SelectMany(part => part.Disabled)]);
+        [.. parts.SelectMany(part => part.Disabled)], [.. parts.SelectMany(part => part.Databases)]);
 
     public IReadOnlyList<HealthFacts> Split() =>
     [
@@ -47,6 +52,7 @@ internal sealed partial record HealthFacts(
         .. Warnings.Chunk(MaxItems).Select(some => None with { Warnings = some }),
         .. Targets.Chunk(MaxItems).Select(some => None with { Targets = some }),
         .. Disabled.Chunk(MaxItems).Select(some => None with { Disabled = some }),
+        .. Databases.Select(one => None with { Databases = [one] }),
     ];
 }
 

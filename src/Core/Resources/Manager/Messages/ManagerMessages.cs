@@ -73,7 +73,7 @@ public sealed partial record OperatorRequest(
 
     internal override bool IsPlausible => Action is OperatorAction.Move or OperatorAction.Ban
         ? Lifetime == 0 || Until != 0
-        : Lifetime == 0 && !IsMove;
+        : Lifetime == 0 && IsMove == (Action is OperatorAction.Switchover or OperatorAction.ForcePromote);
 }
 
 /// <summary>

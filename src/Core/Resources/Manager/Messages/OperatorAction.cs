@@ -24,6 +24,8 @@ public enum OperatorAction
     Reload,
     Lock,
     Unlock,
+    Switchover,
+    ForcePromote,
 }
 
 /// <summary>What an action of an operator is about.</summary>

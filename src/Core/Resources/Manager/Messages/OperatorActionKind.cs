@@ -35,12 +35,12 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(OperatorAction.Move, OperatorSubject.GroupAndNode, "Prefer a node for a resource or group, until 'unmove'")
         {
             // Above all scores but minus infinity, as crm_resource --move.
-            Change = (state, node, group) => state.Overriding(state.WordOn(group) with { Preferred = node }),
+            Change = (state, node, group) => state.Overriding(state.WordOn(group).Lasting with { Preferred = node }),
         },
         new(OperatorAction.Unmove, OperatorSubject.Group, "Remove the moves and bans of a resource")
         {
             Change = (state, _, group) => state.Overriding(
-                state.WordOn(group) with { Preferred = null, Banned = NodeSet.Empty }),
+                state.WordOn(group).Lasting with { Preferred = null, Banned = NodeSet.Empty }),
             Undoes = OperatorAction.Move,
         },
         new(OperatorAction.Maintenance, OperatorSubject.Node, "Neither start, stop nor monitor anything on a node")
@@ -64,7 +64,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(OperatorAction.Ban, OperatorSubject.GroupAndNode, "Keep a resource or group off a node, until 'unmove'")
         {
             Change = (state, node, group) => state.Overriding(
-                state.WordOn(group) with { Banned = state.WordOn(group).Banned + node }),
+                state.WordOn(group).Lasting with { Banned = state.WordOn(group).Banned + node }),
         },
         new(OperatorAction.Restart, OperatorSubject.Resource, "Stop a resource and start it again where it runs"),
         new(
@@ -82,10 +82,24 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
             Change = (state, node, _) => state with { Locked = state.Locked - node },
             Undoes = OperatorAction.Lock,
         },
+        new(OperatorAction.Switchover, OperatorSubject.GroupAndNode, "Make a standby the primary, without a constraint")
+        {
+            Change = SwitchOver,
+        },
+        new(
+            OperatorAction.ForcePromote, OperatorSubject.GroupAndNode,
+            "Promote a copy of a database that has no primary, although it may lack acknowledged writes")
+        {
+            Change = SwitchOver,
+        },
     ];
 
     /// <summary>What an operator types.</summary>
-    public string Word { get; } = Action.ToString().ToLowerInvariant();
+    public string Word { get; } =
+        Action == OperatorAction.ForcePromote ? "force-promote" : Action.ToString().ToLowerInvariant();
+
+    /// <summary>Whether it moves the promoted role once, and then leaves no decision in force.</summary>
+    internal bool IsSwitchover => Action is OperatorAction.Switchover or OperatorAction.ForcePromote;
 
     /// <summary>
     /// What it changes in the state that all members keep, given the node and the id of the group that it is about;
@@ -132,4 +146,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         Invariant.That(kind.Action == action); // They stand in the order of the enumeration.
         return kind;
     }
+
+    private static OperatorState SwitchOver(OperatorState state, NodeId node, string group) =>
+        state.Overriding(state.WordOn(group) with { Preferred = node, Moving = node, IsSwitchover = true });
 }

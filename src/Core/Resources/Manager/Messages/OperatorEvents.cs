@@ -58,7 +58,8 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal bool IsMove { get; init; }
 
     /// <summary>The protocol level since which members can hear and keep the command.</summary>
-    internal int Level => Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
+    internal int Level => Action >= OperatorAction.Switchover ? FeatureLevel.Switchovers
+        : Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
 
     /// <summary>
     /// The client that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.

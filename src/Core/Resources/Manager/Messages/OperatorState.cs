@@ -11,6 +11,7 @@ namespace Ocf.Resources;
 /// <param name="Moving">
 /// Of a move that is withdrawn unless it succeeds: its target, or the banned node that the group is to leave.
 /// </param>
+/// <param name="IsSwitchover">That move is also withdrawn when it has succeeded.</param>
 [Wire, ReleasedAt(3)]
 public readonly partial record struct GroupOverride(
     [Max(WireBounds.Id)] string Group,
@@ -18,8 +19,13 @@ public readonly partial record struct GroupOverride(
     NodeId? Preferred = null,
     [Since(2)] bool? IsManaged = null,
     [Since(2)] NodeSet Banned = default,
-    [Since(FeatureLevel.CheckedMoves)] NodeId? Moving = null)
+    [Since(FeatureLevel.CheckedMoves)] NodeId? Moving = null,
+    [Since(FeatureLevel.Switchovers)] bool IsSwitchover = false)
 {
+    /// <summary>Without a switchover that is under way.</summary>
+    internal GroupOverride Lasting =>
+        IsSwitchover ? this with { Preferred = null, Moving = null, IsSwitchover = false } : this;
+
     internal bool IsMovingAway => Moving is { } node && Banned.Contains(node);
 }
 
@@ -186,7 +192,8 @@ public sealed partial record OperatorState(
                     word.Group, word.IsWanted == group.Started ? null : word.IsWanted,
                     word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
                     word.IsManaged == group.IsManaged ? null : word.IsManaged, word.Banned & nodes,
-                    word.Moving is { } moving && nodes.Contains(moving) ? word.Moving : null);
+                    word.Moving is { } moving && nodes.Contains(moving) ? word.Moving : null,
+                    word is { IsSwitchover: true, Moving: { } target } && nodes.Contains(target));
             var differs = configuration.FindResource(word.Group) is >= 0 and var member
                 && configuration.Resources[member].Started != word.IsWanted;
             return new GroupOverride(word.Group, differs ? word.IsWanted : null);

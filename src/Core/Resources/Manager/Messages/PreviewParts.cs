@@ -27,7 +27,7 @@ public sealed partial record PreviewStep(
 }
 
 /// <summary>What a command would mean beyond its steps.</summary>
-/// <param name="Kind">One of quorum, outage, fencing, site, clients and node.</param>
+/// <param name="Kind">One of quorum, outage, fencing, site, clients, data and node.</param>
 /// <param name="Text">For people. It completes "the cluster would".</param>
 /// <param name="IsHarmful">It is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.</param>
 [Wire]

@@ -22,8 +22,10 @@ public sealed partial record GetStatus(
     [Since(3)] bool IsDetailed,
     [Since(3)] TimeSpan Timeout,
     [Since(3), Max(WireBounds.Id)] string Explain,
-    [Since(4), Max(1000, WireBounds.Id)] IReadOnlyList<string> Only) : HostedRequest
+    [Since(4), Max(GetStatus.MaxOnly, WireBounds.Id)] IReadOnlyList<string> Only) : HostedRequest
 {
+    internal const int MaxOnly = 1000;
+
     /// <summary>The timeout for a person, who prefers a partial status to a long wait.</summary>
     public static readonly TimeSpan InteractiveTimeout = TimeSpan.FromSeconds(1);
 

@@ -1,0 +1,98 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Whether a switchover or a forced promotion is to be tried. No write rests on this, since the agent of a database
+/// proves its copy itself. It spares clients an interruption that would be long, or in vain.
+/// </summary>
+internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, OperatorAction action, string id)
+{
+    private readonly ResourceGroup _group = now.Configuration.Groups[now.Configuration.FindGroup(id)];
+
+    public DatabaseCopies? Copies => field ??= DatabaseCopies.Of(_group, now);
+
+    private ForcedPromotion? Forced =>
+        action == OperatorAction.ForcePromote && Copies is { } copies ? new(now.Configuration, copies) : null;
+
+    private NodeSet Primary => now.HomesOf(_group) & now.Members;
+
+    public bool IsSoAlready(NodeId node) => _group.CloneOptions is { IsPromotable: true }
+        && Primary == NodeSet.Of(node) && !decisions.WordOn(id).IsSwitchover;
+
+    /// <summary>The best standby that is not refused. Without one, the node whose refusal says most.</summary>
+    public NodeId Choose()
+    {
+        var index = _group.Members[0].Index;
+        var ranked = now.Configuration.AllNodes.Select(node => node).OrderBy(Primary.Contains)
+            .ThenBy(node => now.Members.Contains(node) && now.Table.RunningOn(index).Contains(node) ? 0 : 1)
+            .ThenBy(node => Copies?.On(node).Lag ?? ulong.MaxValue)
+            .ThenByDescending(node => now.PromotionScores?[index, node.Index]).ToList();
+        return ranked.FirstOrDefault(node => !Primary.Contains(node) && WhyRefused(node) is null, ranked[0]);
+    }
+
+    /// <summary>Null if it is to be tried, or is so already.</summary>
+    public string? WhyRefused(NodeId node)
+    {
+        var word = decisions.WordOn(id);
+        if (_group.CloneOptions is not { IsPromotable: true, PromotedMax: 1 })
+            return "it is no clone with one primary; use 'ocf resource move'";
+        // An earlier view may have accepted this very command.
+        if (word is { IsSwitchover: true, Moving: { } target })
+            return target == node ? null : $"a switchover to {NameOf(target)} is under way";
+        if (IsSoAlready(node)) return null;
+        if ((word.Preferred ?? word.Moving) is not null)
+            return $"it has been moved; 'ocf resource clear {id}' ends that";
+        if (word.Banned.Contains(node)) return $"it is banned from {NameOf(node)}; 'ocf resource clear {id}' ends that";
+        if (now.Currency != StateCurrency.Current) return "the replicated state is not current; see 'ocf status'";
+        return (action == OperatorAction.ForcePromote ? WhyNotForced(node) : WhyNoCandidate(node)) ?? WhyInVain(node);
+    }
+
+    public DryRun Foresee(NodeId node)
+    {
+        if (Forced is null || Copies is not { State: var state } copies)
+            return DryRun.OfCommand(now, decisions, action, node, [id]);
+        var all = now.Databases?.ToArray() ?? new DatabaseState?[now.Configuration.Resources.Count];
+        all[now.Configuration.FindResource(copies.Id)] = state with { Record = state.Record.Forcing(node) };
+        return DryRun.OfCommand(now with { Databases = all }, decisions, action, node, [id]);
+    }
+
+    public IEnumerable<Consequence> LossOf(NodeId node) => Forced is { } forced && forced.WhyRefused(node) is null
+        ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
+        : [];
+
+    private string? WhyNotForced(NodeId node) =>
+        Forced is not { } forced ? $"only a database with the agent {DatabaseSettings.Agent} can be forced"
+        : !Primary.IsEmpty ? $"it has a primary on {NameOf(Primary.Lowest)}; use 'ocf resource switchover'"
+        : forced.WhyRefused(node);
+
+    private string? WhyNoCandidate(NodeId node)
+    {
+        if (Primary.IsEmpty) return "it has no primary; 'ocf status' shows what it waits for";
+        if (!now.Members.Contains(node)) return $"{NameOf(node)} is no member";
+        if (_group.Members.Take(now.EnabledMembersOf(_group))
+            .Any(each => now.Table[node, each.Index].State != ResourceState.Started))
+            return $"no standby runs on {NameOf(node)}; see 'ocf why {id}'";
+        if (Copies is not { Settings.MaxLagBytes: var limit } copies) return null;
+        return copies.On(node) switch
+        {
+            { Lag: null } copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}",
+            { Lag: { } lag } copy when lag > limit =>
+                $"the copy on {copy.Node} lags by {CopyWords.Size(lag)}, and the limit is {CopyWords.Size(limit)}",
+            _ => null,
+        };
+    }
+
+    /// <summary>A forced copy may hand the role on, since that loses nothing more.</summary>
+    private string? WhyInVain(NodeId node)
+    {
+        var after = Foresee(node).After;
+        if (MoveCheck.WhyNotMoved(after, id, node, isAway: false) is { } why) return why;
+        return action == OperatorAction.ForcePromote || !after.Quorate
+            || DryRun.Of(Foresight.Under(decisions, after)).After.HomesOf(_group).Contains(node)
+                ? null
+                : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
+    }
+
+    private string NameOf(NodeId node) => now.Configuration.NameOf(node);
+}

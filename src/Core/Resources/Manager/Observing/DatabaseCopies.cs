@@ -1,0 +1,92 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What the copies of a database do. A report outlives its agent, so it counts only where the instance runs.
+/// </summary>
+/// <param name="stateOn">That of the instance on a member; unknown if the member has not reported.</param>
+/// <param name="isCurrent">If not, another primary may have been elected, so no standby counts as streaming.</param>
+internal sealed class DatabaseCopies(
+    ClusterConfiguration cluster, Resource resource, DatabaseState state, NodeSet members,
+    Func<NodeId, ResourceState> stateOn, bool isCurrent)
+{
+    public DatabaseSettings Settings { get; } = DatabaseSettings.Of(resource);
+
+    public DatabaseState State => state;
+
+    public string Id => resource.Id;
+
+    public NodeSet Nodes => Settings.NodesIn(cluster);
+
+    /// <summary>The nodes whose copies would answer an election.</summary>
+    public NodeSet Present => (members & Nodes).Those(node => stateOn(node) is
+        ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
+
+    private LocalCopy? Primary => isCurrent && state.Serving is { Node: var node } report && members.Contains(node)
+        && stateOn(node) is ResourceState.Promoted or ResourceState.Unknown
+            ? report.Copy
+            : null;
+
+    /// <summary>Null unless a member of the group has Ocf's own agent.</summary>
+    public static DatabaseCopies? Of(ResourceGroup group, Situation now) =>
+        group.Members.FirstOrDefault(each => each.Agent == DatabaseSettings.Agent) is { } resource
+            ? Of(resource, now, node => now.Table[node, resource.Index].State)
+            : null;
+
+    public static DatabaseCopies Of(Resource resource, Situation now, Func<NodeId, ResourceState> stateOn) => new(
+        now.Configuration, resource, now.Databases?[resource.Index] ?? DatabaseState.In(0), now.Members, stateOn,
+        now is { Quorate: true, IsStale: false });
+
+    public DatabaseSummary Summarize() => new(
+        resource.Id, Settings.Mode.ToString().ToLowerInvariant(),
+        (Present | Nodes.Those(node => state.ReportOf(node) is not null)).Select(On),
+        IsBlocked: Primary is { Rule: { IsAlone: false } rule }
+            && !rule.Awaited.Any(each => PhaseOf(each.Node) == CopyPhase.Streaming));
+
+    public CopySummary On(NodeId node)
+    {
+        var (copy, phase) = (CopyOn(node), PhaseOf(node));
+        var role = phase switch
+        {
+            CopyPhase.Running => CopyRole.Primary,
+            CopyPhase.Streaming when state.Record.Rule.Awaited.Contains(new(node, copy.Id)) => CopyRole.SyncStandby,
+            CopyPhase.Streaming or CopyPhase.Waiting => CopyRole.Standby,
+            _ => CopyRole.None,
+        };
+        var end = copy.Data == CopyData.Whole ? copy.Position : default;
+        // Each part is measured at one moment, whereas the reports of two nodes are seconds apart.
+        var lag = state.LagOf(node) + (copy.Replayed == 0 ? 0 : end.Lsn - Math.Min(end.Lsn, copy.Replayed));
+        return new CopySummary(
+            cluster.NameOf(node), role, phase, end.Timeline, end.Lsn, phase == CopyPhase.Streaming ? lag : null,
+            phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
+            phase is CopyPhase.Offline or CopyPhase.Stopped ? "" : copy.Fault);
+    }
+
+    public LocalCopy CopyOn(NodeId node) => state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
+
+    private CopyPhase PhaseOf(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
+    {
+        ResourceState.Promoted => CopyPhase.Running,
+        ResourceState.Starting => CopyPhase.Starting,
+        ResourceState.Unknown when state.Serving?.Node == node => CopyPhase.Running,
+        ResourceState.Started or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Unknown =>
+            PhaseOfStandby(node, CopyOn(node)),
+        _ => CopyPhase.Stopped,
+    };
+
+    /// <summary>Either end of a stream may be the first to notice that it has broken.</summary>
+    private CopyPhase PhaseOfStandby(NodeId node, LocalCopy copy) => copy switch
+    {
+        { Job: CopyJob.Rewind } => CopyPhase.Rewinding,
+        { Job: CopyJob.Copy } => CopyPhase.Copying,
+        _ when state.Record.IsForeign(copy) => CopyPhase.Foreign,
+        { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,
+        { Data: not CopyData.Whole, Server: ServerState.Down } => CopyPhase.Empty,
+        { Data: not CopyData.Whole } or { Server: not ServerState.Standby } => CopyPhase.Starting,
+        { IsStreaming: true } when Primary?.Streams.Any(each => each.Copy == new CopyName(node, copy.Id)) == true =>
+            CopyPhase.Streaming,
+        _ => CopyPhase.Waiting,
+    };
+}

@@ -1,0 +1,42 @@
+using Ocf.Resources;
+using static Ocf.Resources.CopyRole;
+
+namespace Ocf.Monitor;
+
+/// <summary>A health check of a database, under the name that it has in Patroni's REST API.</summary>
+/// <param name="Roles">Those with which the copy on this node passes.</param>
+internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
+{
+    private const string Lag = "lag";
+
+    public static IReadOnlyList<DatabaseCheck> All { get; } =
+    [
+        new("primary", Primary), new("master", Primary), new("leader", Primary), new("read-write", Primary),
+        new("replica", SyncStandby, Standby), new("read-only", Primary, SyncStandby, Standby),
+        new("sync", SyncStandby), new("synchronous", SyncStandby), new("read-only-sync", Primary, SyncStandby),
+        new("async", Standby), new("asynchronous", Standby),
+    ];
+
+    /// <param name="id">Empty for the only database of the cluster.</param>
+    public (int, string) Judge(Snapshot snapshot, string id, IQueryCollection query)
+    {
+        // A limit that is mistyped and ignored would send readers to a standby of any age.
+        var limit = DatabaseSettings.ParseSize(query[Lag].ToString());
+        if (query.Count > (limit is null ? 0 : 1))
+            return (400, "the only parameter is 'lag', in bytes or as in 16kB, 64MB and 1GB");
+        var named = snapshot.Status.Facts.Databases.Where(each => id == "" || each.Id == id).ToList();
+        if (named is []) return (404, "no such resource has the agent ocf:ocf:postgresql; use /promoted/ID for others");
+        if (named is not [var database]) return (404, $"the cluster has several databases; use /{Name}/{named[0].Id}");
+
+        var node = snapshot.Status.Details.Node;
+        var copy = database.Copies.FirstOrDefault(each => each.Node == node) ?? new(node, None, CopyPhase.Stopped);
+        var what = $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.Word())} on {node}";
+        if (!Roles.Contains(copy.Role)) return (503, what);
+        var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
+        if (HealthRoutes.Judge(snapshot, role, database.Id) is (not 200, var why)) return (503, why);
+        if (limit is null || copy.Role == Primary) return (200, what);
+        return copy.Lag is { } lag
+            ? (lag <= limit ? 200 : 503, $"{what}, with a lag of {CopyWords.Size(lag)}")
+            : (503, $"{what}, and does not stream");
+    }
+}

@@ -1,0 +1,65 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>An operator has another instance of a clone promoted, once. The cluster may refuse that.</summary>
+/// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
+/// <param name="To">The first of these; nothing happens, if there is none.</param>
+internal sealed record Switchover(OperatorAction Command, int Group, NodeSelector To) : DirectVerb
+{
+    public static VerbKind Word { get; } = Declare(
+        OperatorAction.Switchover,
+        "An operator makes a standby the primary, and leaves no constraint. A refusal is not repeated.");
+
+    public static VerbKind ForcedWord { get; } = Declare(
+        OperatorAction.ForcePromote,
+        "An operator promotes a copy of a database that has no primary, and gives up the writes that it lacks.");
+
+    public override VerbKind Kind => Command == OperatorAction.Switchover ? Word : ForcedWord;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Command];
+
+    internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
+        .Add("resource", steps.Cluster.Groups[Group].Id)
+        .Add("to", steps.Nodes.Write(To))
+        .Mapping;
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { To = choose.Up(To) }];
+
+    internal override Action Do(IStage stage)
+    {
+        var id = stage.Cluster.Groups[Group].Id;
+        if (stage.Targets(To, $"{Kind.Name} {id}").IsEmpty) return Nothing;
+        stage.Report(Kind.Name, To.Named.Lowest, $"is to be the primary of {id}");
+        stage.Acts.Command(Command, To.Named.Lowest, Group);
+        return Nothing;
+    }
+
+    private static VerbKind Declare(OperatorAction command, string description) => new(
+        OperatorActionKind.Of(command).Word, VerbFamily.Operator,
+        $$"""
+        description: {{description}}
+        type: object
+        required: [resource, to]
+        additionalProperties: false
+        properties:
+          resource:
+            $ref: "#/definitions/id"
+            description: A promotable clone.
+          to:
+            $ref: "#/definitions/nodes"
+            description: The node to promote; the first, if the word stands for several.
+        examples:
+          - {resource: vip, to: n2}
+        """,
+        (reading, value) => Read(command, reading, value));
+
+    private static Switchover? Read(OperatorAction command, VerbReading reading, YamlNode value)
+    {
+        if (reading.Mapping(value) is not { } step) return null;
+        var group = reading.Group(step.Require("resource"));
+        var to = reading.Nodes(step.Require("to"), "'to'");
+        step.Finish();
+        return group is { } found && to is not null ? new Switchover(command, found, to) : null;
+    }
+}
