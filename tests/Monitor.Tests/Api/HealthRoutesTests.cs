@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using Ocf.Resources;
 using static Ocf.Resources.ResourceState;
 
@@ -88,33 +86,14 @@ public sealed class HealthRoutesTests : ServedApi
     [Fact, Needs(Need.Haproxy)]
     public async Task The_haproxy_example_follows_the_primary()
     {
-        var folder = Directory.CreateTempSubdirectory("ocf-haproxy-");
-        var example = File.ReadAllText(Manual()).Split("```haproxy\n")[1].Split("    server bob")[0]
-            .Replace(":5000", $"{folder}/front").Replace("10.0.0.1:5432", "127.0.0.1:9664")
-            .Replace("9664", $"{Client.BaseAddress?.Port}");
-        File.WriteAllText($"{folder}/config", example);
         Set(Member("pg", Started));
-        using var haproxy = Process.Start(
-            new ProcessStartInfo("/usr/sbin/haproxy", ["-f", $"{folder}/config"]) { RedirectStandardError = true });
-        Assert.NotNull(haproxy);
-        try
+        using var haproxy = new HaproxyExample("http.md", Client.BaseAddress?.Port);
+        foreach (var (state, logged) in new[] { (Started, "DOWN"), (Promoted, "UP"), (Demoting, "DOWN") })
         {
-            foreach (var (state, logged) in new[] { (Started, "DOWN"), (Promoted, "UP"), (Demoting, "DOWN") })
-            {
-                Set(Member("pg", state));
-                for (var line = ""; !line.Contains($"alice is {logged}");)
-                    line = Assert.IsType<string>(await haproxy.StandardError.ReadLineAsync().WaitAsync(Limit));
-            }
-        }
-        finally
-        {
-            haproxy.Kill();
-            folder.Delete(recursive: true);
+            Set(Member("pg", state));
+            await haproxy.LogsAsync($"alice is {logged}").WaitAsync(Limit);
         }
     }
-
-    private static string Manual([CallerFilePath] string file = "") =>
-        Path.GetFullPath($"{file}/../../../../docs/operate/http.md");
 
     private static ResourceSummary Member(string id, ResourceState state) =>
         Samples.Resource(id, "node1", state) with { Group = "db", InClone = new("db-clone", false, true) };

@@ -27,6 +27,7 @@ public sealed class MetricsTests
             .Having(
                 Samples.Resource("a\"} 1\n\\ é\ud800", "node1") with { Instances = [degraded] },
                 SampleFaults.Database(ResourceState.Promoted))
+            .HavingCopies(new CopySummary("node1", CopyRole.None, CopyPhase.Copying, 2, 9, 1, 40, "hunter2"))
             .EditQuorum(q => q with { Zones = [new("z", true, 0)], Witness = new(true, "hunter2", true, true, "") })
             .EditDevice(device => device with { Agent = "fence_sbd", Problem = "hunter2" })
             .WithDetails(d => d with { ChangedAt = 1, Bans = [new("ban", "db", "node3", Score.MinusInfinity)] });

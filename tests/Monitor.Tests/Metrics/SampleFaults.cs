@@ -18,6 +18,9 @@ internal static class SampleFaults
             Status = s.Status with { Resources = resources },
         };
 
+    public static Snapshot HavingCopies(this Snapshot s, params CopySummary[] copies) =>
+        s with { Status = s.Status with { Facts = s.Status.Facts with { Databases = [new("db", "sync", copies)] } } };
+
     public static Snapshot HavingInstance(this Snapshot s, InstanceSummary instance) =>
         s.Having(s.Status.Resources[0] with { Instances = [instance] });
 

@@ -89,7 +89,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
 
     private Resource? DatabaseOf(string group) => view.Configuration.Groups
         .ElementAtOrDefault(view.Configuration.FindGroup(group))?.Members
-        .FirstOrDefault(each => each.Agent == DatabaseSettings.Agent);
+        .FirstOrDefault(each => each.IsDatabase);
 
     /// <summary>
     /// A permit that has led to no promotion would give up writes at some later time, when no operator expects it. So

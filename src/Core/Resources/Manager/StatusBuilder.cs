@@ -62,7 +62,7 @@ public sealed class StatusBuilder
     internal DatabaseSummary[] ReadDatabases() => _manager is not ResourceManager { Picture: var picture } ? [] :
     [
         .. from resource in _cluster.Resources
-           where resource.Agent == DatabaseSettings.Agent
+           where resource.IsDatabase
            select DatabaseCopies.Of(resource, picture.Known, node => (_reported + Self).Contains(node)
                ? InstanceOn(node, resource.Index).State
                : ResourceState.Unknown).Summarize(),

@@ -27,7 +27,7 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         var ranked = now.Configuration.AllNodes.Select(node => node).OrderBy(Primary.Contains)
             .ThenBy(node => now.Members.Contains(node) && now.Table.RunningOn(index).Contains(node) ? 0 : 1)
             .ThenBy(node => Copies?.On(node).Lag ?? ulong.MaxValue)
-            .ThenByDescending(node => now.PromotionScores?[index, node.Index]).ToList();
+            .ThenByDescending(node => now.PromotionScoreOf(index, node)).ToList();
         return ranked.FirstOrDefault(node => !Primary.Contains(node) && WhyRefused(node) is null, ranked[0]);
     }
 

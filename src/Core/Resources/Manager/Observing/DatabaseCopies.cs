@@ -31,7 +31,7 @@ internal sealed class DatabaseCopies(
 
     /// <summary>Null unless a member of the group has Ocf's own agent.</summary>
     public static DatabaseCopies? Of(ResourceGroup group, Situation now) =>
-        group.Members.FirstOrDefault(each => each.Agent == DatabaseSettings.Agent) is { } resource
+        group.Members.FirstOrDefault(each => each.IsDatabase) is { } resource
             ? Of(resource, now, node => now.Table[node, resource.Index].State)
             : null;
 
