@@ -38,6 +38,14 @@ start_stack() {
 
 ask() { curl --silent --show-error --fail-with-body --noproxy '*' "http://10.78.0.$1:8008/$2" "${@:3}"; }
 
-is_ready() { [ "$(ask "$primary" cluster | grep -o '"state": "\(running\|streaming\)"' | wc -l)" = 3 ]; }
+count() { ask "$primary" cluster | grep -Eo "$1" | wc -l; }
 
-switch_over() { ask "$1" switchover --data "{\"leader\": \"n$1\", \"candidate\": \"n$2\"}"; }
+# In synchronous mode only a synchronous standby can take over.
+is_ready() {
+    [ "$(count '"state": "(running|streaming)"')" = 3 ] && [[ $SETTINGS != *synchronous* || $(count sync_standby) != 0 ]]
+}
+
+switch_over() {
+    local candidate=$(sql "$1" "select min(application_name) from pg_stat_replication where sync_state = 'sync'")
+    ask "$1" switchover --data "{\"leader\": \"n$1\", \"candidate\": \"${candidate:-n$2}\"}"
+}

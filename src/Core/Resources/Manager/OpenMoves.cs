@@ -1,5 +1,6 @@
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 

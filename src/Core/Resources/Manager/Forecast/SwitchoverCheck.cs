@@ -48,14 +48,9 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         return (action == OperatorAction.ForcePromote ? WhyNotForced(node) : WhyNoCandidate(node)) ?? WhyInVain(node);
     }
 
-    public DryRun Foresee(NodeId node)
-    {
-        if (Forced is null || Copies is not { State: var state } copies)
-            return DryRun.OfCommand(now, decisions, action, node, [id]);
-        var all = now.Databases?.ToArray() ?? new DatabaseState?[now.Configuration.Resources.Count];
-        all[now.Configuration.FindResource(copies.Id)] = state with { Record = state.Record.Forcing(node) };
-        return DryRun.OfCommand(now with { Databases = all }, decisions, action, node, [id]);
-    }
+    public DryRun Foresee(NodeId node) => DryRun.OfCommand(
+        Forced is null ? now : Suppose(now, state => state with { Record = state.Record.Forcing(node) }),
+        decisions, action, node, [id]);
 
     public IEnumerable<Consequence> LossOf(NodeId node) => Forced is { } forced && forced.WhyRefused(node) is null
         ? [new Consequence("data", forced.LossOf(node), IsHarmful: true)]
@@ -70,6 +65,8 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     {
         if (Primary.IsEmpty) return "it has no primary; 'ocf status' shows what it waits for";
         if (!now.Members.Contains(node)) return $"{NameOf(node)} is no member";
+        if (((Primary + node) & now.Maintenance) is { IsEmpty: false } held)
+            return $"{NameOf(held.Lowest)} is in maintenance";
         if (_group.Members.Take(now.EnabledMembersOf(_group))
             .Any(each => now.Table[node, each.Index].State != ResourceState.Started))
             return $"no standby runs on {NameOf(node)}; see 'ocf why {id}'";
@@ -88,10 +85,30 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
     {
         var after = Foresee(node).After;
         if (MoveCheck.WhyNotMoved(after, id, node, isAway: false) is { } why) return why;
-        return action == OperatorAction.ForcePromote || !after.Quorate
-            || DryRun.Of(Foresight.Under(decisions, after)).After.HomesOf(_group).Contains(node)
-                ? null
-                : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
+        if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
+        var later = Suppose(Foresight.Under(decisions, after), state => Following(state, node));
+        return DryRun.Of(later).After.HomesOf(_group).Contains(node)
+            ? null
+            : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
+    }
+
+    /// <summary>The former primary competes for the role only once it streams from the new one.</summary>
+    private static DatabaseState Following(DatabaseState state, NodeId primary) => state.Serving is not { } former
+        ? state
+        : state.With(former with { Copy = former.Copy with { Server = ServerState.Standby, IsStreaming = true } }) with
+        {
+            Record = state.Record with
+            {
+                Primary = state.ReportOf(primary)?.Name,
+                Rule = SyncRule.Awaiting([former.Name, .. state.Record.Rule.Awaited.Where(it => it.Node != primary)]),
+            },
+        };
+
+    private Situation Suppose(Situation before, Func<DatabaseState, DatabaseState> change)
+    {
+        if (Copies is not { } copies || before.Databases?.ToArray() is not { } all) return before;
+        all[now.Configuration.FindResource(copies.Id)] = change(copies.State);
+        return before with { Databases = all };
     }
 
     private string NameOf(NodeId node) => now.Configuration.NameOf(node);

@@ -1,0 +1,163 @@
+using Ocf.Resources;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>What an operator of a database is answered and shown, on a node that does not coordinate.</summary>
+public sealed class SwitchoverTests
+{
+    private const string Database = "agent: 'ocf:ocf:postgresql'";
+    private const string Stateful = "agent: 'ocf:heartbeat:Stateful', clone: {promotable: true}";
+    private const string Alone = "{at: 40s, for: 30s, standby: [n2, n3]}, {at: 60s, power-off: n1},";
+
+    private static readonly OrderGiven Switch =
+        new(OperatorAction.Switchover, "n2", "db", TimeSpan.FromSeconds(50), true);
+
+    private static readonly OrderGiven Force = Switch with { Action = OperatorAction.ForcePromote };
+
+    [Theory, InlineData(Database), InlineData(Database + ", params: {replication: async}"), InlineData(Stateful)]
+    public void A_switchover_does_what_its_dry_run_says_and_leaves_nothing(string resource)
+    {
+        var trial = Settle("", resource);
+        Assert.Equal(["demote db on n1", "promote db on n2"], Preview(trial, Switch).Steps.Select(each => $"{each}"));
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Done, ""), Give(trial, Switch));
+        Assert.Equal("n2", PrimaryOf(trial));
+        Assert.Equal(0, Read(trial).Status.Details?.Moves.Count);
+        Assert.True(Preview(trial, Switch).IsSoAlready && Give(trial, Switch).WasSoAlready);
+        trial.Run(TimeSpan.FromSeconds(30));
+        Assert.Equal(("n2", ""), (PrimaryOf(trial), Judge(trial).Summary));
+    }
+
+    [Fact]
+    public void Without_a_node_one_is_chosen_that_may_have_the_role()
+    {
+        var trial = Settle("", constraints: "{location: promoted db on n2, score: -INFINITY}");
+        Assert.Equal(OperatorOutcome.Done, Give(trial, Switch with { Node = "" }).Outcome);
+        Assert.Equal("n3", PrimaryOf(trial));
+    }
+
+    [Theory]
+    [InlineData("{at: 40s, power-off: n2},", "", "n2 is no member")]
+    [InlineData("{at: 40s, standby: n2},", "", "no standby runs on n2")]
+    [InlineData("{at: 40s, maintenance: n2},", "", "maintenance")]
+    [InlineData("{at: 40s, maintenance: n1},", "", "maintenance")]
+    [InlineData("{at: 40s, unmanage: db},", "", "unmanaged")]
+    [InlineData("{at: 40s, move: {resource: db, to: n1}},", "", "it has been moved")]
+    [InlineData("", "{location: promoted db on n1, score: 5000}", "would take the role from n2 again")]
+    [InlineData(Alone, "", "it has no primary")]
+    public void A_bad_candidate_is_refused(string steps, string constraints, string why) =>
+        AssertRefused(Settle(steps, constraints: constraints), Switch, why);
+
+    /// <summary>A simulated copy soon leaves such a state, so its report is edited.</summary>
+    [Theory]
+    [InlineData("lags by 17 MB"), InlineData("it is waiting"), InlineData("it is rewinding, 40 %")]
+    [InlineData("it is diverged"), InlineData("it is foreign")]
+    public void A_copy_that_does_not_keep_up_is_no_candidate(string why)
+    {
+        var trial = Settle("");
+        var status = Read(trial).Status;
+        var now = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>()).Picture.Known;
+        var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
+        var (node, _, copy) = state.Reports[1];
+        copy = why switch
+        {
+            "it is waiting" => copy with { IsStreaming = false },
+            "it is rewinding, 40 %" => copy with { Job = CopyJob.Rewind, Percent = 40 },
+            "it is diverged" => copy with { Obstacle = FollowObstacle.Diverged },
+            "it is foreign" => copy with { System = ~copy.System },
+            _ => copy with { Position = copy.Position with { Lsn = 18 << 20 }, Replayed = 1 << 20 },
+        };
+        now = now with { Currency = StateCurrency.Current, Databases = [state.With(new CopyReport(node, 0, copy))] };
+        var check = new SwitchoverCheck(now, OperatorState.Initial, OperatorAction.Switchover, "db");
+        Assert.Contains(why, check.WhyRefused(node));
+        Assert.Equal(trial["n3"].Id, check.Choose());
+        var facts = HealthFacts.None with { Databases = [Assert.IsType<DatabaseCopies>(check.Copies).Summarize()] };
+        var verdict = new HealthVerdict(status, facts, []);
+        Assert.Equal(why.StartsWith("lags") ? "" : "not streaming: db on n2", verdict.Summary);
+    }
+
+    [Theory, InlineData(Database, "it has a primary on n1"), InlineData(Stateful, "only a database")]
+    public void No_copy_is_forced_beside_a_primary(string resource, string why) =>
+        AssertRefused(Settle("", resource), Force, why);
+
+    [Fact]
+    public void The_status_names_the_missing_copy_and_what_forcing_another_loses()
+    {
+        var trial = Settle(Alone);
+        var finding = Judge(trial).Findings[0];
+        Assert.Equal((HealthLevel.Critical, "no primary: db"), (finding.Level, finding.Text));
+        Assert.Contains("the last primary on n1 is missing", finding.Reason);
+        Assert.Equal("n1 none offline, n2 standby waiting, n3 standby waiting", CopiesOf(trial));
+        var loss = Assert.Single(Preview(trial, Force).Consequences).Text;
+        Assert.Contains("n1 has at least", loss);
+        Assert.Contains(new Remedy($"only to {loss}", "ocf resource force-promote db n2"), finding.Remedies);
+        AssertRefused(trial, Force with { Node = "n1" }, "the copy on n1 is offline");
+
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Done, ""), Give(trial, Force));
+        trial.Run(TimeSpan.FromSeconds(10));
+        Assert.Equal("n1 none offline, n2 primary running, n3 sync-standby streaming", CopiesOf(trial));
+    }
+
+    [Fact]
+    public void A_forced_promotion_that_has_failed_does_not_happen_later()
+    {
+        var trial = Settle(Alone + "{at: 90s, fail-resource: {id: db, node: n2, how: error, action: promote}},");
+        Assert.StartsWith(MoveOutcome.Withdrawn, Give(trial, Force).Why);
+        var manager = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>());
+        trial.Run(TimeSpan.FromSeconds(1));
+        Assert.True(manager.Picture.Known.Databases is [{ Record.Forced: null }]);
+    }
+
+    [Fact]
+    public void A_strict_primary_without_a_standby_is_critical()
+    {
+        var trial = Settle("{at: 40s, standby: [n2, n3]},", Database + ", params: {replication: strict}");
+        Assert.True(Judge(trial).Findings[0] is { Level: HealthLevel.Critical, Text: "commits wait: db" });
+    }
+
+    private static void AssertRefused(SurvivalTrial trial, OrderGiven order, string why)
+    {
+        var (primary, objection) = (PrimaryOf(trial), Preview(trial, order).Objection);
+        Assert.Contains(why, objection);
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Refused, objection), Give(trial, order));
+        Assert.Equal(primary, PrimaryOf(trial));
+    }
+
+    private static OrderAnswered Give(SurvivalTrial trial, OrderGiven order) =>
+        Assert.IsType<OrderAnswered>(Assert.Single(trial.Call(trial["n3"], order)));
+
+    private static Previewed Preview(SurvivalTrial trial, OrderGiven order) =>
+        Assert.IsType<Previewed>(trial.Call(trial["n3"], new PreviewCommand(order.Action, order.Node, "db"))[0]);
+
+    private static string PrimaryOf(SurvivalTrial trial) =>
+        string.Join(' ', trial.World.Truth.Promotion(0).ActiveOn.Select(trial.Cluster.NameOf));
+
+    private static string CopiesOf(SurvivalTrial trial) => string.Join(
+        ", ", Read(trial).Facts.Databases[0].Copies.Select(each => $"{each.Node} {each.Role.Word()} {each.Activity}"));
+
+    private static HealthVerdict Judge(SurvivalTrial trial)
+    {
+        var (status, facts) = Read(trial);
+        return new HealthVerdict(status, facts, []);
+    }
+
+    private static (StatusTold Status, HealthFacts Facts) Read(SurvivalTrial trial)
+    {
+        var parts = trial.Call(trial["n3"], new GetHealthFacts(GetStatus.InteractiveTimeout, ""));
+        return (StatusTold.Join([.. parts.OfType<StatusTold>()]), HealthFacts.Join([.. parts.OfType<HealthFacts>()]));
+    }
+
+    private static SurvivalTrial Settle(string steps, string resource = Database, string constraints = "") => new(
+        ScenarioTexts.Read($$"""
+            ocf: 1
+            name: switchover
+            limit: 1h
+            cluster:
+              nodes: [n1, n2, n3]
+              fencing: [{id: pdu, agent: 'sim:power-switch'}]
+              resources: [{id: db, {{resource}} }]
+              constraints: [{{constraints}}]
+            steps: [{at: 30s, switchover: {resource: db, to: n1} }, {{steps}} {at: 100s, stop: {} }]
+            expect: {sometimes: [{that: stable}]}
+            """),
+        1);
+}
