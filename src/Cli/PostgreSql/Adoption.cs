@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Ocf.Client;
 using Ocf.Real;
@@ -31,6 +32,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
     public void TakeOver()
     {
+        if (new KeeperProcess(paths).HasProcesses)
+            throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         foreach (var folder in (string[])[paths.Data, paths.Home])
         {
             try
@@ -44,6 +47,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         }
 
         ServerFiles.Keep(paths.InHome("PG_VERSION"), $"{Version}\n");
+        DurableFile.Replace(paths.OwnerFile, Encoding.UTF8.GetBytes(context.Resource + "\n"));
         // Debian would start the server at the next boot.
         if (Path.Combine(paths.ConfigFolder, "start.conf") is var start && File.Exists(start))
             ServerFiles.Edit(start, text => Automatic().Replace(text, "manual"));

@@ -26,6 +26,17 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
     private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
 
+    /// <summary>Spares an election the wait for a stopped copy. A stop must not depend on quorum, so it may fail.</summary>
+    public static async Task ReportDownAsync(Cluster cluster, string key)
+    {
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        if (await cluster.State.GetAsync(key, limit.Token) is not { } entry
+            || DatabaseKeys.Parse<CopyReport>(entry.Value) is not { Copy: var last } report)
+            return;
+        var down = new LocalCopy([], last.Data, last.System, last.Id, default, last.Position, last.NewestTimeline);
+        await cluster.State.TrySetAsync(key, (report with { Copy = down }).ToText(), entry.Revision, limit.Token);
+    }
+
     public void Begin()
     {
         _ = RepeatAsync(WatchStateAsync);
@@ -53,7 +64,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         _writes[key] = (sent, value, revision, Stopwatch.GetTimestamp());
         sent.ConfigureAwait(false).GetAwaiter().OnCompleted(wake);
         if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
-            throw new IOException($"the cluster refuses the agent's writes: {refused.Message}");
+            ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
         return true;
     }
 

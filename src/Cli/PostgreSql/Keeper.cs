@@ -45,7 +45,7 @@ internal sealed class Keeper : IDisposable
         if (context.Self is not { } self) return ExitCode.Usage;
         Libc.NameThread("ocf-postgresql");
         var user = ServiceUser.Become(context.Options.User);
-        var paths = ServerPaths.Find(context.Options);
+        var paths = ServerPaths.Find(context);
         var process = new KeeperProcess(paths);
         try
         {

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Ocf.Client;
 using Ocf.Real;
 using Ocf.Resources;
+using InstanceState = Ocf.Client.InstanceState;
 
 namespace Ocf.Cli;
 
@@ -69,14 +70,14 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
         {
             // A monitor with wrong parameters must not end a server that works.
             if (new CopyContext(words[1..]) is { Self: not null, Options.AreRight: true } context) Context = context;
-            code = Answer(words[0]);
+            code = Answer(words[0], action.Socket);
         }
 
         action.WriteByte((byte)code);
         return code;
     }
 
-    private int Answer(string action)
+    private int Answer(string action, Socket caller)
     {
         switch (action)
         {
@@ -85,10 +86,7 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
                 WaitUntil(() => _round.IsSettled || waited.Elapsed > StartTimeout);
                 return 0;
             case "promote":
-                if (_attempt == 0) _age.Restart();
-                var own = _attempt = _attempt != 0 ? _attempt : (ulong)Random.Shared.NextInt64(1, long.MaxValue);
-                WaitUntil(() => _attempt != own || (_round.Attempt, _round.Server) == (own, ServerState.Primary));
-                return _attempt == own ? 0 : DatabaseSettings.Declined;
+                return TryPromote(caller) ? 0 : DatabaseSettings.Declined;
             case "demote":
                 _attempt = 0;
                 WaitUntil(() => !MayBePrimary);
@@ -96,6 +94,19 @@ internal sealed class KeeperGoal(CopyContext first, Action wake)
             default:
                 return (int)(_attempt != 0 || MayBePrimary ? InstanceState.Promoted : InstanceState.Running);
         }
+    }
+
+    /// <summary>The attempt ends with an action that is killed, since the manager no longer counts on it.</summary>
+    private bool TryPromote(Socket caller)
+    {
+        if (_attempt == 0) _age.Restart();
+        var own = _attempt = _attempt != 0 ? _attempt : (ulong)Random.Shared.NextInt64(1, long.MaxValue);
+        WaitUntil(() => _attempt != own || HasWon() || caller.Poll(0, SelectMode.SelectRead));
+        if (!HasWon()) Decline(own);
+        WaitUntil(() => _attempt != 0 || !MayBePrimary);
+        return _attempt == own;
+
+        bool HasWon() => (_round.Attempt, _round.Server) == (own, ServerState.Primary);
     }
 
     private bool MayBePrimary => _round.Attempt != 0 || _round.Server == ServerState.Primary;

@@ -1,5 +1,6 @@
 using Ocf.Client;
 using Ocf.Resources;
+using InstanceState = Ocf.Client.InstanceState;
 
 namespace Ocf.Cli;
 
@@ -67,12 +68,18 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         });
     }
 
-    protected override Task StopAsync(AgentContext context) => IfAdoptedAsync(paths =>
+    protected override async Task StopAsync(AgentContext context)
     {
-        new KeeperProcess(paths).Kill();
-        new Postmaster(paths).Stop(_context.CleanStop);
-        return InstanceState.Stopped;
-    });
+        await IfAdoptedAsync(paths =>
+        {
+            new KeeperProcess(paths).Kill();
+            new Postmaster(paths).Stop(_context.CleanStop);
+            return InstanceState.Stopped;
+        });
+        if (_context is { Self: { } self, NodeSocket: { } socket })
+            await ClusterLink.ReportDownAsync(new Cluster(socket), DatabaseKeys.Report(_context.Resource, self.Id))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     protected override Task<InstanceState> MonitorAsync(AgentContext context) => IfAdoptedAsync(paths =>
     {
@@ -124,7 +131,8 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         try
         {
-            return await AsUser(paths => paths.IsAdopted ? act(paths) : InstanceState.Stopped);
+            return await AsUser(paths =>
+                paths.Owner is not "" and var owner && owner == _context.Resource ? act(paths) : InstanceState.Stopped);
         }
         catch (AgentException fault) when (fault.Error != AgentError.Failed)
         {
@@ -137,7 +145,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         using var user = ServiceUser.Become(_context.Options.User);
         try
         {
-            return Task.FromResult(act(ServerPaths.Find(_context.Options)));
+            return Task.FromResult(act(ServerPaths.Find(_context)));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

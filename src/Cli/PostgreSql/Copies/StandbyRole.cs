@@ -20,7 +20,7 @@ internal sealed class StandbyRole(ManagedServer server, WalFolder wal)
         return copy with
         {
             Server = ServerState.Standby, Position = _position, NewestTimeline = newest, IsFinal = _isFinal,
-            IsStreaming = replay.Receiver == "streaming",
+            IsStreaming = replay.Receiver == "streaming", Replayed = replay.Lsn,
             Fault = replay.IsPaused ? "its replay is paused: restart it, or call pg_wal_replay_resume()" : copy.Fault,
         };
     }

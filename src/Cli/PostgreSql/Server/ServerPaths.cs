@@ -18,7 +18,10 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string Log => InHome("server.log");
 
-    public bool IsAdopted => File.Exists(InHome("PG_VERSION"));
+    public string OwnerFile => InHome("resource");
+
+    /// <summary>The resource that has started this copy last; empty if none has.</summary>
+    public string Owner => ServerFiles.Read(OwnerFile).Trim();
 
     public bool HasData => File.Exists(InData("PG_VERSION"));
 
@@ -27,12 +30,14 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public string InHome(string name) => Path.Combine(Home, name);
 
     /// <param name="root">What precedes the system's folders.</param>
-    public static ServerPaths Find(ServerOptions options, string root = "")
+    public static ServerPaths Find(CopyContext context, string root = "")
     {
+        var options = context.Options;
         var known = Layouts(root).Where(each => (options.Version ?? each.Version) == each.Version || each.Version == 0)
             .OrderByDescending(each => each.Version).ToList();
         if (options.Programs is { } programs) known.RemoveAll(each => each.Paths.Programs != programs);
-        var data = options.Data ?? DataNamedIn(options.Config) ?? UsualData(known.ConvertAll(each => each.Paths));
+        var data = options.Data ?? DataNamedIn(options.Config)
+            ?? UsualData(known.ConvertAll(each => each.Paths), context.Resource);
         var version = VersionIn(data) ?? VersionIn(data + ".ocf");
         var usual = known.Find(each => each.Paths.Data == data).Paths;
         programs = options.Programs ?? usual?.Programs
@@ -47,14 +52,15 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public static int? VersionIn(string folder) => ServerOptions.NumberOf(ServerFiles.Read($"{folder}/PG_VERSION").Trim());
 
     /// <summary>The installation of a newer version must not take the agent away from the data that it runs.</summary>
-    private static string UsualData(List<ServerPaths> known)
+    private static string UsualData(List<ServerPaths> known, string resource)
     {
         if (known.Count == 0)
             throw new AgentException(
                 AgentError.NotInstalled, "PostgreSQL is not in a usual place: install it, or set 'bindir' and 'pgdata'");
-        var used = known.FindAll(each => each.IsAdopted) is [_, ..] managed
-            ? managed
-            : known.FindAll(each => each.HasData);
+        if (known.Where(each => each.Owner != "" && each.Owner == resource)
+            .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile)) is { } own)
+            return own.Data;
+        var used = known.FindAll(each => each.HasData);
         if (used is [var one, var other, ..])
             throw new AgentException(
                 AgentError.InvalidHere, $"{one.Data} and {other.Data} both have a database: set 'version' or 'pgdata'");
@@ -76,7 +82,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
                 (version, new($"{root}/usr/pgsql-{version}/bin", $"{root}/var/lib/pgsql/{version}/data", "")),
             })
             .Append((Version: 0, Paths: new($"{root}/usr/bin", $"{root}/var/lib/pgsql/data", "")))
-            .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.IsAdopted);
+            .Where(each => File.Exists($"{each.Paths.Programs}/postgres") || each.Paths.Owner != "");
 
         string DebianData(int version) => DataNamedIn($"{root}/etc/postgresql/{version}/main/postgresql.conf")
             ?? $"{root}/var/lib/postgresql/{version}/main";
