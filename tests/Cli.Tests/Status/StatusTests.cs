@@ -79,6 +79,31 @@ public sealed class StatusTests
     public Task Json_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusJson.Write(Troubled, Now, stream)));
 
     [Fact]
+    public void The_copies_of_a_database_are_in_each_form()
+    {
+        CopySummary[] copies =
+        [
+            new("alice", CopyRole.SyncStandby, CopyPhase.Streaming, 3, 0x1_05A0_1C28, Lag: 20 << 10),
+            new("bob", CopyRole.None, CopyPhase.Rewinding, Percent: 40, Fault: "no\nspace"),
+        ];
+        var status = Healthy with { Facts = HealthFacts.None with { Databases = [new("db", "sync", copies)] } };
+        Assert.Contains(
+            """
+            Database db (sync replication):
+              * alice: sync-standby, streaming, timeline 3 at 1/5A01C28, lag 20 kB
+              * bob: rewinding, 40 %
+                  no space
+            """,
+            Text(status));
+        Assert.Contains(
+            """
+            "role":"sync-standby","state":"streaming","timeline":3,"position":"1/5A01C28","lagBytes":20480},
+            """,
+            string.Concat(Bytes(stream => StatusJson.Write(status, Now, stream)).Split()));
+        Assert.Equal(("CLUSTER WARN: not streaming: db on bob", 1), StatusOneLine.Of(status));
+    }
+
+    [Fact]
     public Task Xml_of_a_healthy_cluster() => Verify(Bytes(stream => StatusXml.Write(Healthy, Now, stream)));
 
     [Fact]

@@ -64,8 +64,11 @@ public sealed class SwitchoverTests
             "it is rewinding, 40 %" => copy with { Job = CopyJob.Rewind, Percent = 40 },
             "it is diverged" => copy with { Obstacle = FollowObstacle.Diverged },
             "it is foreign" => copy with { System = ~copy.System },
-            _ => copy with { Position = copy.Position with { Lsn = 18 << 20 }, Replayed = 1 << 20 },
+            _ => copy,
         };
+        WalStream[] streams = [new(state.Reports[1].Name, 1 << 20), new(state.Reports[2].Name, 18 << 20)];
+        var ahead = state.Reports[0].Copy with { Position = new(copy.Position.Timeline, 18 << 20), Streams = streams };
+        state = state.With(state.Reports[0] with { Copy = ahead });
         now = now with { Currency = StateCurrency.Current, Databases = [state.With(new CopyReport(node, 0, copy))] };
         var check = new SwitchoverCheck(now, OperatorState.Initial, OperatorAction.Switchover, "db");
         Assert.Contains(why, check.WhyRefused(node));

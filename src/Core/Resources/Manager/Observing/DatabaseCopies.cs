@@ -56,10 +56,9 @@ internal sealed class DatabaseCopies(
             _ => CopyRole.None,
         };
         var end = copy.Data == CopyData.Whole ? copy.Position : default;
-        // Each part is measured at one moment, whereas the reports of two nodes are seconds apart.
-        var lag = state.LagOf(node) + (copy.Replayed == 0 ? 0 : end.Lsn - Math.Min(end.Lsn, copy.Replayed));
         return new CopySummary(
-            cluster.NameOf(node), role, phase, end.Timeline, end.Lsn, phase == CopyPhase.Streaming ? lag : null,
+            cluster.NameOf(node), role, phase, end.Timeline, end.Lsn,
+            phase == CopyPhase.Streaming ? state.LagOf(node) : null,
             phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
             phase is CopyPhase.Offline or CopyPhase.Stopped ? "" : copy.Fault);
     }
