@@ -29,7 +29,7 @@ public sealed class DatabaseTextTests
     [InlineData(Agent + ", start-timeout: 10s", "at least 20s")]
     [InlineData("group: [{id: inner, " + Agent + "}]", "cannot be in a group")]
     public void What_the_agent_cannot_obey_is_refused(string keys, string message) =>
-        Assert.Contains(message, Sample.Refusal(Text(keys)));
+        Assert.Contains(message, Sample.ErrorOf(Text(keys)));
 
     private static string Text(string keys) => $$"""
         ocf: 1

@@ -104,6 +104,7 @@ internal static class ExemptionRuns
         ["asynchronous-lag"] = Text(Pair, "{at: 10s, power-off: primary(db)}",
             more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: async}, monitor: 2s, "
                 + "clone: {promotable: true}}"),
+        ["forced-promotion"] = "an-operator-forces-an-outdated-copy",
         ["replicated-state-lost"] = Text(Pair,
             "{at: 3s, power-off: n2}, {at: 20s, config: {disable: app}}, {at: 25s, disk: {node: n1, how: replaced}}, "
             + "{at: 30s, power-on: n2}"),

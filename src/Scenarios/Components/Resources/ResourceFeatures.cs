@@ -103,7 +103,8 @@ internal static class ResourceFeatures
         draft.Add("resources", $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}}}");
         draft.AddStep("at: 8s..30s, " + draft.OneOf(
             "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
-            "for: 2s..10s, ban: {resource: pg, node: primary(pg)}"));
+            "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));
+        draft.AddStep("at: 10s..40s, chance: 25%, force-promote: {resource: pg, to: random}");
         if (draft.OneOf("alone", "address") == "alone") return;
         draft.Add("resources", "id: pg-vip, agent: 'ocf:heartbeat:IPaddr2'");
         draft.Add("constraints", "colocation: pg-vip with promoted pg");
