@@ -4,7 +4,7 @@ name: a-former-primary-is-rewound-in-spite-of-a-second-fault
 summary: The primary loses its power, and a standby takes writes within a second of the fencing. The former primary crashes again during its rewind, and still streams in the end.
 tags: [clone]
 seeds: 1..50
-limit: 10m
+limit: 90s
 
 cluster:
   nodes: [n1, n2, n3]
@@ -15,7 +15,7 @@ cluster:
 
 steps:
   - {at: 15s, id: lost, power-off: n1}
-  - {when: "fenced(n1)", id: off, wait: {until: "writable(db) == 1", within: 1s}}
+  - {when: "fenced(n1)", wait: {until: "writable(db) == 1", within: 1s}}
   - {at: 25s, power-on: n1}
   - {when: "repairing(db) == 1", id: again, crash: {node: n1, down-for: 5s}}
 

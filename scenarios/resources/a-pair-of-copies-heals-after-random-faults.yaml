@@ -4,7 +4,7 @@ name: a-pair-of-copies-heals-after-random-faults
 summary: Machines, links and the primary server of a pair with an arbiter fail, also during promotions. No operator acts, no write is lost, and all copies stream in the end.
 tags: [clone, chaos]
 seeds: 1..50
-limit: 10m
+limit: 6m
 
 cluster:
   nodes: [n1, n2]
@@ -23,6 +23,6 @@ expect:
   always:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
-    - {id: healed, that: "done(swarm) and writable(db) == 1 and streaming(db) == 1", after: swarm, within: 6m, hold: 3s}
+    - {id: healed, that: "done(swarm) and writable(db) == 1 and streaming(db) == 1", after: swarm, within: 5m, hold: 3s}
   sometimes:
     - {id: repaired, that: "repairing(db) >= 1", from: swarm}

@@ -4,7 +4,7 @@ name: a-restored-record-proves-no-copy
 summary: The cluster is restored from a backup that names a former primary. No copy is promoted until all nodes have answered, and then no write is lost.
 tags: [clone]
 seeds: 1..50
-limit: 10m
+limit: 3m
 
 cluster:
   nodes: [n1, n2, n3]

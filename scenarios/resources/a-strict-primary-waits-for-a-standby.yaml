@@ -4,7 +4,7 @@ name: a-strict-primary-waits-for-a-standby
 summary: With strict replication the survivor of a pair is promoted, but acknowledges no write until its peer is back and has caught up.
 tags: [clone]
 seeds: 1..50
-limit: 10m
+limit: 90s
 
 cluster:
   nodes: [n1, n2]

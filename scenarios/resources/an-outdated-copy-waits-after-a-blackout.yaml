@@ -4,7 +4,7 @@ name: an-outdated-copy-waits-after-a-blackout
 summary: A primary goes on alone, and then all nodes lose their power. The outdated copies return first, and wait without a failure until the primary is back.
 tags: [clone]
 seeds: 1..50
-limit: 10m
+limit: 3m
 
 cluster:
   nodes: [n1, n2, n3]

@@ -4,7 +4,7 @@ name: three-copies-heal-after-random-faults
 summary: Machines, links and the primary server of three nodes fail, also during promotions. No operator acts, no write is lost, and all copies stream in the end.
 tags: [clone, chaos]
 seeds: 1..50
-limit: 10m
+limit: 6m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -22,6 +22,6 @@ expect:
   always:
     - {id: one-primary, that: "promoted(db) <= 1"}
   eventually:
-    - {id: healed, that: "done(swarm) and writable(db) == 1 and streaming(db) == 2", after: swarm, within: 6m, hold: 3s}
+    - {id: healed, that: "done(swarm) and writable(db) == 1 and streaming(db) == 2", after: swarm, within: 5m, hold: 3s}
   sometimes:
     - {id: repaired, that: "repairing(db) >= 1", from: swarm}

@@ -61,8 +61,13 @@ internal sealed class KeeperLink(SimNode node, string resource, Action onNews) :
     private bool TryWrite(string key, string text, StateCondition[] conditions)
     {
         if (HasEnded || !_writing.Add(key)) return false;
-        new SimCall(node, _ => _writing.Remove(key))
-            .Ask(new ChangeState(conditions, [new StateWrite(key, text)], "", WriteTimeout));
+        new SimCall(node, OnAnswered).Ask(new ChangeState(conditions, [new StateWrite(key, text)], "", WriteTimeout));
         return true;
+
+        void OnAnswered(ClientAnswer? answer)
+        {
+            _writing.Remove(key);
+            if (answer is StateChanged { Result.Outcome: StateOutcome.Done }) onNews();
+        }
     }
 }

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, Dice dice) : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000;
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000;
 
     private KeeperLink? _link;
     private CopyStep? _step;
@@ -51,6 +51,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _attempt = 0;
         if (_step is CopyStep.Promote promote && dice.CoinFlip()) Promote(promote);
         StopServer(isClean);
+        if (isClean) _link?.TryPublish(new CopyReport(id, 0, Server.Observe()));
         _link?.Close();
         (Settings, _link, _step) = (null, null, null);
         Answer(AgentVerdict.NotRunning);
@@ -124,10 +125,12 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), _attempt,
         Node.Now - _since);
 
+    /// <summary>MODEL: mere progress is published only around faults, or no run would ever come to rest.</summary>
     private void Publish(CopyInput input)
     {
+        var isCalm = world.Simulation.Now - world.Truth.LastFaultAt > CalmMs * TimeSpan.TicksPerMillisecond;
         if (CopyRules.Report(input) is { } report
-            && report.IsNewsAfter(input.State?.ReportOf(id), Node.Now - _publishedAt)
+            && report.IsNewsAfter(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt)
             && _link?.TryPublish(report) == true)
             _publishedAt = Node.Now;
     }
@@ -215,7 +218,6 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         all.Refresh();
         Server.Stop(isClean);
         all.Refresh();
-        if (isClean && Settings is { } settings) Publish(Observe(settings));
     }
 
     private bool TryBegin(CopyJob job, NodeId from)

@@ -35,7 +35,7 @@ public sealed class ElectionSafetyTests
 
     public static TheoryData<string> BugNames => [.. Bugs.Keys];
 
-    [Fact]
+    [Fact, Slow]
     public void No_write_is_lost_whoever_is_promoted_and_whenever()
     {
         var successions = 0;
@@ -49,7 +49,7 @@ public sealed class ElectionSafetyTests
         Assert.InRange(successions, 1000, int.MaxValue);
     }
 
-    [Theory, MemberData(nameof(BugNames))]
+    [Theory, Slow, MemberData(nameof(BugNames))]
     public void A_planted_bug_is_caught(string bug) =>
         Assert.Contains(Enumerable.Range(0, 3000), seed => new UnfencedCopies(seed, Bugs[bug]).Run() is not null);
 

@@ -61,8 +61,8 @@ internal sealed class Candidacy(CopyInput input, DatabaseState published)
         _state.ReportOf(node) is { } report && report.Election == Record.Election && StandbyRules.IsFrozen(report.Copy);
 
     /// <summary>
-    /// Whether an answer may save writes that no rule protects, or a rewind. A primary that was shut down has sent all
-    /// its WAL.
+    /// Whether an answer may save writes that no rule protects, or a rewind. A copy that is down has no keeper
+    /// that would answer.
     /// </summary>
     private bool MayBeAhead(NodeId node) => Record.Forced == input.Self
         || (_state.ReportOf(node) is { Copy.Server: not ServerState.Down, Name: var name }

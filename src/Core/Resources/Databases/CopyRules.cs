@@ -6,9 +6,16 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class CopyRules
 {
-    /// <summary>What the keeper publishes before it takes the step; null while the state is unknown.</summary>
-    public static CopyReport? Report(CopyInput input) =>
-        input.State is { } state ? new CopyReport(input.Self, state.Record.Election, input.Local) : null;
+    /// <summary>
+    /// What the keeper publishes before it takes the step; null while the state is unknown. A server that is about to
+    /// start does not show as down, or an election would not wait for it.
+    /// </summary>
+    public static CopyReport? Report(CopyInput input)
+    {
+        if (input is not { State.Record: var record, Local: var local }) return null;
+        var isStarting = local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local);
+        return new(input.Self, record.Election, isStarting ? local with { Server = ServerState.Starting } : local);
+    }
 
     public static CopyStep Decide(CopyInput input)
     {
