@@ -1,4 +1,5 @@
 using Ocf.Resources;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
