@@ -18,6 +18,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private const int Ended = 0;
     private const int TimedOut = 1;
     private const int Answered = 2;
+    private const int Starting = 3;
 
     /// <summary>
     /// How long after its timeout an agent that cannot be killed is given up: the real runner first asks it to end.
@@ -25,6 +26,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private static readonly long GivesUp = TimeSpan.FromSeconds(4).Ticks;
 
     private static readonly long RetryPause = TimeSpan.FromSeconds(1).Ticks;
+
+    private static readonly long StartPoll = TimeSpan.FromMilliseconds(20).Ticks;
 
     private const int Success = 0;
     private const int GeneralError = 1;
@@ -122,6 +125,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             TakeEffect(run);
         if (occurrence.Incarnation != _node.IncarnationCount || !_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
+        else if (occurrence.Code == Starting) Succeed(run);
         else if (occurrence.Code == Answered) OnAnswered(run, (int)occurrence.Number);
         else if (run is { Keeper: { } keeper, Works: true }) AwaitElection(run, keeper);
         else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
@@ -247,7 +251,20 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
 
         TakeEffect(run);
-        Reply(run, AgentOutcome.Exited, Success, "");
+        Succeed(run);
+    }
+
+    private void Succeed(AgentRun run)
+    {
+        var keeper = run.Call.Action == AgentAction.Start ? _world.Truth.Keeper(run.Call.Resource, _node.Id) : null;
+        if (keeper is not { HoldsStart: true })
+        {
+            Reply(run, AgentOutcome.Exited, Success, "");
+            return;
+        }
+
+        _running.Add(run);
+        _world.Simulation.Schedule(StartPoll, new Occurrence(this, Starting, _node.IncarnationCount, 0, run));
     }
 
     private bool DrawEffect(AgentRun run)

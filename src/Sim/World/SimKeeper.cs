@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, Dice dice) : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000;
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 
     private KeeperLink? _link;
     private CopyStep? _step;
@@ -21,6 +21,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private ulong _attempt;
     private ulong _revision;
     private long _turn;
+    private long _startEndsAtMs;
     private bool _isCommitting;
     private bool _isForced;
 
@@ -31,6 +32,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     public NodeSet Members => world.Truth.Beliefs.ViewOf(id)?.Nodes ?? NodeSet.Of(id);
 
+    /// <summary>A start ends when the cluster knows the copy as it is, unless its server replays for long.</summary>
+    public bool HoldsStart => Settings is not null && all.NowMs < _startEndsAtMs;
+
     private SimServer Server => all.Servers[id.Index];
 
     private Resource Definition => world.Configuration.Resources[resource];
@@ -40,7 +44,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     public void Begin()
     {
-        Settings = DatabaseSettings.Of(Definition);
+        all.Refresh();
+        (Settings, _startEndsAtMs) = (DatabaseSettings.Of(Definition), all.NowMs + StartMs);
         Sleep(1);
     }
 
@@ -112,7 +117,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
         Sleep(step switch
         {
-            CopyStep.Wait { IsUrgent: true } => UrgentPollMs,
+            CopyStep.Wait wait when wait.IsUrgent || input.Local.Server == ServerState.Starting => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
             CopyStep.Create => dice.Between(300, 1000),
             CopyStep.Promote => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
@@ -129,10 +134,10 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private void Publish(CopyInput input)
     {
         var isCalm = world.Simulation.Now - world.Truth.LastFaultAt > CalmMs * TimeSpan.TicksPerMillisecond;
-        if (CopyRules.Report(input) is { } report
-            && report.IsNewsAfter(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt)
-            && _link?.TryPublish(report) == true)
-            _publishedAt = Node.Now;
+        if (CopyRules.Report(input) is not { } report) return;
+        var isNews = report.IsNewsAfter(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt);
+        if (isNews && _link?.TryPublish(report) == true) _publishedAt = Node.Now;
+        if (!isNews && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
     private void Commit(DatabaseState known, DatabaseRecord next)
