@@ -73,6 +73,7 @@ internal static class FeatureLevel
     public const int FailedMessages = 4; // Queues limit attempts, and a message can be listed, removed and retried
     public const int KeepAlives = 4; // Keep-alives, and `fast-detection`
     public const int CheckedMoves = 4; // A move that does not happen is refused or withdrawn
+    public const int Switchovers = 4; // `switchover`, `force-promote`, and the copies of a database in the status
     public const int Countdowns = 4; // Lifetimes need no wall clock, and members compare their clocks
     public const int SharedClaimants = 4; // A dry run on any member knows which members reach the witness
     public const int Complaints = 4; // A node that sends invalid messages is excluded
@@ -81,4 +82,5 @@ internal static class FeatureLevel
     public const int RebootLimits = 4; // A node that is fenced again within the `fence-loop-window` stays off
     public const int UnfencingAgents = 4; // Members share which fence agents ask for unfencing
     public const int RememberedNodes = 4; // Without startup fencing, a restart forgets no node that was seen
+    public const int Databases = 4; // The agent `ocf:ocf:postgresql`
 }
