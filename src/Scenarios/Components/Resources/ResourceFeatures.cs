@@ -65,7 +65,37 @@ internal static class ResourceFeatures
         {
             Excludes = ["an upgrade", "an upgrade by clean restarts"],
         },
+        new("switchovers", 2, AddSwitchovers) { Fits = draft => Switchable(draft).Length > 0 },
+        new("a forced promotion", 4, AddForcedPromotion)
+        {
+            Fits = draft => draft.Members.Length > 1 && Switchable(draft).Contains("pg"),
+        },
     ];
+
+    private static string[] Switchable(Draft draft) =>
+    [
+        .. PromotableClones(draft),
+        .. from resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+           where resource.TextOf("agent") == DatabaseSettings.Agent
+           select resource.TextOf("id"),
+    ];
+
+    private static void AddSwitchovers(Draft draft)
+    {
+        foreach (var id in Switchable(draft))
+        {
+            draft.AddStep($"at: 6s..30s, switchover: {{resource: {id}, to: random}}");
+            draft.AddStep($"after: 100ms..8s, switchover: {{resource: {id}, to: random}}");
+        }
+    }
+
+    /// <summary>One copy goes on alone, and is away when the others return.</summary>
+    private static void AddForcedPromotion(Draft draft)
+    {
+        draft.AddStep($"at: 10s..14s, for: 12s, standby: [{string.Join(", ", draft.Members[1..])}]");
+        draft.AddStep($"at: 20s, for: 8s..18s, standby: {draft.Members[0]}");
+        draft.AddStep($"at: 26s..32s, force-promote: {{resource: pg, to: {draft.Members[^1]}}}");
+    }
 
     private static string[] PromotableClones(Draft draft) =>
     [
