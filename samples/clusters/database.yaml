@@ -37,4 +37,6 @@ resources:
   - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 10.0.0.100, cidr_netmask: 24}}
 constraints:
   - colocation: vip with promoted db
+  # Clients keep the address during the checkpoint that precedes a demotion.
   - {order: promote db then start vip, symmetrical: false}
+  - {order: demote db then stop vip, kind: Optional, symmetrical: false}

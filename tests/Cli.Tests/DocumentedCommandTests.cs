@@ -65,7 +65,7 @@ public sealed partial class DocumentedCommandTests
 
     [Fact]
     public void The_readme_begins_with_a_rehearsal() => Assert.Equal(
-        "./ocf rehearse samples/clusters/postgresql.yaml",
+        "./ocf rehearse samples/clusters/database.yaml",
         DocumentedPage.CommandsOf(Path.Combine(ProgramRun.Root, "README.md")).First());
 
     private static string WithFewerSeeds(string command) =>

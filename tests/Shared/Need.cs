@@ -21,6 +21,7 @@ public enum Need
     Fonts,
     Chromium,
     Databases,
+    NewestPostgreSql,
     ResourceAgents,
     ReplicationAgents,
     RabbitMq,

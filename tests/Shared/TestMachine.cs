@@ -6,6 +6,8 @@ namespace Ocf.Tests;
 /// <summary>Probes this machine for the needs of tests. No probe uses the product, so a bug causes no skip.</summary>
 internal static class TestMachine
 {
+    public const string NewestPostgreSql = "/opt/ocf-tests/postgresql/bin";
+
     private const string Privileged = "run as root, on a host or in a privileged container";
 
     private const string Prelude = """
@@ -56,6 +58,8 @@ internal static class TestMachine
         Need.Chromium => ("Chromium", "apt-get install chromium", "has /usr/bin/chromium"),
         Need.Databases => ("PostgreSQL and MariaDB", "apt-get install postgresql mariadb-server",
             "has /usr/lib/postgresql/*/bin/initdb /usr/sbin/mariadbd"),
+        Need.NewestPostgreSql => ("conda-forge's PostgreSQL", "install micromamba, and run ./test --release as root",
+            $"has {NewestPostgreSql}/postgres"),
         Need.ResourceAgents => ("resource agents", "apt-get install resource-agents pacemaker-resource-agents",
             "cd /usr/lib/ocf/resource.d && ls heartbeat/Dummy heartbeat/iSCSITarget pacemaker/Stateful"),
         Need.ReplicationAgents => ("the agents of PAF and DRBD", "apt-get install resource-agents-paf drbd-utils",

@@ -96,6 +96,7 @@ public sealed class PackageTests
         var monitor = Run($"find {root} -path '*/lib/systemd/system/ocf-monitor.service' | xargs cat");
         Assert.Contains($"\nExecStart=/{prefix}/bin/ocf monitor ", monitor);
         Run($"test -s {share}/snmp/mibs/OCF-MIB.txt; test -s {share}/ocf/prometheus/ocf-rules.yaml");
+        Assert.Contains("slot_size", Run($"{root}/{prefix}/lib/ocf/resource.d/ocf/postgresql meta-data"));
         Assert.Contains("prometheus-net", Run($"zcat -f {share}/doc/ocf/THIRD-PARTY-NOTICES*"));
         Assert.Contains("sharpyaml", Run($"zcat -f {share}/doc/ocf/THIRD-PARTY-NOTICES*"));
 
