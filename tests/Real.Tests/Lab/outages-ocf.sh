@@ -24,9 +24,14 @@ start_stack() {
         echo 'host all postgres 10.78.0.250/32 trust' >> /etc/postgresql/15/main/pg_hba.conf
     fi
     rm -f /run/node/data/agents/boot # All machines have the boot id of the host.
-    run_node "$1" &
+    # Under chrt the agents are to inherit the priority, as the children of Patroni do.
+    "$program" node run --config "$folder/cluster.yaml" --node "$1" --data /run/node/data --socket "$folder/$1/socket" \
+        --fence-agents "$folder/fence" $(chrt -p $$ | grep -q SCHED_OTHER || echo --no-realtime) &
 }
 
 is_ready() { ! "$program" status --socket "$folder/n$primary/socket" | grep -q 'not streaming\|no failover'; }
 
-switch_over() { "$program" resource switchover db "n$2" --socket "$folder/n$1/socket"; }
+# A node that has failed again and again is refused for a minute.
+switch_over() { until_done 30 try_switch_over "$@"; }
+
+try_switch_over() { "$program" resource switchover db "n$2" --socket "$folder/n$1/socket" || ! sleep 5; }

@@ -6,6 +6,7 @@
 #       outages.sh OCF FOLDER TIMES Ocf|Patroni [SETTINGS]
 #
 # SETTINGS are those of "timing" for Ocf, as in "token: 250ms", and the dynamic ones for Patroni, as in "ttl: 20".
+# On a busy host, run it under "chrt -r 1".
 # Leaves in FOLDER: "acknowledged", the milliseconds, machine and number of each row; "outages", the kind, the time of the
 # fault and the milliseconds of each; "nodes", the logs.
 set -eu
