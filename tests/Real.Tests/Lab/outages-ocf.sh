@@ -31,7 +31,4 @@ start_stack() {
 
 is_ready() { ! "$program" status --socket "$folder/n$primary/socket" | grep -q 'not streaming\|no failover'; }
 
-# A node that has failed again and again is refused for a minute.
-switch_over() { until_done 30 try_switch_over "$@"; }
-
-try_switch_over() { "$program" resource switchover db "n$2" --socket "$folder/n$1/socket" || ! sleep 5; }
+switch_over() { "$program" resource switchover db "n$2" --socket "$folder/n$1/socket"; }

@@ -83,9 +83,9 @@ configure
 for each in 1 2 3; do switch_on $each; done
 "$here/outages-client.py" 10.78.0.{1,2,3} > "$folder/acknowledged" &
 client=$!
-for _ in $(seq "$times"); do
-    measure switch_over
-    measure power_loss
+# In this order, because Ocf switches over to no node that it has fenced repeatedly.
+for kind in switch_over power_loss; do
+    for _ in $(seq "$times"); do measure $kind; done
 done
 until_done 200 is_whole
 kill $client

@@ -49,7 +49,7 @@ public sealed class EvidenceTests
             var line = $"node=n1 user=\"uid=7\" command=\"{$"{kind.Word} {id}".Trim()} n2\" outcome=\"";
             Assert.Contains(line + "requested", Trail()[^2]);
             // This 'leave' names no incarnation, and the group has no primary.
-            Assert.Contains(line + (kind is { TakesKey: true, IsSwitchover: false } ? "done" : "refused: "), Trail()[^1]);
+            Assert.Contains(line + (kind.TakesKey && !kind.IsSwitchover ? "done" : "refused: "), Trail()[^1]);
         }
 
         Assert.All(Trail(), line => Assert.Matches($"^({ClusterTopic.Find(Topics.Audit)?.Schema})$", line));

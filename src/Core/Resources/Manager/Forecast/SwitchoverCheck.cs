@@ -87,8 +87,9 @@ internal sealed class SwitchoverCheck(Situation now, OperatorState decisions, Op
         if (MoveCheck.WhyNotMoved(after, id, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
         var later = Suppose(Foresight.Under(decisions, after), state => Following(state, node));
-        return DryRun.Of(later).After.HomesOf(_group).Contains(node)
-            ? null
+        if (DryRun.Of(later).After.HomesOf(_group).Contains(node)) return null;
+        return now.Unsteady.Contains(node)
+            ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"
             : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
     }
 
