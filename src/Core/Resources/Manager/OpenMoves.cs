@@ -18,7 +18,9 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
 
     // The switchovers whose candidate this node has seen in its promotion.
     private readonly List<GroupOverride> _attempted = [];
-    private readonly List<(ViewId View, ulong Revision)> _revoked = [];
+
+    // By database: the revision of its record that this node has last tried to replace.
+    private readonly SortedDictionary<string, (ViewId View, ulong Revision)> _replaced = new(StringComparer.Ordinal);
 
     /// <summary>Null if the move is to be tried; else its failure, or "" if it is so already.</summary>
     public string? Admit(OperatorRequest move, Effects effects)
@@ -28,7 +30,6 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         var check = new SwitchoverCheck(now, decisions.State, move.Action, move.Subject);
         if (check.WhyRefused(move.Node) is { } why) return why;
         if (check.IsSoAlready(move.Node)) return "";
-        // The permit precedes the mark in the log, so the plan has it before the mark can be judged.
         if (check.LossOf(move.Node).Any() && check.Copies is { } copies)
             Permit(copies.Id, copies.State, move.Node, effects);
         return null;
@@ -52,7 +53,7 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
         var now = coordinator.Observe(coordinator.Reports);
         if (decisions.HasOpenMoves)
         {
-            if (!decisions.TryConfirm(effects)) return;
+            if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(AwaitsPermit)) return;
             foreach (var word in decisions.State.Overrides)
                 if (word.Moving is { } node)
                     decisions.EndMove(
@@ -104,15 +105,27 @@ internal sealed class OpenMoves(ManagerView view, OperatorDecisions decisions, C
             if (all[i] is not { Record.Forced: { } node } state) continue;
             var id = view.Configuration.Resources[i].Id;
             var word = decisions.State.WordOn(view.Configuration.Groups[view.Configuration.FindGroupWith(id)].Id);
-            if ((word.IsSwitchover && word.Moving == node) || _revoked.Contains((view.Id, state.Revision))) continue;
-            if (_revoked.Count >= all.Count) _revoked.RemoveAt(0);
-            _revoked.Add((view.Id, state.Revision));
+            if ((word.IsSwitchover && word.Moving == node) || IsBeingReplaced(id, state)) continue;
             Permit(id, state, null, effects);
         }
     }
 
-    private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects) =>
+    private void Permit(string resource, DatabaseState state, NodeId? node, Effects effects)
+    {
+        _replaced[resource] = (view.Id, state.Revision);
         effects.Raise(new ComponentCommand(ForcedPromotion.Permit(resource, state, node)) { OnlyIn = view.Id });
+    }
+
+    /// <summary>The revision changes also if the write fails, since only another write can make it fail.</summary>
+    private bool IsBeingReplaced(string resource, DatabaseState state) =>
+        _replaced.TryGetValue(resource, out var last) && last == (view.Id, state.Revision);
+
+    /// <summary>
+    /// If a permit and its mark are committed together, the manager learns of the mark first. The cluster then seems
+    /// to have settled without a primary, and the command would be withdrawn before it is tried.
+    /// </summary>
+    private bool AwaitsPermit(GroupOverride word) => word.IsSwitchover && DatabaseOf(word.Group) is { } database
+        && coordinator.Scores.Databases?[database.Index] is { } state && IsBeingReplaced(database.Id, state);
 
     /// <summary>A move that is still in force has succeeded, whatever has happened to the group since.</summary>
     private string FailureOf(MoveOutcomeWanted move, Situation now)
