@@ -103,7 +103,7 @@ public sealed class SwitchoverTests
     [Fact]
     public void A_forced_promotion_that_has_failed_does_not_happen_later()
     {
-        var trial = Settle(Alone + "{at: 90s, fail-resource: {id: db, node: n2, how: error, action: promote}},");
+        var trial = Settle(Alone + "{at: 90s, fail-resource: {id: db, node: n2, how: fail, action: promote}},");
         Assert.StartsWith(MoveOutcome.Withdrawn, Give(trial, Force).Why);
         var manager = Assert.IsType<ResourceManager>(trial["n3"].Stack?.Of<IManager>());
         trial.Run(TimeSpan.FromSeconds(1));
