@@ -22,6 +22,7 @@ public enum Need
     Fonts,
     Chromium,
     Databases,
+    NewestPostgreSql,
     ResourceAgents,
     ReplicationAgents,
     RabbitMq,

@@ -6,6 +6,7 @@
 #       outages.sh OCF FOLDER TIMES Ocf|Patroni [SETTINGS]
 #
 # SETTINGS are those of "timing" for Ocf, as in "token: 250ms", and the dynamic ones for Patroni, as in "ttl: 20".
+# On a busy host, run it under "chrt -r 1".
 # Leaves in FOLDER: "acknowledged", the milliseconds, machine and number of each row; "outages", the kind, the time of the
 # fault and the milliseconds of each; "nodes", the logs.
 set -eu
@@ -82,9 +83,9 @@ configure
 for each in 1 2 3; do switch_on $each; done
 "$here/outages-client.py" 10.78.0.{1,2,3} > "$folder/acknowledged" &
 client=$!
-for _ in $(seq "$times"); do
-    measure switch_over
-    measure power_loss
+# In this order, because Ocf switches over to no node that it has fenced repeatedly.
+for kind in switch_over power_loss; do
+    for _ in $(seq "$times"); do measure $kind; done
 done
 until_done 200 is_whole
 kill $client
