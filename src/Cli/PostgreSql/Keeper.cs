@@ -56,8 +56,8 @@ internal sealed class Keeper : IDisposable
         }
         catch (Exception fault) when (fault is ServerEnded || IsOfWorld(fault))
         {
-            File.WriteAllText(process.FailureFile, fault.Message);
             ServerLog.Write(fault.Message);
+            if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, fault.Message);
         }
 
         return (int)AgentError.Failed;
@@ -98,6 +98,8 @@ internal sealed class Keeper : IDisposable
     /// <returns>How long to wait for news.</returns>
     private TimeSpan RunRound()
     {
+        // No action could reach this keeper any more, and the next start would run a second one.
+        if (Libc.IdentityOf(".") != Libc.IdentityOf(_paths.Home)) throw new ServerEnded($"{_paths.Home} was removed");
         if (_cluster.Login is { } login && login != _login)
         {
             login.WriteFile(_paths);

@@ -79,8 +79,6 @@ internal sealed class KeeperProcess(ServerPaths paths)
             ProcessEntry.Signal(
                 ProcessEntry.All().Where(each => each.Session == session).Select(each => each.Id), ProcessEntry.Kill);
         }
-
-        File.Delete(FailureFile);
     }
 
     private SafeFileHandle? TryLock()

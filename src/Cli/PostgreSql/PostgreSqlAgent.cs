@@ -85,10 +85,10 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         var keeper = new KeeperProcess(paths);
         if (keeper.Ask("monitor", _context) is { } state) return (InstanceState)state;
-        return (_context.IsRecurring && File.Exists(keeper.FailureFile)) || keeper.HasProcesses
-            || new Postmaster(paths).HasProcesses()
-                ? throw FailureOf(paths)
-                : InstanceState.Stopped;
+        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw FailureOf(paths);
+        if (_context.IsRecurring && File.Exists(keeper.FailureFile))
+            Console.Error.WriteLine(Real.AgentRun.ReasonPrefix + FailureOf(paths).Message);
+        return InstanceState.Stopped;
     });
 
     private static AgentException FailureOf(ServerPaths paths) => new(
@@ -132,7 +132,9 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         try
         {
             return await AsUser(paths =>
-                paths.Owner is not "" and var owner && owner == _context.Resource ? act(paths) : InstanceState.Stopped);
+                (paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource)
+                    ? act(paths)
+                    : InstanceState.Stopped);
         }
         catch (AgentException fault) when (fault.Error != AgentError.Failed)
         {

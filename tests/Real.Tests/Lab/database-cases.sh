@@ -82,6 +82,7 @@ bring_foreign_database() {
 }
 
 override_settings() {
+    sed -i '/ # by Ocf$/d' "$folder/n$primary$data/pg_hba.conf"
     sql "$primary" "alter system set synchronous_standby_names = ''"
     sql "$primary" 'select pg_reload_conf()' > /dev/null
     until_done 300 grep -q '^# Ocf sets this' "$folder/n$primary$data/postgresql.auto.conf"
@@ -121,12 +122,28 @@ wipe_primary() {
     rm -r "$folder/n$primary$data"
 }
 
+remove_agents_folder() {
+    rm -r "$folder/n$primary$data.ocf"
+    until_done 300 test -e "$folder/n$primary$data.ocf/pgpass"
+}
+
+# By the steps of the manual.
+lower_a_limit() {
+    for each in $numbers; do sql "$each" 'alter system set max_connections = 50'; done
+    ocf "$primary" resource disable db
+    rm "$folder/n$primary$data/standby.signal"
+    as_postgres "$primary" "$bin/postgres" --single -D "$data" -c "config_file=$data.ocf/postgresql.conf" < /dev/null
+    ocf "$primary" resource enable db
+    await_health
+    expect "$primary" 'show max_connections' 50
+}
+
 mishaps() {
     write_cluster 'slot_size: 48MB, '
     until_done 300 all_stream
     start_clients
     for mishap in overflow_slot bring_foreign_database override_settings change_password restart_daemons \
-        miss_a_switchover hang_primary promote_by_hand wipe_primary; do
+        miss_a_switchover hang_primary promote_by_hand wipe_primary lower_a_limit remove_agents_folder; do
         choose_standby
         say "$mishap (primary n$primary, standby n$standby)"
         $mishap

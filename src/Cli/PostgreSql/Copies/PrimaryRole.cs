@@ -22,7 +22,7 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
         if (_overrides != server.Overrides) (_overrides, _barrier, _wasAlone) = (server.Overrides, null, true);
         var senders = server.Query($"""
             select application_name, flush_lsn, sync_priority > 0,
-                state = 'streaming' and usename = '{ReplicationLogin.Role}' and flush_lsn <= sent_lsn
+                state = 'streaming' and usename = '{ReplicationLogin.Role}' and flush_lsn <= sent_lsn, replay_lsn
             from pg_stat_replication
             """);
         var isInForce = _barrier is null && isApplied && (server.Rule.IsAlone || IsObeyedBy(senders));
@@ -33,7 +33,7 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
             let name = ServerSettings.CopyNamed(sender[0])
             where name is not null && sender[3] == "t"
             orderby name.Value.Node.Index
-            select new WalStream(name.Value, TimelineHistory.LsnOf(sender[1]));
+            select new WalStream(name.Value, TimelineHistory.LsnOf(sender[1]), TimelineHistory.LsnOf(sender[4]));
         return copy with
         {
             Server = ServerState.Primary, Position = new(timeline, flushed), NewestTimeline = timeline,

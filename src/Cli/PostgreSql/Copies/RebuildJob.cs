@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Ocf.Kernel;
+using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -65,6 +66,12 @@ internal sealed partial class RebuildJob(
     public void Copy(UpstreamServer source, bool isOnlyBehind)
     {
         source.CheckIsPrimary(_programs);
+        // A copy on which the server cannot start would be fetched again and again.
+        if (source.Query(_programs, "select current_setting('server_version_num')::int / 10000")[^1] is var version
+            && version != $"{ServerPaths.VersionIn(paths.Home)}")
+            throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
+        DurableFile.CreateDirectory(paths.Data);
+        if (paths.ConfigFolder != paths.Data) _programs.ReadSetting("port", paths.Config);
         var spaces = source.Query(_programs, "select pg_tablespace_location(oid) from pg_tablespace")
             .FindAll(each => each.StartsWith('/'));
         server.Stop(ManagedServer.Timeout);

@@ -6,7 +6,7 @@ namespace Ocf.Cli;
 internal sealed class StandbyRole(ManagedServer server, WalFolder wal)
 {
     private WalPosition _position;
-    private bool _isFinal;
+    private bool _isFinal, _wasPaused;
 
     /// <param name="isApplied">See <see cref="ManagedServer.TryApply"/>.</param>
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
@@ -16,11 +16,14 @@ internal sealed class StandbyRole(ManagedServer server, WalFolder wal)
         _position = new(hasMoved && _position.Timeline != newest ? ReadTimeline() : _position.Timeline, replay.Lsn);
         var isDetached = isApplied && server.Upstream == "" && replay.Receiver == "";
         _isFinal = isDetached && ((_isFinal && !hasMoved) || HasEnded(replay));
-        if (replay.IsPaused && !server.TryRaiseLimits() && isDetached) server.Query("select pg_wal_replay_resume()");
+        // The server pauses by itself when the primary has raised a limit.
+        var hasRestarted = replay.IsPaused && !_wasPaused && server.TryRaiseLimits();
+        _wasPaused = replay.IsPaused && !hasRestarted;
+        if (_wasPaused && isDetached) server.Query("select pg_wal_replay_resume()");
         return copy with
         {
-            Server = ServerState.Standby, Position = _position, NewestTimeline = newest, IsFinal = _isFinal,
-            IsStreaming = replay.Receiver == "streaming", Replayed = replay.Lsn,
+            Server = hasRestarted ? ServerState.Starting : ServerState.Standby, Position = _position,
+            NewestTimeline = newest, IsFinal = _isFinal, IsStreaming = replay.Receiver == "streaming",
             Fault = replay.IsPaused ? "its replay is paused: restart it, or call pg_wal_replay_resume()" : copy.Fault,
         };
     }

@@ -126,8 +126,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         }
     }
 
-    public SqlSession Connect(TimeSpan timeout, bool isForReplication = false) =>
-        SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication);
+    public SqlSession Connect(TimeSpan timeout, bool isForReplication = false)
+    {
+        try
+        {
+            return SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication);
+        }
+        catch (IOException)
+        {
+            // Configuration management may have replaced pg_hba.conf, which must cause no failover.
+            KeepRules();
+            throw;
+        }
+    }
 
     public List<string[]> Query(string statements)
     {

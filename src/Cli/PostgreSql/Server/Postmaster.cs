@@ -18,7 +18,7 @@ internal sealed class Postmaster(ServerPaths paths)
 
     private string PidFile => paths.InData("postmaster.pid");
 
-    private string[] Lines => ServerFiles.Read(PidFile).Split('\n', StringSplitOptions.TrimEntries);
+    private string[] Lines => ServerFiles.Peek(PidFile).Split('\n', StringSplitOptions.TrimEntries);
 
     /// <summary>Null if it does not run. After a boot another process may have the number in the PID file.</summary>
     public int? Id => ServerOptions.NumberOf(Lines[0]) is { } id && IsOfServer(id) ? id : null;
@@ -86,6 +86,9 @@ internal sealed class Postmaster(ServerPaths paths)
 
     public bool HasProcesses() => ProcessEntry.All().Exists(each => IsOfServer(each.Id));
 
+    /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
+    public bool IsRunByAgent() => ProcessEntry.All().Exists(each => IsOfServer(each.Id, byFolder: false));
+
     public void RotateLog()
     {
         if (new FileInfo(paths.Log) is not { Exists: true, Length: > MaxLog }) return;
@@ -116,14 +119,14 @@ internal sealed class Postmaster(ServerPaths paths)
     }
 
     /// <summary>Each process of a server works in its data directory, unless that is new or was moved.</summary>
-    private bool IsOfServer(int process)
+    private bool IsOfServer(int process, bool byFolder = true)
     {
         try
         {
             return Libc.IdentityOf($"/proc/{process}/cwd") is { } folder
                 && Path.GetFileName(new FileInfo($"/proc/{process}/exe").LinkTarget)
                     is "postgres" or "postgres (deleted)"
-                && (folder == Libc.IdentityOf(paths.Data)
+                && ((byFolder && folder == Libc.IdentityOf(paths.Data))
                     || File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/"));
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)

@@ -18,11 +18,15 @@ internal sealed class ReplicationLogin(string password)
 
     public static string NewPassword() => RandomNumberGenerator.GetHexString(64, lowercase: true);
 
-    /// <summary>A connection to a machine that has lost its power ends within some ten seconds.</summary>
+    /// <summary>
+    /// Both ends give up a machine that has lost its power. A WAL sender that is ended for its slot would otherwise
+    /// wait for a quarter of an hour to send its last message, and hold up all checkpoints.
+    /// </summary>
     public static string ConnectionTo(CopyNode node, string port, ServerPaths paths) =>
         $"host={string.Join(',', node.Addresses)} port={port} user={Role} dbname=postgres gssencmode=disable "
         + $"passfile={ServerSettings.Quote(paths.InHome("pgpass"))} connect_timeout=5 "
-        + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000";
+        + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000 "
+        + "options=--tcp_user_timeout=20000";
 
     /// <summary>The first line that matches counts. So the agent's come first, and those for clients last.</summary>
     public static string WithRules(string rules, CopyContext context)

@@ -19,6 +19,19 @@ internal static class ServerFiles
         }
     }
 
+    /// <summary>Empty also for what this user cannot read. A stop that failed for that would fence the node.</summary>
+    public static string Peek(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? Read(path) : "";
+        }
+        catch (UnauthorizedAccessException)
+        {
+            return "";
+        }
+    }
+
     /// <returns>Whether the file was different.</returns>
     public static bool Keep(string path, string text, Encoding? encoding = null)
     {

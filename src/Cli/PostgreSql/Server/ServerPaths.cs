@@ -21,7 +21,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public string OwnerFile => InHome("resource");
 
     /// <summary>The resource that has started this copy last; empty if none has.</summary>
-    public string Owner => ServerFiles.Read(OwnerFile).Trim();
+    public string Owner => ServerFiles.Peek(OwnerFile).Trim();
 
     public bool HasData => File.Exists(InData("PG_VERSION"));
 
@@ -49,7 +49,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         return new ServerPaths(programs, data, config ?? $"{data}/postgresql.conf");
     }
 
-    public static int? VersionIn(string folder) => ServerOptions.NumberOf(ServerFiles.Read($"{folder}/PG_VERSION").Trim());
+    public static int? VersionIn(string folder) => ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
 
     /// <summary>The installation of a newer version must not take the agent away from the data that it runs.</summary>
     private static string UsualData(List<ServerPaths> known, string resource)
@@ -92,7 +92,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         Directory.Exists(parent) ? Directory.GetDirectories(parent, pattern, new EnumerationOptions()) : [];
 
     private static string? DataNamedIn(string? config) =>
-        config is null ? null : DataDirectory().Matches(ServerFiles.Read(config)).LastOrDefault()?.Groups[1].Value;
+        config is null ? null : DataDirectory().Matches(ServerFiles.Peek(config)).LastOrDefault()?.Groups[1].Value;
 
     [GeneratedRegex(@"^[ \t]*data_directory[ \t=]*'(/[^']*?)/?'", RegexOptions.Multiline)]
     private static partial Regex DataDirectory();
