@@ -27,7 +27,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (RebuildMark.Read(paths) is not null) return;
         if (paths.HasData) CheckData();
         else if (ServerFiles.EntriesOf(paths.Data) is [var entry, ..])
-            throw Refusal($"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
+            throw Refusal(
+                $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
     }
 
     public void TakeOver()

@@ -26,7 +26,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <summary>Only administrators read these keys. Unlike attributes they reach no status, alert or report.</summary>
     private string Own => $"{ClusterEntry.Prefix}postgresql/{resource}/";
 
-    /// <summary>Spares an election the wait for a stopped copy. A stop must not depend on quorum, so it may fail.</summary>
+    /// <summary>
+    /// Spares an election the wait for a stopped copy. A stop must not depend on quorum, so it may fail.
+    /// </summary>
     public static async Task ReportDownAsync(Cluster cluster, string key)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));

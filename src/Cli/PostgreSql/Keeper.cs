@@ -17,6 +17,7 @@ internal sealed class Keeper : IDisposable
     private readonly AutoResetEvent _news = new(false);
     private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
     private readonly Stopwatch _sinceUpkeep = new();
+    private readonly Dictionary<NodeId, LocalCopy> _asStandby = [];
     private readonly ServerPaths _paths;
     private readonly NodeId _self;
     private readonly string _resource;
@@ -107,6 +108,8 @@ internal sealed class Keeper : IDisposable
         }
 
         var (state, members) = (_login is null ? null : _cluster.State, _cluster.Membership.Members);
+        foreach (var report in state?.Reports.Where(each => each.Copy.Server == ServerState.Standby) ?? [])
+            _asStandby[report.Node] = report.Copy;
         var (local, context) = (Observe(), _goal.Context);
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
@@ -213,7 +216,10 @@ internal sealed class Keeper : IDisposable
             Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database"),
             _goal.Context.Options.Port, _paths),
-        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0);
+        input.Local.Data == CopyData.Whole ? input.Local.System : input.State?.Record.System ?? 0,
+        _asStandby.GetValueOrDefault(node) is { } last && last.Id == input.State?.ReportOf(node)?.Copy.Id
+            ? last.Position
+            : null);
 
     /// <summary>No safety rests on this, so what goes wrong only shows in the status.</summary>
     private void KeepUp(LocalCopy local)

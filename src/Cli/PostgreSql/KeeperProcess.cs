@@ -6,8 +6,8 @@ using static Ocf.Real.ChildProcess;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The <see cref="Keeper"/> as an action sees it. It leads a session, and it and its programs hold a lock on a file with
-/// that session's id. So a stop finds a <c>pg_rewind</c> whose keeper has died, and kills no stranger after a boot.
+/// The <see cref="Keeper"/> as an action sees it. It leads a session, and it and its programs hold a lock on a file
+/// with its id. So a stop finds a <c>pg_rewind</c> whose keeper has died, and kills no stranger after a boot.
 /// </summary>
 internal sealed class KeeperProcess(ServerPaths paths)
 {

@@ -1,10 +1,13 @@
 using Ocf.Client;
+using Ocf.Real;
 using Ocf.Resources;
 using InstanceState = Ocf.Client.InstanceState;
 
 namespace Ocf.Cli;
 
-/// <summary>The actions of <c>ocf:ocf:postgresql</c>. They start and stop a <see cref="Keeper"/>, or set its goal.</summary>
+/// <summary>
+/// The actions of <c>ocf:ocf:postgresql</c>. They start and stop a <see cref="Keeper"/>, or set its goal.
+/// </summary>
 internal sealed class PostgreSqlAgent() : ResourceAgent(
     "PostgreSQL with replicas that it creates, rewinds and promotes",
     [
@@ -28,7 +31,9 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         return AsUser(paths => Ask(paths, "monitor"));
     }
 
-    /// <summary>Not by <see cref="IPromotableAgent"/>: the manager derives the scores from the keepers' reports.</summary>
+    /// <summary>
+    /// Not by <see cref="IPromotableAgent"/>: the manager derives the scores from the keepers' reports.
+    /// </summary>
     internal override OrderedDictionary<string, Func<AgentContext, Task>> Actions() => new(base.Actions())
     {
         ["promote"] = _ => AsUser(paths => Ask(paths, "promote") is not 0 and var code
@@ -87,7 +92,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         if (keeper.Ask("monitor", _context) is { } state) return (InstanceState)state;
         if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw FailureOf(paths);
         if (_context.IsRecurring && File.Exists(keeper.FailureFile))
-            Console.Error.WriteLine(Real.AgentRun.ReasonPrefix + FailureOf(paths).Message);
+            Console.Error.WriteLine(AgentRun.ReasonPrefix + FailureOf(paths).Message);
         return InstanceState.Stopped;
     });
 

@@ -92,7 +92,8 @@ change_password() {
     before=$(sql "$primary" "select rolpassword from pg_authid where rolname = 'ocf_replicator'")
     ocf "$primary" state remove cluster/postgresql/db/password
     expect "$primary" "select count(*) from pg_authid where rolpassword = '$before'" 0
-    sql "$primary" "select pg_terminate_backend(pid) from pg_stat_activity where application_name like 'ocf%'" > /dev/null
+    sql "$primary" "select pg_terminate_backend(pid) from pg_stat_activity
+        where application_name like 'ocf%'" > /dev/null
 }
 
 restart_daemons() {

@@ -1,5 +1,5 @@
-# Machines that run the resources of samples/clusters/database.yaml, and clients that write. A script that reads this file
-# sets "program", "folder", "numbers" (those of the machines) and "bin" (PostgreSQL's programs).
+# Machines that run the resources of samples/clusters/database.yaml, and clients that write. A script that reads this
+# file sets "program", "folder", "numbers" (those of the machines) and "bin" (PostgreSQL's programs).
 
 here=${0%/*}
 . "$here/machines.sh"
@@ -21,8 +21,8 @@ boot() {
     done
 }
 
-# Debian's package leaves a database on each machine, with its configuration in /etc. Other programs get empty disks, and
-# a template that keeps their sockets out of the /tmp that all machines share.
+# Debian's package leaves a database on each machine, with its configuration in /etc. Other programs get empty disks,
+# and a template that keeps their sockets out of the /tmp that all machines share.
 install_postgresql() {
     mount -t tmpfs tmpfs /run
     mount -t tmpfs tmpfs /dev/shm
@@ -103,10 +103,18 @@ find_primary() {
     return 1
 }
 
+# Both ends are asked, because a primary shows the stream to a lost machine for some seconds.
 all_stream() {
     switch_all_on
-    find_primary && answers "$primary" "select 1 + count(*) from pg_stat_replication
-        where state = 'streaming' and sync_state = 'quorum'" "$(echo "$numbers" | wc -w)" || ! sleep 0.3
+    sleep 0.3
+    find_primary || return 1
+    for each in $numbers; do
+        [ "$each" = "$primary" ] ||
+            answers "$each" 'select status, sender_host from pg_stat_wal_receiver' "streaming|10.78.0.$primary" ||
+            return 1
+    done
+    answers "$primary" "select 1 + count(*) from pg_stat_replication
+        where state = 'streaming' and sync_state = 'quorum'" "$each"
 }
 
 has_rows() { [ "$(wc -l < "$folder/acknowledged-100")" -ge "$1" ]; }

@@ -17,14 +17,20 @@ internal sealed class DataFolder(ServerPaths paths)
     public ulong SegmentSize => NumberOf("Bytes per WAL segment");
 
     /// <summary>
-    /// A restored backup has the same file and older data, and must not pass for the copy that has acknowledged a write.
-    /// So the file's birth is part of the id.
+    /// A restored backup has the same file and older data, and must not pass for the copy that has acknowledged a
+    /// write. So the file's birth is part of the id.
     /// </summary>
     public ulong Id => TimelineHistory.Hex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
 
-    /// <summary>As Debian's package leaves one on each node. Only after a clean stop is the control file current.</summary>
+    /// <summary>
+    /// As Debian's package leaves one on each node. Only after a clean stop is the control file current.
+    /// </summary>
     public bool IsPristine => paths.HasData && !File.Exists(IdFile) && Control["Database cluster state"] == "shut down"
-        && NumberOf("Latest checkpoint's NextOID") < FirstUserOid;
+        && NumberOf("Latest checkpoint's NextOID") < FirstUserOid && HasOnlyTemplates;
+
+    /// <summary>What is created in single-user mode gets a low OID, and shows only by its files.</summary>
+    private bool HasOnlyTemplates => Numbered(paths.InData("base")) is [var first, _, _] databases
+        && databases.All(each => Numbered(each).Length == Numbered(first).Length);
 
     private string IdFile => paths.InData(IdName);
 
@@ -41,7 +47,7 @@ internal sealed class DataFolder(ServerPaths paths)
     public LocalCopy Observe()
     {
         if (RebuildMark.Read(paths) is { } mark)
-            return LocalCopy.Empty with { Data = mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial };
+            return new LocalCopy([], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine) return LocalCopy.Empty;
         if (!File.Exists(IdFile)) RenewId();
         return LocalCopy.Empty with
@@ -55,6 +61,9 @@ internal sealed class DataFolder(ServerPaths paths)
     }
 
     public void RenewId() => ServerFiles.Keep(IdFile, RandomNumberGenerator.GetHexString(16) + "\n");
+
+    private static string[] Numbered(string folder) =>
+        Array.FindAll(ServerFiles.EntriesOf(folder), each => Path.GetFileName(each).All(char.IsAsciiDigit));
 
     private ulong NumberOf(string label) => ulong.TryParse(Control.GetValueOrDefault(label), out var number)
         ? number

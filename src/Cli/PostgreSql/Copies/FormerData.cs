@@ -40,7 +40,9 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     public void RestoreOwnFiles() => CopyInto(paths.Data, ServerFiles.EntriesOf(OwnFiles));
 
     /// <summary>Empties the data directory, and the folders that its links lead to.</summary>
-    /// <param name="isOnlyBehind">Whole data may go once the new copy is consistent. Any other is never deleted.</param>
+    /// <param name="isOnlyBehind">
+    /// Whole data may go once the new copy is consistent. Any other is never deleted.
+    /// </param>
     public RebuildMark Clear(bool isOnlyBehind)
     {
         var (mark, aside) = (RebuildMark.Read(paths), paths.InHome($"set-aside/data-{Now}"));

@@ -4,7 +4,9 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>The copy on this node: observes it for <see cref="CopyRules"/>, and takes the steps that they choose.</summary>
+/// <summary>
+/// The copy on this node: observes it for <see cref="CopyRules"/>, and takes the steps that they choose.
+/// </summary>
 /// <param name="wake">Called on any thread when there is something new to observe.</param>
 internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {

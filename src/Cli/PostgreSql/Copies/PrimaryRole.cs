@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Kernel;
 using Ocf.Resources;
 
@@ -6,6 +7,9 @@ namespace Ocf.Cli;
 /// <summary>Observes a primary: its standbys, and from when on its rule is in force.</summary>
 internal sealed class PrimaryRole(ManagedServer server, int timeline)
 {
+    private static readonly TimeSpan CheckpointDelay = TimeSpan.FromSeconds(1);
+
+    private readonly Stopwatch _withoutCheckpoint = Stopwatch.StartNew();
     private ulong? _barrier;
     private bool _wasAlone;
     private int _overrides = server.Overrides;
@@ -28,6 +32,7 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
         var isInForce = _barrier is null && isApplied && (server.Rule.IsAlone || IsObeyedBy(senders));
         var flushed = TimelineHistory.LsnOf(server.Query("select pg_current_wal_flush_lsn()")[0][0]);
         if (isInForce) (_barrier, _wasAlone) = (flushed, false);
+        if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) HurryCheckpoint();
         var streams =
             from sender in senders
             let name = ServerSettings.CopyNamed(sender[0])
@@ -39,6 +44,17 @@ internal sealed class PrimaryRole(ManagedServer server, int timeline)
             Server = ServerState.Primary, Position = new(timeline, flushed), NewestTimeline = timeline,
             Rule = server.Rule, Barrier = _barrier, Streams = [.. streams.Take(NodeSet.Capacity)],
         };
+    }
+
+    /// <summary>
+    /// Version 15 cannot rewind a primary that is lost before its first checkpoint, which the server spreads over
+    /// minutes. The standbys connect first.
+    /// </summary>
+    private void HurryCheckpoint()
+    {
+        _withoutCheckpoint.Reset();
+        var session = server.Connect(ManagedServer.Timeout);
+        _ = Background.Run(() => session.Query("checkpoint"), session.Dispose);
     }
 
     /// <summary>Each WAL sender reads the rule for itself, and releases commits by the old one until then.</summary>

@@ -127,7 +127,8 @@ internal sealed partial class RebuildJob(
         // That point may lie just after the last record of an idle source, so it writes another.
         source.Query(_programs, "select pg_current_xact_id()");
         server.Start($"{source.Connection} application_name={ServerSettings.NameOf(new(self, _data.Id))}");
-        while (!Postmaster.WaitFor(() => cancellation.IsCancellationRequested || server.IsReady(), ManagedServer.Timeout))
+        while (!Postmaster.WaitFor(
+            () => cancellation.IsCancellationRequested || server.IsReady(), ManagedServer.Timeout))
             if (new Postmaster(paths).LastWords is var words && words.Contains("has already been removed"))
                 throw new IOException(words);
         if (!server.IsReady()) cancellation.ThrowIfCancellationRequested();

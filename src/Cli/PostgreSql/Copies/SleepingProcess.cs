@@ -2,7 +2,9 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary>A process of the server that shows a wait event, and may not have had a processor since it was woken.</summary>
+/// <summary>
+/// A process of the server that shows a wait event, and may not have had a processor since it was woken.
+/// </summary>
 internal static class SleepingProcess
 {
     private const string Sleeps = "voluntary_ctxt_switches:";

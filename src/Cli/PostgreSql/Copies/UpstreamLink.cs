@@ -37,6 +37,12 @@ internal sealed class UpstreamLink(
             Fault = "";
             _quiet.Restart();
         }
+        else if (!isAttached && _limit is null && copy.IsFinal && copy.Position == upstream.Passed
+            && copy.NewestTimeline == copy.Position.Timeline)
+        {
+            // Commits wait for the first standby, and one that ends where its upstream has been needs no check.
+            Attach(copy);
+        }
         else if (_check is null && (isAttached ? _quiet.Elapsed > Silence : copy.IsFinal && IsDue))
         {
             Begin(_wal.HistoryUpTo(copy.Position));
@@ -52,6 +58,12 @@ internal sealed class UpstreamLink(
     }
 
     private bool IsDue => _isDue || _quiet.Elapsed > Pause;
+
+    private void Attach(LocalCopy copy)
+    {
+        server.Upstream = $"{upstream.Connection} application_name={ServerSettings.NameOf(new(self, copy.Id))}";
+        server.TryApply();
+    }
 
     private void Begin(TimelineHistory own)
     {
@@ -84,8 +96,7 @@ internal sealed class UpstreamLink(
         }
         else
         {
-            server.Upstream = $"{upstream.Connection} application_name={ServerSettings.NameOf(new(self, copy.Id))}";
-            server.TryApply();
+            Attach(copy);
         }
 
         return null;

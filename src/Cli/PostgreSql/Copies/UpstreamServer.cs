@@ -13,7 +13,8 @@ internal sealed record UpstreamCheck(TimelineHistory History, ulong? Fork, bool 
 
 /// <summary>The server on another node. A call may hang, so the keeper's own thread makes none.</summary>
 /// <param name="System">The system identifier that its keeper has reported.</param>
-internal sealed record UpstreamServer(string Connection, ulong System)
+/// <param name="Passed">A position that this very copy has had as a standby, if one is known.</param>
+internal sealed record UpstreamServer(string Connection, ulong System, WalPosition? Passed)
 {
     public List<string> Query(ServerPrograms programs, params string[] statements) =>
         Run(programs, Connection, statements);
@@ -40,7 +41,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
             throw new IOException("the server at that address has another database");
         var last = new WalPosition(ServerOptions.NumberOf(number) ?? 0, TimelineHistory.LsnOf(lsn));
         var file = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1]
-            ?? (last.Timeline == 1 ? "" : throw new IOException($"the upstream lacks the history of timeline {number}"));
+            ?? (last.Timeline == 1 ? "" : throw new IOException($"its timeline {number} has no history"));
         var history = TimelineHistory.Parse(Encoding.UTF8.GetString(Convert.FromHexString(file)), last);
         var hasWal = last.Lsn <= end.Lsn || rows.Exists(row => row is [{ Length: 24 }, ""]);
         return new UpstreamCheck(history, own.ForkFrom(history), hasWal);

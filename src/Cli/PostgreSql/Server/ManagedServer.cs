@@ -4,7 +4,9 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>The server that a keeper has started, with its settings and a session. One thread uses it at a time.</summary>
+/// <summary>
+/// The server that a keeper has started, with its settings and a session. One thread uses it at a time.
+/// </summary>
 internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> context) : IDisposable
 {
     /// <summary>A server that answers nothing for this long has failed.</summary>
@@ -111,7 +113,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         if (WriteRules()) _postmaster.Signal(Postmaster.Reload);
     }
 
-    /// <summary>Shows that the postmaster works. A flood of clients is no failure, so the old session stays then.</summary>
+    /// <summary>
+    /// Shows that the postmaster works. A flood of clients is no failure, so the old session stays then.
+    /// </summary>
     public void Reconnect()
     {
         try

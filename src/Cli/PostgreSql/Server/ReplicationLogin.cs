@@ -49,7 +49,8 @@ internal sealed class ReplicationLogin(string password)
     /// <summary>On a primary. The functions are those that the manual of <c>pg_rewind</c> lists.</summary>
     public void KeepRole(Func<string, List<string[]>> query)
     {
-        var found = query($"select rolpassword, rolcanlogin and rolreplication from pg_authid where rolname = '{Role}'");
+        var found =
+            query($"select rolpassword, rolcanlogin and rolreplication from pg_authid where rolname = '{Role}'");
         if (found is [[var verifier, "t"]] && verifier == _verifier) return;
         query($"""
             {(found is [] ? "create" : "alter")} role {Role} login replication password '{_verifier}';
@@ -66,7 +67,9 @@ internal sealed class ReplicationLogin(string password)
     private static string NetworkOf(string address) =>
         IPAddress.TryParse(address, out var parsed) ? $"{parsed}/{parsed.GetAddressBytes().Length * 8}" : "all";
 
-    /// <summary>RFC 5802. All nodes derive the same salt, so a new primary need not write before it is followed.</summary>
+    /// <summary>
+    /// RFC 5802. All nodes derive the same salt, so a new primary need not write before it is followed.
+    /// </summary>
     private static string VerifierOf(byte[] secret)
     {
         const int rounds = 4096;

@@ -49,14 +49,15 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         return new ServerPaths(programs, data, config ?? $"{data}/postgresql.conf");
     }
 
-    public static int? VersionIn(string folder) => ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
+    public static int? VersionIn(string folder) =>
+        ServerOptions.NumberOf(ServerFiles.Peek($"{folder}/PG_VERSION").Trim());
 
     /// <summary>The installation of a newer version must not take the agent away from the data that it runs.</summary>
     private static string UsualData(List<ServerPaths> known, string resource)
     {
         if (known.Count == 0)
             throw new AgentException(
-                AgentError.NotInstalled, "PostgreSQL is not in a usual place: install it, or set 'bindir' and 'pgdata'");
+                AgentError.NotInstalled, "PostgreSQL is in no usual place: install it, or set 'bindir' and 'pgdata'");
         if (known.Where(each => each.Owner != "" && each.Owner == resource)
             .MaxBy(each => File.GetLastWriteTimeUtc(each.OwnerFile)) is { } own)
             return own.Data;

@@ -28,7 +28,9 @@ internal sealed partial record ServerSettings(NodeId Self, string Port, string S
         wal_retrieve_retry_interval = 1s
         """;
 
-    /// <summary>A standby needs the values of its last primary at least. The labels are <c>pg_controldata</c>'s.</summary>
+    /// <summary>
+    /// A standby needs the values of its last primary at least. The labels are <c>pg_controldata</c>'s.
+    /// </summary>
     private static readonly (string Name, string Label)[] Limits =
     [
         ("max_connections", "max_connections"), ("max_worker_processes", "max_worker_processes"),

@@ -52,7 +52,8 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     public ulong? LagOf(NodeId node)
     {
         if (Serving is not { Copy: var primary } || ReportOf(node) is not { } own || !Exists(own.Name)) return null;
-        var flushed = primary.Streams.Where(each => each.Copy == own.Name).Max(each => (ulong?)each.Flushed);
-        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, flushed ?? own.Copy.Position.Lsn);
+        var reached = primary.Streams.Where(each => each.Copy == own.Name)
+            .Max(each => (ulong?)(each.Replayed == 0 ? each.Flushed : each.Replayed));
+        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, reached ?? own.Copy.Position.Lsn);
     }
 }

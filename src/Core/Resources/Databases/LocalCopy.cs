@@ -55,8 +55,9 @@ internal readonly partial record struct WalPosition(int Timeline, ulong Lsn)
 }
 
 /// <summary>A standby that streams from the primary, and how far it has flushed.</summary>
+/// <param name="Replayed">How far it shows its WAL to readers; zero if unknown.</param>
 [Wire]
-internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed);
+internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, ulong Replayed = 0);
 
 /// <summary>What a keeper observes of the copy on its node (paper 4.4.4).</summary>
 /// <param name="Streams">Of a primary.</param>
@@ -70,7 +71,6 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed);
 /// <param name="Fault">What has gone wrong last, for an operator.</param>
 /// <param name="Rule">Of a primary: the one that was applied last.</param>
 /// <param name="Barrier">The primary's position at some time after that rule was in force; absent until then.</param>
-/// <param name="Replayed">How far a standby shows its WAL to readers; zero if unknown.</param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -78,7 +78,7 @@ internal sealed partial record LocalCopy(
     WalPosition Position = default, int NewestTimeline = 0, bool IsFinal = false, NodeId? Upstream = null,
     bool IsStreaming = false, FollowObstacle Obstacle = FollowObstacle.None, CopyJob Job = CopyJob.None,
     [Max(100)] int Percent = 0, [Max(LocalCopy.MaxFault)] string Fault = "", SyncRule? Rule = null,
-    ulong? Barrier = null, ulong Replayed = 0)
+    ulong? Barrier = null)
 {
     /// <summary>In bytes.</summary>
     public const int MaxFault = 1024;
@@ -107,8 +107,8 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
     {
         Copy = Copy with
         {
-            Position = Copy.IsFinal ? Copy.Position : Copy.Position with { Lsn = 0 }, Percent = 0, Replayed = 0,
-            Streams = [.. Copy.Streams.Select(each => each with { Flushed = 0 })],
+            Position = Copy.IsFinal ? Copy.Position : Copy.Position with { Lsn = 0 }, Percent = 0,
+            Streams = [.. Copy.Streams.Select(each => each with { Flushed = 0, Replayed = 0 })],
         },
     };
 }

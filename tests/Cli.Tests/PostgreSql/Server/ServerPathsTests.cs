@@ -25,7 +25,8 @@ public sealed class ServerPathsTests : IDisposable
         Put("usr/lib/postgresql/15/bin/postgres");
         var config = Put("etc/postgresql/15/main/postgresql.conf", $"data_directory = '{_root.At("big/")}' # moved");
         var expected = new ServerPaths(_root.At("usr/lib/postgresql/15/bin"), _root.At("big"), config);
-        Assert.All([Find(), Find($"pgdata={_root.At("big")}"), Find($"config={config}")], it => Assert.Equal(expected, it));
+        Assert.All(
+            [Find(), Find($"pgdata={_root.At("big")}"), Find($"config={config}")], it => Assert.Equal(expected, it));
     }
 
     [Fact]
