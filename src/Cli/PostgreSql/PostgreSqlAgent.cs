@@ -77,8 +77,10 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         await IfAdoptedAsync(paths =>
         {
-            new KeeperProcess(paths).Kill();
-            new Postmaster(paths).Stop(_context.CleanStop);
+            var keeper = new KeeperProcess(paths);
+            keeper.Kill();
+            // A server that the keeper has given up may hang, and the failover waits for this stop.
+            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
             return InstanceState.Stopped;
         });
         if (_context is { Self: { } self, NodeSocket: { } socket })

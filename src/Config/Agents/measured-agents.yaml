@@ -1,4 +1,11 @@
 agents:
+  # It runs only under a node, so its times are from the logs of nodes.
+  - agent: "ocf:ocf:postgresql"
+    start: "normal(350ms, 100ms)"
+    stop: "normal(480ms, 120ms)"
+    monitor: "normal(45ms, 10ms)"
+    promote: "normal(210ms, 60ms)"
+    demote: "normal(140ms, 30ms)"
   - agent: "ocf:heartbeat:Delay"
     start: "normal(15ms, 3ms)"
     stop: "normal(14ms, 1ms)"

@@ -44,7 +44,7 @@ public sealed partial class DebianClusterTests(ITestOutputHelper output) : IDisp
             models = AgentModels.Read(File.ReadAllText(_folder.At(file)), file).Value ?? new AgentModels();
         }
 
-        Assert.Equal(Agents.Order(), models.All.Select(each => each.Key).Order());
+        Assert.Equal(Agents.Append("ocf:ocf:postgresql").Order(), models.All.Select(each => each.Key).Order());
     }
 
     [Fact]

@@ -253,7 +253,9 @@ measure() {
         on n1 measure_one "$id" &
     done
     while [ "$(jobs -rp | wc -l)" -gt 1 ]; do wait -n; done
-    echo agents: > "$folder/measured-agents.yaml"
+    # Ocf's own agent comes first, and is not measured here.
+    sed '/agent: "ocf:heartbeat:/,$d' "${0%/*}/../../../src/Config/Agents/measured-agents.yaml" \
+        > "$folder/measured-agents.yaml"
     for name in $(printf '%s\n' "${agent[@]}" | LC_ALL=C sort); do
         tail -n +2 "$folder/times/$name" >> "$folder/measured-agents.yaml"
     done

@@ -102,9 +102,10 @@ restart_daemons() {
     expect "$primary" 'show max_slot_wal_keep_size' 1GB
     ocf "$primary" property set maintenance-mode=true
     for each in $numbers; do on "$each" pkill -f ' node run '; done
-    sleep 5
+    for each in $numbers; do until_done 600 grep -q 'back after a detach' "$folder/nodes/n$each"; done
     await_writes
     until_done 300 ocf "$primary" property set maintenance-mode=false
+    await_health
     expect "$primary" 'select pg_postmaster_start_time()' "$before"
 }
 
