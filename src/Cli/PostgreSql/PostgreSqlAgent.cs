@@ -1,10 +1,13 @@
 using Ocf.Client;
+using Ocf.Real;
 using Ocf.Resources;
 using InstanceState = Ocf.Client.InstanceState;
 
 namespace Ocf.Cli;
 
-/// <summary>The actions of <c>ocf:ocf:postgresql</c>. They start and stop a <see cref="Keeper"/>, or set its goal.</summary>
+/// <summary>
+/// The actions of <c>ocf:ocf:postgresql</c>. They start and stop a <see cref="Keeper"/>, or set its goal.
+/// </summary>
 internal sealed class PostgreSqlAgent() : ResourceAgent(
     "PostgreSQL with replicas that it creates, rewinds and promotes",
     [
@@ -28,7 +31,9 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         return AsUser(paths => Ask(paths, "monitor"));
     }
 
-    /// <summary>Not by <see cref="IPromotableAgent"/>: the manager derives the scores from the keepers' reports.</summary>
+    /// <summary>
+    /// Not by <see cref="IPromotableAgent"/>: the manager derives the scores from the keepers' reports.
+    /// </summary>
     internal override OrderedDictionary<string, Func<AgentContext, Task>> Actions() => new(base.Actions())
     {
         ["promote"] = _ => AsUser(paths => Ask(paths, "promote") is not 0 and var code
@@ -72,8 +77,10 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         await IfAdoptedAsync(paths =>
         {
-            new KeeperProcess(paths).Kill();
-            new Postmaster(paths).Stop(_context.CleanStop);
+            var keeper = new KeeperProcess(paths);
+            keeper.Kill();
+            // A server that the keeper has given up may hang, and the failover waits for this stop.
+            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStop);
             return InstanceState.Stopped;
         });
         if (_context is { Self: { } self, NodeSocket: { } socket })
@@ -85,10 +92,10 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         var keeper = new KeeperProcess(paths);
         if (keeper.Ask("monitor", _context) is { } state) return (InstanceState)state;
-        return (_context.IsRecurring && File.Exists(keeper.FailureFile)) || keeper.HasProcesses
-            || new Postmaster(paths).HasProcesses()
-                ? throw FailureOf(paths)
-                : InstanceState.Stopped;
+        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw FailureOf(paths);
+        if (_context.IsRecurring && File.Exists(keeper.FailureFile))
+            Console.Error.WriteLine(AgentRun.ReasonPrefix + FailureOf(paths).Message);
+        return InstanceState.Stopped;
     });
 
     private static AgentException FailureOf(ServerPaths paths) => new(
@@ -132,7 +139,9 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         try
         {
             return await AsUser(paths =>
-                paths.Owner is not "" and var owner && owner == _context.Resource ? act(paths) : InstanceState.Stopped);
+                (paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource)
+                    ? act(paths)
+                    : InstanceState.Stopped);
         }
         catch (AgentException fault) when (fault.Error != AgentError.Failed)
         {

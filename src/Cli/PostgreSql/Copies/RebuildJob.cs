@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Ocf.Kernel;
+using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -65,6 +66,12 @@ internal sealed partial class RebuildJob(
     public void Copy(UpstreamServer source, bool isOnlyBehind)
     {
         source.CheckIsPrimary(_programs);
+        // A copy on which the server cannot start would be fetched again and again.
+        if (source.Query(_programs, "select current_setting('server_version_num')::int / 10000")[^1] is var version
+            && version != $"{ServerPaths.VersionIn(paths.Home)}")
+            throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
+        DurableFile.CreateDirectory(paths.Data);
+        if (paths.ConfigFolder != paths.Data) _programs.ReadSetting("port", paths.Config);
         var spaces = source.Query(_programs, "select pg_tablespace_location(oid) from pg_tablespace")
             .FindAll(each => each.StartsWith('/'));
         server.Stop(ManagedServer.Timeout);
@@ -120,7 +127,8 @@ internal sealed partial class RebuildJob(
         // That point may lie just after the last record of an idle source, so it writes another.
         source.Query(_programs, "select pg_current_xact_id()");
         server.Start($"{source.Connection} application_name={ServerSettings.NameOf(new(self, _data.Id))}");
-        while (!Postmaster.WaitFor(() => cancellation.IsCancellationRequested || server.IsReady(), ManagedServer.Timeout))
+        while (!Postmaster.WaitFor(
+            () => cancellation.IsCancellationRequested || server.IsReady(), ManagedServer.Timeout))
             if (new Postmaster(paths).LastWords is var words && words.Contains("has already been removed"))
                 throw new IOException(words);
         if (!server.IsReady()) cancellation.ThrowIfCancellationRequested();

@@ -4,7 +4,9 @@ using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>The server that a keeper has started, with its settings and a session. One thread uses it at a time.</summary>
+/// <summary>
+/// The server that a keeper has started, with its settings and a session. One thread uses it at a time.
+/// </summary>
 internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> context) : IDisposable
 {
     /// <summary>A server that answers nothing for this long has failed.</summary>
@@ -111,7 +113,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         if (WriteRules()) _postmaster.Signal(Postmaster.Reload);
     }
 
-    /// <summary>Shows that the postmaster works. A flood of clients is no failure, so the old session stays then.</summary>
+    /// <summary>
+    /// Shows that the postmaster works. A flood of clients is no failure, so the old session stays then.
+    /// </summary>
     public void Reconnect()
     {
         try
@@ -126,8 +130,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         }
     }
 
-    public SqlSession Connect(TimeSpan timeout, bool isForReplication = false) =>
-        SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication);
+    public SqlSession Connect(TimeSpan timeout, bool isForReplication = false)
+    {
+        try
+        {
+            return SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication);
+        }
+        catch (IOException)
+        {
+            // Configuration management may have replaced pg_hba.conf, which must cause no failover.
+            KeepRules();
+            throw;
+        }
+    }
 
     public List<string[]> Query(string statements)
     {
