@@ -15,6 +15,9 @@ steps:
   - {at: 30s, switchover: {resource: db, to: n1}}
   - {at: 40s, for: 30s, standby: [n2, n3]}
   - {at: 60s, id: lost, for: 50s, power-off: n1}
+  # Behind this write, the permit and the mark of the command are committed together.
+  - {at: 89s, for: 3s, disk: {node: [n2, n3], how: slow, takes: 100ms}}
+  - {at: 89700ms..90s, unmove: db}
   - {at: 90s, id: forced, force-promote: {resource: db, to: n3}}
 
 expect:

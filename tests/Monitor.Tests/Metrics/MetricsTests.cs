@@ -124,7 +124,7 @@ public sealed class MetricsTests
         var rules = File.ReadAllText(Scrape.Rules);
         var manual = string.Concat(
             Directory.GetFiles(Path.Combine(Scrape.Root, "docs/operate"), "*.md").Select(File.ReadAllText));
-        string[] names = [.. All.Select(family => family.Name), "ha_cluster_exporter"];
+        string[] names = [.. All.Select(family => family.Name), "ha_cluster_exporter", "ocf_replicator"];
         Assert.All(
             Regex.Matches(rules + manual, @"\b(ocf|ha_cluster)_[a-z_]+"),
             used => Assert.Contains(Regex.Replace(used.Value, "(?<=seconds)_(sum|count|bucket)$", ""), names));
