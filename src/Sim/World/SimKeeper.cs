@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int resource, Dice dice) : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000;
+    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, CalmMs = 15_000, StartMs = 5000;
 
     private KeeperLink? _link;
     private CopyStep? _step;
@@ -21,6 +21,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
     private ulong _attempt;
     private ulong _revision;
     private long _turn;
+    private long _startEndsAtMs;
     private bool _isCommitting;
     private bool _isForced;
 
@@ -31,6 +32,9 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     public NodeSet Members => world.Truth.Beliefs.ViewOf(id)?.Nodes ?? NodeSet.Of(id);
 
+    /// <summary>A start ends when the cluster knows the copy as it is, unless its server replays for long.</summary>
+    public bool HoldsStart => Settings is not null && all.NowMs < _startEndsAtMs;
+
     private SimServer Server => all.Servers[id.Index];
 
     private Resource Definition => world.Configuration.Resources[resource];
@@ -40,7 +44,8 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
 
     public void Begin()
     {
-        Settings = DatabaseSettings.Of(Definition);
+        all.Refresh();
+        (Settings, _startEndsAtMs) = (DatabaseSettings.Of(Definition), all.NowMs + StartMs);
         Sleep(1);
     }
 
@@ -51,6 +56,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _attempt = 0;
         if (_step is CopyStep.Promote promote && dice.CoinFlip()) Promote(promote);
         StopServer(isClean);
+        if (isClean) _link?.TryPublish(new CopyReport(id, 0, Server.Observe()));
         _link?.Close();
         (Settings, _link, _step) = (null, null, null);
         Answer(AgentVerdict.NotRunning);
@@ -111,7 +117,7 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         _step = step is CopyStep.Wait or CopyStep.Commit ? null : step;
         Sleep(step switch
         {
-            CopyStep.Wait { IsUrgent: true } => UrgentPollMs,
+            CopyStep.Wait wait when wait.IsUrgent || input.Local.Server == ServerState.Starting => UrgentPollMs,
             CopyStep.Wait or CopyStep.Commit => PollMs,
             CopyStep.Create => dice.Between(300, 1000),
             CopyStep.Promote => dice.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
@@ -124,12 +130,14 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         settings, id, settings.NodesIn(Node.Program.File), Members, _link?.State, Server.Observe(), _attempt,
         Node.Now - _since);
 
+    /// <summary>MODEL: mere progress is published only around faults, or no run would ever come to rest.</summary>
     private void Publish(CopyInput input)
     {
-        if (CopyRules.Report(input) is { } report
-            && report.IsNewsAfter(input.State?.ReportOf(id), Node.Now - _publishedAt)
-            && _link?.TryPublish(report) == true)
-            _publishedAt = Node.Now;
+        var isCalm = world.Simulation.Now - world.Truth.LastFaultAt > CalmMs * TimeSpan.TicksPerMillisecond;
+        if (CopyRules.Report(input) is not { } report) return;
+        var isNews = report.IsNewsAfter(input.State?.ReportOf(id), isCalm ? TimeSpan.Zero : Node.Now - _publishedAt);
+        if (isNews && _link?.TryPublish(report) == true) _publishedAt = Node.Now;
+        if (!isNews && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
     private void Commit(DatabaseState known, DatabaseRecord next)
@@ -215,7 +223,6 @@ internal sealed class SimKeeper(World world, SimReplication all, NodeId id, int 
         all.Refresh();
         Server.Stop(isClean);
         all.Refresh();
-        if (isClean && Settings is { } settings) Publish(Observe(settings));
     }
 
     private bool TryBegin(CopyJob job, NodeId from)
