@@ -23,8 +23,6 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
 
     internal override string Name => "postgresql";
 
-    protected override TimeSpan Timeout => TimeSpan.FromMinutes(1);
-
     public Task ReloadAsync(AgentContext context)
     {
         CheckParameters();
@@ -68,7 +66,8 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         await AsUser(paths =>
         {
             var keeper = new KeeperProcess(paths);
-            Postmaster.WaitFor(() => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, Timeout);
+            Postmaster.WaitFor(
+                () => !keeper.HasProcesses || keeper.Ask("monitor", _context) is not null, TimeSpan.MaxValue);
             return Ask(paths, "start");
         });
     }
