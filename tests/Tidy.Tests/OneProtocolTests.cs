@@ -12,10 +12,14 @@ public sealed class OneProtocolTests
     private static readonly string[] OtherWays =
         ["ControlClient", "ControlRequest", "ControlAnswer", "NodeStatus", "UnixDomainSocketEndPoint"];
 
+    /// <summary>The sockets of PostgreSQL and of its keeper, and one that is handed to <c>Ocf.Client</c>.</summary>
+    private static readonly string[] OtherSockets = ["SqlSession.cs", "KeeperProcess.cs", "ServiceUser.cs"];
+
     [Fact]
     public void The_command_line_speaks_no_json_lines_and_opens_no_socket_of_its_own()
     {
         var uses = SourceTree.Product.Where(source => source.Path.StartsWith("src/Cli/"))
+            .Where(source => !OtherSockets.Contains(Path.GetFileName(source.Path)))
             .SelectMany(source => source.Syntax.DescendantNodes().OfType<IdentifierNameSyntax>()
                 .Where(name => OtherWays.Contains(name.Identifier.Text)).Select(name => (source.Path, Name: name)))
             .ToLookup(use => IsExempt(use.Name), use => $"{use.Path}: {use.Name}");
