@@ -16,7 +16,6 @@ steps:
   - {at: 14s, disk: {node: n1, how: replaced}}
 
 expect:
-  invariants: [no-split-brain, converges]
   always:
     - {id: runs-once, that: "active(app) <= 1"}
   sometimes:

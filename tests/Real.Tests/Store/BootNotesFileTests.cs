@@ -1,4 +1,5 @@
 using Ocf.Hosting;
+using Ocf.Plugins;
 using Ocf.Real;
 using Ocf.Resources;
 
