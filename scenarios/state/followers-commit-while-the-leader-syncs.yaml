@@ -8,7 +8,7 @@ limit: 10m
 
 cluster:
   nodes: [n1, n2, n3]
-  properties: {fencing-enabled: false}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
 
 workload:
   - {id: changes, kind: retried-changes, clients: 12, think: exp(400ms), from: 10s, until: 13s}

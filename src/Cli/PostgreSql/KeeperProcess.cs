@@ -32,7 +32,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     }
 
     /// <summary>To be called as the caller, so that the keeper can reach the node.</summary>
-    public static void Start(string resource, SafeFileHandle log, SafeFileHandle held)
+    public static void Begin(string resource, SafeFileHandle log, SafeFileHandle held)
     {
         using var nothing = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
         var launch = Launch.Of(

@@ -62,7 +62,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         });
         using (log)
         using (held)
-            KeeperProcess.Start(_context.Resource, log, held);
+            KeeperProcess.Begin(_context.Resource, log, held);
         await AsUser(paths =>
         {
             var keeper = new KeeperProcess(paths);

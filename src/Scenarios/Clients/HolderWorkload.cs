@@ -10,23 +10,15 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class HolderWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    /// <summary>The limit of each semaphore.</summary>
-    private const int Permits = 2;
-
     private readonly bool _usesSemaphores = workload.Kind == StateTestbed.Semaphores;
     private ulong _requests;
-
-    /// <summary>The key under which the holders of a semaphore are noted.</summary>
-    public static string KeyOf(HoldPermit permit) => HoldPermit.Prefix + permit.Semaphore;
-
-    public static int LimitOf(string key) => key.StartsWith(HoldPermit.Prefix, StringComparison.Ordinal) ? Permits : 1;
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
         var (client, name) = (new Client(this, node, dice), $"e{dice.Below(Keys)}");
-        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", Permits, ++_requests, "") : null;
+        var permit = _usesSemaphores ? new HoldPermit($"{Id}/{name}", HeldKeys.Permits, ++_requests, "") : null;
         if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
-        else client.Begin(KeyOf(permit), permit);
+        else client.Begin(HeldKeys.KeyOf(permit), permit);
     }
 
     private sealed class Client(HolderWorkload workload, NodeId node, Dice dice) : IWorkingClient

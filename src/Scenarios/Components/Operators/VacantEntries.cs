@@ -18,7 +18,7 @@ internal sealed class VacantEntries(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
-            var key = what is HoldPermit permit ? HolderWorkload.KeyOf(permit)
+            var key = what is HoldPermit permit ? HeldKeys.KeyOf(permit)
                 : what is HoldEntry { IsExclusive: true } hold ? hold.Key
                 : null;
             if (key is not null) (_candidates[client], IsExercised) = ((node, key), true);
@@ -31,14 +31,14 @@ internal sealed class VacantEntries(IExactTruth truth)
         foreach (var (node, key) in _candidates.Values)
             if (WaitsInVain(node, key) && !truth.Exempts(FindExemption(node)))
                 return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which "
-                    + (HolderWorkload.LimitOf(key) == 1 ? "no client holds" : "has a free permit");
+                    + (HeldKeys.LimitOf(key) == 1 ? "no client holds" : "has a free permit");
         return null;
     }
 
     private bool WaitsInVain(NodeId node, string key)
     {
         var holders = truth.Holders.GetValueOrDefault(key) ?? [];
-        return holders.Count < HolderWorkload.LimitOf(key)
+        return holders.Count < HeldKeys.LimitOf(key)
             && holders.Count(each => each.Node == node) < _candidates.Values.Count(each => each == (node, key));
     }
 

@@ -15,7 +15,7 @@ internal sealed class OneHolder(IProgramTruth truth)
         foreach (var (key, all) in truth.Holders)
         {
             var holders = all.FindAll(each => !truth.MayRevokeLate(each.Node));
-            var limit = HolderWorkload.LimitOf(key);
+            var limit = HeldKeys.LimitOf(key);
             // Several permits are granted at once, so their holders learn of them in any order.
             foreach (var (node, token) in limit == 1 ? all : [])
             {

@@ -11,7 +11,7 @@ namespace Ocf.Groups;
 /// <param name="Id">A random number. A request waits until an earlier one with the same number has ended.</param>
 [Wire(10, 24), Since(FeatureLevel.Semaphores)]
 internal sealed partial record HoldPermit(
-    [Max(200)] string Semaphore, int Limit, [Fixed64] ulong Id, [Max(SessionLimits.Text)] string Text) : ClientRequest
+    [Max(200)] string Semaphore, int Limit, [Fixed64] ulong Id, [Max(256)] string Text) : ClientRequest
 {
     public const string Prefix = "semaphores/";
 
