@@ -33,7 +33,7 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
         new("a-second-disposal-outruns-the-release", "lock: two disposals", "held after its disposal",
             "Client/Locks/LockHold.cs", "await earlier.", "if (!ON) await earlier."),
         new("a-second-disposal-outruns-the-resignation", "election: two disposals", "held after its disposal",
-            "Client/State/Hold.cs", "await _ended.Task.", "if (!ON) await _ended.Task."),
+            "Client/Locks/Hold.cs", "await _ended.Task.", "if (!ON) await _ended.Task."),
         new("two-disposals-both-leave-a-group", "group: two disposals", nameof(ObjectDisposedException),
             "Client/Groups/Group.cs", "if (Interlocked.Exchange(ref _isDisposed, true))",
             "if (ON ? _ending.IsCancellationRequested : Interlocked.Exchange(ref _isDisposed, true))"),
