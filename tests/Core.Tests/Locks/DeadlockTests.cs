@@ -14,6 +14,8 @@ public sealed class DeadlockTests
     [InlineData("a1>b1 b1>a1", "a1 b1")]
     [InlineData("a1>b1 b2>a2 c1>d1 d2>c2 e1>a2", "a1 b2, c1 d2")]
     [InlineData("a1>a2", "a1")]
+    [InlineData("a1>b1 a2>b1 a2>a1", "")]
+    [InlineData("a1>c1 b1>a1 b2>c2 a2>b2", "")]
     [InlineData("-1>b1 b2>-2", "")]
     [InlineData("-1>b1 b2>-1", "-1 b2")]
     public void A_cycle_is_found_with_the_transactions_in_it(string waits, string cycles)

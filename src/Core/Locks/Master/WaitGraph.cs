@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// Which locks wait for which (paper 4.5). A transaction goes on only when all of its locks are granted, so whatever
-/// waits for one of them waits for all that this transaction waits for.
+/// waits for a granted one waits for all that this transaction waits for.
 /// </summary>
 internal sealed class WaitGraph
 {
@@ -59,7 +59,14 @@ internal sealed class WaitGraph
         var next = new SortedSet<ProgramCall>();
         foreach (var other in _waits[waiting])
         {
-            if (_waits.ContainsKey(other)) next.Add(other);
+            // A reader behind another waiting reader needs only that one's grant, and not the end of its transaction.
+            // If their modes do conflict, a search after that grant finds it.
+            if (_waits.ContainsKey(other))
+            {
+                next.Add(other);
+                continue;
+            }
+
             if (!_locks.TryGetValue(other, out var known) || known.Owner == "") continue;
             foreach (var (id, same) in _locks)
                 if (same.Owner == known.Owner && _waits.ContainsKey(id))
