@@ -16,9 +16,9 @@ internal sealed class GuardedCommand : IDisposable
     public GuardedCommand(
         IReadOnlyList<string> command, ulong token, Connection? held, int? lostGraceMs, (string, string)[] variables)
     {
+        Check(command);
         try
         {
-            Launch.Find(command[0]);
             (var read, _orders) = ChildProcess.OpenPipe();
             using var theirs = read;
             // A guard that is stopped must not block the renewal of a lease.
@@ -46,6 +46,19 @@ internal sealed class GuardedCommand : IDisposable
         lock (_orders)
             if (!_orders.IsClosed)
                 _ = Libc.Write(ChildProcess.NumberOf(_orders), bytes, (nuint)bytes.Length);
+    }
+
+    /// <exception cref="CommandFailure">There is no such program.</exception>
+    public static void Check(IReadOnlyList<string> command)
+    {
+        try
+        {
+            Launch.Find(command[0]);
+        }
+        catch (IOException fault)
+        {
+            throw new CommandFailure(ExitCode.Usage, fault.Message);
+        }
     }
 
     /// <summary>The guard takes that for the loss of what is held.</summary>

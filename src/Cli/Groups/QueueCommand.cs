@@ -36,6 +36,8 @@ internal static class QueueCommand
                 "work", "Run a command for each message, with OCF_MESSAGE, OCF_ATTEMPT and OCF_TOKEN", [queue, program],
                 async (parsed, cluster, stop) =>
                 {
+                    // Each start of a worker with a mistyped command would cost a message one of its attempts.
+                    GuardedCommand.Check(parsed.GetRequiredValue(program));
                     while (true)
                     {
                         await using var worker = await cluster.Queue(parsed.GetRequiredValue(queue)).JoinAsync(stop);

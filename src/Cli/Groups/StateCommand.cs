@@ -63,6 +63,9 @@ internal static class StateCommand
         return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
         {
             var (name, text) = (parsed.GetRequiredValue(key), parsed.GetRequiredValue(value));
+            // The parser takes an unknown option for the value, and the write would lose its condition.
+            if (text.StartsWith("--if", StringComparison.Ordinal) && !parsed.Tokens.Any(each => each.Value == "--"))
+                throw new CommandFailure(ExitCode.Usage, $"unknown option '{text}'; as a value it follows '--'");
             StateWrite write = parsed.GetValue(type) switch
             {
                 "integer" when long.TryParse(text, CultureInfo.InvariantCulture, out var number) =>

@@ -56,11 +56,20 @@ public sealed class StateRecipeTests : IDisposable
     }
 
     [Fact, Slow]
+    public async Task A_worker_with_a_mistyped_command_costs_no_attempt()
+    {
+        await Cluster.Queue("q").PutAsync("job");
+        Assert.Equal((64, ""), await RunAsync("queue work q ./missing"));
+        Assert.Contains("attempts=0", (await RunAsync("queue list q")).Item2, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_script_compares_and_sets()
     {
         var revision = await Cluster.State.SetAsync("k", "1");
         Assert.Equal((0, $"{revision} 1\n"), await RunAsync("state get k --revision"));
         Assert.Equal((1, ""), await RunAsync("state set k 2 --if-absent"));
+        Assert.Equal((64, ""), await RunAsync("state set k --if-vaule=2"));
         Assert.Equal((0, ""), await RunAsync($"state set k 2 --if-revision {revision} --ttl 1h"));
         Assert.Equal((1, ""), await RunAsync("state remove k --if-value 1"));
         Assert.Equal((0, ""), await RunAsync("state remove k --if-value 2"));
