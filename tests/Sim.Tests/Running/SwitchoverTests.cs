@@ -83,6 +83,15 @@ public sealed class SwitchoverTests
         AssertRefused(Settle("", resource), Force, why);
 
     [Fact]
+    public void The_status_asks_for_vanished_data_before_it_offers_force()
+    {
+        var trial = Settle(
+            "{at: 40s, for: 30s, standby: [n2, n3]}, {at: 60s, for: 5s, power-off: n1}, "
+            + "{at: 61s, disk: {node: n1, how: reinstalled}},");
+        Assert.Contains("the data of n1, or undoing a change", Judge(trial).Findings[0].Remedies[0].Condition);
+    }
+
+    [Fact]
     public void The_status_names_the_missing_copy_and_what_forcing_another_loses()
     {
         var trial = Settle(Alone);

@@ -37,8 +37,9 @@ internal sealed class Postmaster(ServerPaths paths)
             using var log = new FileStream(paths.Log, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite);
             log.Position = Math.Max(0, log.Length - 2000);
             var lines = new StreamReader(log).ReadToEnd().TrimEnd().Split('\n');
-            return Array.FindLast(lines, each => (each.Contains("FATAL:") || each.Contains("PANIC:"))
-                && !each.Contains("the database system is")) ?? lines[^1];
+            var fatal = Array.FindLast(lines, each => (each.Contains("FATAL:") || each.Contains("PANIC:"))
+                && !each.Contains("the database system is"));
+            return ServerPrograms.MessageOf(fatal ?? lines[^1]);
         }
     }
 

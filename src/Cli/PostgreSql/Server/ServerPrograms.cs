@@ -42,9 +42,12 @@ internal sealed class ServerPrograms(ServerPaths paths, CancellationToken cancel
         if (ChildProcess.ExitCodeOf(ChildProcess.Collect(child).Status) is not 0 and var code)
             throw new IOException(
                 lines.Find(each => each.Contains("error: "))
-                ?? $"{command[0]} exited with {code}: {string.Join(' ', lines.TakeLast(2))}");
+                ?? $"{command[0]}: {string.Join("; ", lines.TakeLast(2).Select(MessageOf))} (exit code {code})");
         return lines;
     }
+
+    /// <summary>A line of the server's log without its time and level, which would fill a status line.</summary>
+    public static string MessageOf(string line) => line.Split(":  ", 2)[^1];
 
     /// <summary>The fields of the control file, by the labels of <c>pg_controldata</c>.</summary>
     public Dictionary<string, string> ReadControlFile() =>

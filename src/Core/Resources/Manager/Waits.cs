@@ -102,7 +102,13 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members, NodeS
     {
         if (DatabaseCopies.Of(group, now) is not { } copies
             || new ForcedPromotion(cluster, copies) is not { WhyNeeded: { } why } forced) return null;
-        var returns = (forced.Missing & cluster.AllNodes).Select(node => ForNode(group, node, now));
+        // An agent that runs without its copy may only look in the wrong place, and force would give the data up.
+        var emptied = forced.Missing & members & now.Table.RunningOn(group.Members[0].Index);
+        var lookAgain = new Remedy(
+            $"after mounting or moving back the data of {Names(emptied)}, or undoing a change of 'pgdata'",
+            $"ocf resource restart {group.Id}");
+        var returns = (forced.Missing & cluster.AllNodes)
+            .Select(node => emptied.Contains(node) ? [lookAgain] : ForNode(group, node, now));
         var losses = forced.Candidates.Select(node => new Remedy(
             $"only to {forced.LossOf(node)}", $"ocf resource force-promote {group.Id} {cluster.NameOf(node)}"));
         return Wait(group.Id, why, returns.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2).Concat(losses));
