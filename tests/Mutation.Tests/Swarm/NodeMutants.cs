@@ -62,7 +62,14 @@ internal static class NodeMutants
         new("messages-do-not-wait-for-the-disk", "host", Host,
             "when _dependsOn[component] > _durable:",
             "when _dependsOn[component] > _durable && !(ON && effect.Kind == EffectKind.Send):",
-            "What a node says leaves before the writes on which it rests are durable."),
+            "What a node says leaves before the writes on which it rests are durable.")
+        {
+            Also =
+            [
+                new(Host, "if (_firmlyDependsOn[component] > _durable)",
+                    "if (_firmlyDependsOn[component] > _durable && !(ON && effect.Kind == EffectKind.Send))"),
+            ],
+        },
         new("a-raised-event-has-no-cause", "host", Host,
             "var cause = _dependsOn[component];",
             "var cause = ON ? 0 : _dependsOn[component];",

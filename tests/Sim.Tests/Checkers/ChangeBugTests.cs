@@ -62,7 +62,7 @@ public sealed class ChangeBugTests
         With(
             "{at: 5s, for: 20s, unmanage: db}", "{at: 7s, edit: resource update db port=2}",
             "{at: 15s, kill: {node: n3, down-for: 100ms}}"),
-        Planting.Hears<Started>("instantiation", started => started with { Records = [] }), "L1");
+        Planting.Hears<Started>("instantiation", started => started with { Records = [], BootNotes = [] }), "L1");
 
     private static string With(params string[] steps) =>
         $"{Changing[..Changing.IndexOf("steps:", StringComparison.Ordinal)]}steps: [{string.Join(", ", steps)}]\n"

@@ -21,7 +21,9 @@ public sealed class ScenarioExpanderTests
             - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..3s}
           resources:
             - {id: vip, agent: "ocf:heartbeat:Dummy", monitor: 5s}
+            - {id: db, agent: "ocf:pacemaker:Stateful", clone: {promotable: true}}
         steps:
+          - {at: 5s, switchover: {resource: db, to: random}}
           - {at: 10s..12s, partition: ring, for: 3s..5s}
           - {at: 20s, partition: random, for: 3s..5s}
           - {at: 30s, drop: {from: random, to: minority}, for: 1s..2s}
