@@ -9,8 +9,6 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload) : ClientWorkload(stage, workload)
 {
-    public const string Prefix = "transient/";
-
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private string? _held;
@@ -18,7 +16,7 @@ internal sealed class TransientKeyWorkload(IClientStage stage, Workload workload
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
-        var key = $"{Prefix}{Id}/{++_made}";
+        var key = $"{TransientEntries.Prefix}{Id}/{++_made}";
         if (_held is { } held && dice.Below(3) == 0) new Expiring(this, node, dice, held).Begin(Read(held, true));
         else if (dice.Below(4) > 0) new Expiring(this, node, dice, key).Begin(Write(key, dice));
         else new AskingClient(this, node, dice, _ => Read(key, false)).Begin(new HoldEntry(_held = key, "", false));

@@ -44,6 +44,8 @@ public sealed class ScenarioWriterTests
         - {after: 1s, fail-resource: {id: store, action: stop, how: slow, takes: 9s}}
         - {after: 1s, move: {resource: web, to: bob}}
         - {after: 1s, unmove: web}
+        - {after: 1s, switchover: {resource: db, to: bob}}
+        - {after: 1s, force-promote: {resource: db, to: bob}}
         - {after: 1s, config: {disable: web}}
         - {after: 1s, config: {cleanup: vip}}
         - {after: 1s, for: 9s, chaos: {mean-gap: 2s, mix: {kill: 3, pause: 1}, then: heal-core}}
@@ -101,7 +103,8 @@ public sealed class ScenarioWriterTests
     private static Scenario Full => Sample.Read(Sample.Text(
         expect: Claims.Replace("\n", "\n  "),
         steps: Everything.Replace("\n", "\n  "),
-        cluster: "timing: {token: 2s}\n  properties: {no-quorum-policy: freeze, resource-stickiness: INFINITY}\n"
+        cluster: "  - {id: db, agent: 'ocf:ocf:postgresql'}\n"
+            + "  timing: {token: 2s}\n  properties: {no-quorum-policy: freeze, resource-stickiness: INFINITY}\n"
             + "  networks: [lan, backup]",
         top: "summary: \"It's a \\\"test\\\": #1\"\ntags: [a, b]\nseeds: [1, 5..9]\nlimit: 90m\noutcome: unknown"));
 

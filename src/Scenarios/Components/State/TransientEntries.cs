@@ -9,6 +9,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class TransientEntries(IProgramTruth truth) : ClientChecker<TransientEntries.User>(truth)
 {
+    public const string Prefix = "transient/";
+
     private readonly IProgramTruth _truth = truth;
 
     protected override bool WaitsForQuorum => true;
@@ -17,7 +19,7 @@ internal sealed class TransientEntries(IProgramTruth truth) : ClientChecker<Tran
     {
         ChangeStateFor change => new User(change.Writes[0].Key),
         HoldEntry { IsExclusive: false } hold => new User(hold.Key),
-        ReadState read when read.Key.StartsWith(TransientKeyWorkload.Prefix, StringComparison.Ordinal) => new(read.Key),
+        ReadState read when read.Key.StartsWith(Prefix, StringComparison.Ordinal) => new(read.Key),
         _ => null,
     };
 
