@@ -26,6 +26,8 @@ class Program:
     def frozen(self) -> Iterator[None]:
         self.process.send_signal(signal.SIGSTOP)
         try:
+            # One thread gets the signal, and stops the others only when it runs. Until then they answer requests.
+            os.waitid(os.P_PID, self.process.pid, os.WSTOPPED)
             yield
         finally:
             self.process.send_signal(signal.SIGCONT)
