@@ -89,8 +89,13 @@ public sealed class TestProcess
         return Output;
     }
 
+    /// <summary>Waits for a stop, because other threads answer requests until the one with the signal runs.</summary>
     /// <param name="name">Such as <c>TERM</c>.</param>
-    public void Signal(string name) => new TestProcess("", _launcher, $"kill -{name} {Id}").Finish();
+    public void Signal(string name)
+    {
+        var wait = name == "STOP" ? $"while grep -qs '^State:.[RS]' /proc/{Id}/task/*/status; do sleep 0.01; done" : "";
+        new TestProcess("", _launcher, $"kill -{name} {Id}; {wait}").Finish();
+    }
 
     public override string ToString() => string.Join('\n', [_title, .. Lines.TakeLast(ShownLines)]);
 
