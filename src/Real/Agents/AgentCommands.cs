@@ -76,7 +76,7 @@ internal sealed class AgentCommands
 
     private string NoteBoot()
     {
-        var machine = File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim();
+        var machine = BootId.Read();
         var kept = File.Exists(BootNote) ? File.ReadAllText(BootNote).Trim() : "";
         if (kept.StartsWith(machine, StringComparison.Ordinal)) return kept;
         var boot = $"{machine} {DateTime.UtcNow.Ticks.ToString(CultureInfo.InvariantCulture)}";

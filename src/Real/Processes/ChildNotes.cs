@@ -61,7 +61,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
     {
         var folder = Path.Combine(dataDirectory, "running");
         if (!Directory.Exists(folder)) return [];
-        var boot = File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim();
+        var boot = BootId.Read();
         return [.. Directory.GetFiles(folder, $"{boot}.*").Select(File.ReadAllText).Select(ProcessEntry.Parse)];
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Real;
 internal sealed class BootNotesFile : IBootNotes, IDisposable
 {
     private readonly string _path;
-    private readonly string _boot = File.ReadAllText("/proc/sys/kernel/random/boot_id");
+    private readonly string _boot = BootId.Read();
     private readonly WireWriter _writer = new() { Level = ProtocolLevel.Newest };
     private FileStream? _file;
 

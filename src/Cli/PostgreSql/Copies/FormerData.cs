@@ -1,4 +1,5 @@
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -24,7 +25,7 @@ internal sealed class FormerData(ServerPaths paths, ServerPrograms programs)
     /// <summary>The name depends only on the WAL, so attempts that fail do not fill the disk.</summary>
     public void SetWalAside(string[] files, int timeline, ulong fork)
     {
-        var folder = paths.InHome($"set-aside/wal-{timeline}-{TimelineHistory.TextOf(fork).Replace('/', '-')}");
+        var folder = paths.InHome($"set-aside/wal-{timeline}-{CopyWords.Lsn(fork).Replace('/', '-')}");
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
     }

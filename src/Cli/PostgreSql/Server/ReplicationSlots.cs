@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -39,7 +40,7 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
 
     public void AdvanceOnStandby(ulong keptFrom)
     {
-        var target = $"least('{TimelineHistory.TextOf(keptFrom)}', pg_last_wal_replay_lsn())";
+        var target = $"least('{CopyWords.Lsn(keptFrom)}', pg_last_wal_replay_lsn())";
         query($"""
             select pg_replication_slot_advance(slot_name, {target}) {Ours} and not active and restart_lsn < {target}
             """);

@@ -21,8 +21,6 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
     /// <summary>Reads a position such as <c>16/B374D848</c>. NULL is zero.</summary>
     public static ulong LsnOf(string text) => text.Split('/') is [var high, var low] ? Hex(high) << 32 | Hex(low) : 0;
 
-    public static string TextOf(ulong lsn) => $"{lsn >> 32:X}/{lsn & uint.MaxValue:X}";
-
     public static ulong Hex(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
