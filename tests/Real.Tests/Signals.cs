@@ -10,5 +10,21 @@ internal static class Signals
     {
         using var kill = Process.Start("/bin/sh", ["-c", $"kill -s {name} -- {target}"]);
         kill.WaitForExit();
+        // One thread gets the signal, and stops the others only when it runs. Until then they answer requests.
+        if (name == "STOP" && !target.StartsWith('-'))
+            Assert.True(SpinWait.SpinUntil(() => HasStopped(target), TimeSpan.FromMinutes(1)), $"{target} runs on");
+    }
+
+    private static bool HasStopped(string process)
+    {
+        try
+        {
+            return Directory.GetDirectories($"/proc/{process}/task").Select(task => File.ReadAllText($"{task}/stat"))
+                .All(stat => stat[stat.LastIndexOf(')') + 2] is not ('R' or 'S'));
+        }
+        catch (IOException)
+        {
+            return !Directory.Exists($"/proc/{process}");
+        }
     }
 }

@@ -23,6 +23,9 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     /// <summary>The ticket of each grant whose step has not ended.</summary>
     public List<string> Grants { get; } = [];
 
+    /// <summary>The group of each <c>enable</c> or <c>manage</c> that waits for a node with quorum.</summary>
+    public List<int> UnsentEnables { get; } = [];
+
     /// <summary>Orders with the same matter can undo each other.</summary>
     public static (OperatorAction Kind, int Subject) MatterOf(OperatorAction action, NodeId node, int subject)
     {

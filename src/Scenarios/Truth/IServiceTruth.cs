@@ -47,6 +47,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The verdict of that node now; null unless it coordinates, as the others would have to ask.</summary>
     HealthLevel? HealthOn(NodeId node);
 
+    /// <summary>An operator waits for a quorum to enable or manage the group, so no node can know that yet.</summary>
+    bool IsEnableUnsent(int group);
+
     /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
     TimingOptions TimingOf(NodeId node);
 

@@ -334,6 +334,10 @@ internal sealed class PowerDevice : IWorldPart
         {
             Note(session, FencingKind.Told, session.Call.Target, outcome);
             _world.Watcher.StateTold(session.Call.Target, outcome);
+            var name = _world.Configuration.NameOf(session.Call.Target);
+            // Without this line the story shows a node that is off, and is fenced again for no reason.
+            if (session.Call.Action == PowerAction.Status && outcome is PowerOutcome.Failed or PowerOutcome.Unknown)
+                _world.Report(session.Requester.Id, new Told("in-doubt", $"cannot read the fence status of {name}"));
         }
     }
 

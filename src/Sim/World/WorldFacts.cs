@@ -270,6 +270,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IWitnessTruth Witness => world.Witnesses;
 
+    public bool IsEnableUnsent(int group) => Wishes.UnsentEnables.Contains(group);
+
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { Stack: { } stack } machine
         && stack.Kinds.Any(kind => kind.Interface == typeof(IManager)) && stack.Of<IManager>().IsCoordinator

@@ -25,6 +25,28 @@ public sealed class HealthBugTests
         TicketBugTests.Text("{at: 10s, revoke: {ticket: geo}}"),
         Planting.In("tickets", site => new SeesItElsewhere(site.Sound)));
 
+    [Fact]
+    public void An_enable_that_waits_for_quorum_is_no_hidden_outage()
+    {
+        var scenario = ScenarioTexts.Read("""
+            ocf: 1
+            name: unsent-enable
+            limit: 20s
+            protocol-levels: {from: 2, to: 4}
+            cluster:
+              nodes: [n1, n2]
+              fencing: [{id: board-n1, agent: "sim:power-switch"}]
+              resources: [{id: g1, agent: "ocf:heartbeat:Dummy"}]
+            steps:
+              - {at: 0s, for: 5s, config: {disable: g1}}
+              - {at: 0s, for: 10s, fail-device: {device: board-n1, how: late, takes: 1ms}}
+              - {at: 2s, kill: {node: n2, down-for: 10s}}
+            expect: {invariants: [no-false-ok]}
+            """);
+        Assert.All(Enumerable.Range(1, 30), seed =>
+            Assert.DoesNotContain("L8", PlantedBugTests.Broken(ScenarioRunner.Run(scenario, (ulong)seed))));
+    }
+
     [Fact, Slow]
     public void The_swarm_finds_starts_and_monitors_that_only_seem_to_succeed()
     {

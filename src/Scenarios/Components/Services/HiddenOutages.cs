@@ -27,10 +27,14 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
     public string? Look()
     {
         for (var i = 0; i < truth.ChangedResources.Count; i++)
-            if (truth.ChangedResources[i] is var index && _downSince[index] is not null
-                && !(truth.Cluster.Resources[index].IsPromotable ? truth.PromotedOn(index) : truth.ActiveOn(index))
-                    .IsEmpty)
+        {
+            var index = truth.ChangedResources[i];
+            if (_downSince[index] is null) continue;
+            var resource = truth.Cluster.Resources[index];
+            if (!IsDown(truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)], resource))
                 _downSince[index] = null;
+        }
+
         return null;
     }
 
@@ -73,7 +77,7 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
 
     private bool IsDown(ResourceGroup group, Resource resource) =>
         (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
-        && !IsAtOtherSite(group);
+        && !truth.IsEnableUnsent(group.Index) && !IsAtOtherSite(group);
 
     private bool LacksPrimary(ResourceGroup group, Resource resource) =>
         group is { IsPromotable: true, StaysUnpromoted: false } && resource.MaxPromoted > 0
