@@ -47,7 +47,8 @@ internal static class ConfirmCommand
         return Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Quorum.TwoNode == true
             ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
                 + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "
-                + $"writes. In that case move the data directory of {target} away before it starts again."
+                + $"writes. In that case move the data directory of {target} away before it starts again, "
+                + $"and give it the cluster file of {self}: its own could replace the cluster's configuration."
             : "this gives no votes, and at most ends wait-for-all; if the absent nodes are permanently lost, "
                 + "run: ocf cluster recover";
     }

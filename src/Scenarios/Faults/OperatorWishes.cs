@@ -17,14 +17,12 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     private readonly NodeSet[] _banned = new NodeSet[cluster.Groups.Count];
     private readonly NodeSet[] _surelyBanned = new NodeSet[cluster.Groups.Count];
     private readonly Dictionary<string, int> _attributeChanges = [];
+    private readonly List<(int Group, Func<bool> IsPending)> _enables = [];
     private OperatorState _state = OperatorState.Initial;
     private NodeSet _everStandby;
 
     /// <summary>The ticket of each grant whose step has not ended.</summary>
     public List<string> Grants { get; } = [];
-
-    /// <summary>The group of each <c>enable</c> or <c>manage</c> that waits for a node with quorum.</summary>
-    public List<int> UnsentEnables { get; } = [];
 
     /// <summary>Orders with the same matter can undo each other.</summary>
     public static (OperatorAction Kind, int Subject) MatterOf(OperatorAction action, NodeId node, int subject)
@@ -57,6 +55,11 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     }
 
     public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
+
+    /// <summary>An <c>enable</c> or <c>manage</c> is pending until it is answered with "done", or superseded.</summary>
+    public void NoteEnable(int group, Func<bool> isPending) => _enables.Add((group, isPending));
+
+    public bool IsEnablePending(int group) => _enables.Exists(each => each.Group == group && each.IsPending());
 
     public bool IsWantedInDoubt(int group) => _isWanted[group] && !IsWanted(group);
 

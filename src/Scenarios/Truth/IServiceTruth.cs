@@ -47,8 +47,8 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The verdict of that node now; null unless it coordinates, as the others would have to ask.</summary>
     HealthLevel? HealthOn(NodeId node);
 
-    /// <summary>An operator waits for a quorum to enable or manage the group, so no node can know that yet.</summary>
-    bool IsEnableUnsent(int group);
+    /// <summary>An <c>enable</c> or <c>manage</c> of the group is not yet done, so no node may know of it.</summary>
+    bool IsEnablePending(int group);
 
     /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
     TimingOptions TimingOf(NodeId node);

@@ -31,15 +31,10 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         }
 
         matter.Wanted.Add(order);
-        if (FindListener(order) is null) NoteWaiting(order);
+        if (action is OperatorAction.Enable or OperatorAction.Manage)
+            facts.Wishes.NoteEnable(subject, () => order.IsWanted && order.Last?.Outcome != OperatorOutcome.Done);
+        if (FindListener(order) is null) world.Report(null, CommandStory.Waits(TextOf(order)));
         Give(order);
-    }
-
-    private void NoteWaiting(Order order)
-    {
-        world.Report(null, CommandStory.Waits(TextOf(order)));
-        order.IsUnsentEnable = order.Command.Action is OperatorAction.Enable or OperatorAction.Manage;
-        if (order.IsUnsentEnable) facts.Wishes.UnsentEnables.Add(order.Command.Resource);
     }
 
     /// <summary>Bans add up, and only <c>unmove</c> ends them: a move does not do the work of either.</summary>
@@ -55,8 +50,6 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         () =>
         {
             var (command, matter) = (order.Command, order.Matter);
-            if (order.IsUnsentEnable) facts.Wishes.UnsentEnables.Remove(command.Resource);
-            order.IsUnsentEnable = false;
             if (!order.IsWanted || FindListener(order) is not { } listener) return;
             var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
             // An operator whose move has failed forces it.
@@ -109,8 +102,6 @@ internal sealed class SimOperator(World world, WorldFacts facts, Script script)
         public Matter Matter => matter;
 
         public bool IsWanted => matter.Wanted.Contains(this);
-
-        public bool IsUnsentEnable { get; set; }
 
         /// <summary>The last attempt; null before the first.</summary>
         public GivenCommand? Last { get; set; }

@@ -270,7 +270,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IWitnessTruth Witness => world.Witnesses;
 
-    public bool IsEnableUnsent(int group) => Wishes.UnsentEnables.Contains(group);
+    public bool IsEnablePending(int group) => Wishes.IsEnablePending(group);
 
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { Stack: { } stack } machine

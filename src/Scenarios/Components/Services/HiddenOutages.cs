@@ -77,7 +77,7 @@ internal sealed class HiddenOutages(IServiceTruth truth) : IPeriodicChecker
 
     private bool IsDown(ResourceGroup group, Resource resource) =>
         (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
-        && !truth.IsEnableUnsent(group.Index) && !IsAtOtherSite(group);
+        && !truth.IsEnablePending(group.Index) && !IsAtOtherSite(group);
 
     private bool LacksPrimary(ResourceGroup group, Resource resource) =>
         group is { IsPromotable: true, StaysUnpromoted: false } && resource.MaxPromoted > 0
