@@ -1,15 +1,18 @@
 namespace Ocf.Tests;
 
-/// <summary>The code blocks of a page, in their order.</summary>
+/// <summary>The code blocks of a page, in their order. Those within a list lose its indentation.</summary>
 internal static class DocumentedPage
 {
     public static IReadOnlyList<CodeBlock> BlocksOf(string page)
     {
         var blocks = new List<CodeBlock>();
         var before = "";
+        var indent = 0;
         CodeBlock? open = null;
-        foreach (var line in File.ReadAllLines(page))
+        foreach (var indented in File.ReadAllLines(page))
         {
+            if (open is null) indent = indented.Length - indented.TrimStart().Length;
+            var line = indented[Math.Min(indent, indented.Length)..];
             if (line.StartsWith("```"))
             {
                 if (open is null) open = new CodeBlock(line[3..], before, []);
