@@ -38,6 +38,13 @@ internal sealed class ImportLedger(string file, CibTree tree)
     public void Add(CorosyncSection section, string key, ImportImpact impact, string what) =>
         Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, what);
 
+    /// <summary>See <see cref="ImportRemark.IsInherited"/>.</summary>
+    public void Inherit(object source, ImportImpact impact, string what)
+    {
+        Add(source, impact, what);
+        _remarks[^1] = _remarks[^1] with { IsInherited = true };
+    }
+
     /// <summary>One remark for an element with all that it contains.</summary>
     public void Omit(object source, ImportImpact impact, string what)
     {

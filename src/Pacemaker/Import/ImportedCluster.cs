@@ -46,4 +46,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
 public sealed record ImportRemark(string File, int Line, string What)
 {
     public ImportImpact Impact { get; init; } = ImportImpact.Placement;
+
+    /// <summary>The Pacemaker cluster has this weakness too. Any other remark is about the translation.</summary>
+    internal bool IsInherited { get; init; }
 }
