@@ -28,6 +28,7 @@ internal static class CommandLine
             terminal.Testbed?.CreateCommand("simulate", terminal) ?? TransitionCommand.Create(terminal, null)),
         ("doctor", DoctorCommand.Create),
         ("import", ImportCommand.Create),
+        ("export", ExportCommand.Create),
         OfTestbed("real", "Run scenarios on real nodes in a lab of namespaces"),
         ("cluster", ClusterCommands.Create),
         ("node", NodeCommand.Create),

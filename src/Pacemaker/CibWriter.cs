@@ -8,6 +8,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Writes a <see cref="ClusterDescription"/> as a CIB, which Pacemaker's tools and ours read.</summary>
 public sealed class CibWriter
 {
+    private readonly HashSet<string> _taken = [];
     private int _ids;
 
     private CibWriter()
@@ -18,16 +19,24 @@ public sealed class CibWriter
     public static string Write(SchedulerInput input) => new CibWriter().Cib(input).ToString();
 
     /// <summary>A configuration with its fence devices. Addresses, votes and timing are no part of a CIB.</summary>
-    public static string Write(ClusterConfiguration cluster)
+    public static string Write(ClusterConfiguration cluster) =>
+        Tree(cluster, ExportedCluster.Of(cluster, ClusterDescription.Of(cluster), [])).ToString();
+
+    /// <summary>The description, with the fencing levels and alerts of the cluster.</summary>
+    internal static XElement Tree(ClusterConfiguration cluster, SchedulerInput input)
     {
         var writer = new CibWriter();
+        writer._taken.UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(IdsIn)));
         var levels = cluster.Topology.GroupBy(level => level.Target).SelectMany(same => same.Select((level, i) =>
             writer.Element(
                 "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
                 ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
         var topology = cluster.Topology.Count == 0 ? null : new XElement("fencing-topology", levels);
         var alerts = cluster.Alerts.Count == 0 ? null : new XElement("alerts", cluster.Alerts.Select(writer.AlertOf));
-        return writer.Cib(ExportedCluster.Of(cluster), topology, alerts).ToString();
+        var defaults = writer.Block("meta_attributes", input.ResourceDefaults);
+        return writer.Cib(input, topology, alerts, defaults is null ? null : new XElement("rsc_defaults", defaults));
+
+        static IEnumerable<string> IdsIn(ResourceDefinition each) => each.Children.SelectMany(IdsIn).Append(each.Id);
     }
 
     private XElement Cib(SchedulerInput input, params XElement?[] sections) => Element(
@@ -39,7 +48,7 @@ public sealed class CibWriter
             new XElement("nodes", input.Nodes.Select(node =>
                 Element(
                     "node", ("id", node.Id), ("uname", node.Name), Block("instance_attributes", node.Attributes),
-                    Block("utilization", node.Utilization)))),
+                    Block("utilization", node.Utilization), node.Kind == NodeKind.Remote ? ("type", "remote") : null))),
             new XElement("resources", input.Resources.Select(Resource)),
             Constraints(input),
             sections),
@@ -76,7 +85,8 @@ public sealed class CibWriter
         Block("meta_attributes", resource.Meta), Block("utilization", resource.Utilization),
         resource.Operations.Count == 0 ? null : new XElement("operations", resource.Operations.Select(each => Element(
             "op", ("name", each.Name), ("interval", $"{each.IntervalMs}ms"), ("timeout", each.Timeout),
-            ("role", each.Role), ("on-fail", each.OnFail)))),
+            ("role", each.Role), ("on-fail", each.OnFail), Block("meta_attributes", each.Meta),
+            Block("instance_attributes", each.Parameters)))),
         resource.Children.Select(Resource));
 
     private XElement Constraints(SchedulerInput input) => new(
@@ -145,11 +155,13 @@ public sealed class CibWriter
             name, blocks.SelectMany(block => block.Values).DistinctBy(pair => pair.Key)
                 .Select(pair => Element("nvpair", ("name", pair.Key), new XAttribute("value", pair.Value))));
 
-    /// <summary>An element with an id that no resource can have, unless its parts give it another one.</summary>
+    /// <summary>An element with an id that no resource has, unless its parts give it another one.</summary>
     /// <param name="parts">Children, and attributes as pairs. An attribute without a value is left out.</param>
     private XElement Element(string name, params object?[] parts)
     {
-        var element = new XElement(name, new XAttribute("id", $"Ocf-{++_ids}"));
+        do _ids++;
+        while (_taken.Contains($"Ocf-{_ids}"));
+        var element = new XElement(name, new XAttribute("id", $"Ocf-{_ids}"));
         foreach (var part in parts)
             if (part is (string key, var value))
                 element.SetAttributeValue(key, value is "" or Role.Unknown ? null : value);

@@ -60,8 +60,8 @@ public sealed class ScenarioVerbTests
     [
         ("It changes no running cluster.",
         [
-            "demo", "rehearse", "simulate", "doctor", "import", "status", "why", "query", "wait", "completion",
-            "report", "quorum", "monitor", "alert test", "resource show",
+            "demo", "rehearse", "simulate", "doctor", "import", "export", "status", "why", "query", "wait",
+            "completion", "report", "quorum", "monitor", "alert test", "resource show",
             "node keygen", "node liveness", "resource trace", "constraint list", "property list", "ticket list",
             "fence history", "fence device list", "config check", "config show", "config diff", "config history",
             "state get", "state list", "state watch", "group list", "group report", "event topics", "election leader",

@@ -42,11 +42,15 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var entries = nodes switch
         {
             YamlSequence list => ReadList(list),
-            YamlMapping mapping when mapping.Find("count") is { } count => ReadCount(mapping, count),
+            YamlMapping mapping when mapping.Find("count") is { } count and not YamlMapping =>
+                ReadCount(mapping, count),
             YamlMapping mapping => ReadMapping(mapping),
             _ => null,
         };
         if (entries is null && nodes is YamlMapping) return null;
+        // Each node was refused with an error of its own.
+        if (entries is [] && nodes is YamlMapping { Entries.Count: > 0 } or YamlSequence { Items.Count: > 0 })
+            return null;
         if (entries is null)
             values.Diagnostics.Error(
                 nodes.Place,

@@ -8,10 +8,11 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterImport(
     SchedulerInput input, CibTree tree, CorosyncFile? corosync, CorosyncSection sbd, ImportLedger ledger)
 {
+    public const string Bootstrap = "cib-bootstrap-options";
+
     // The defaults of corosync.conf(5), version 3.1.
     private const int DefaultTokenMs = 3000;
     private const int DefaultCoefficientMs = 650;
-    private const string Bootstrap = "cib-bootstrap-options";
     private const string ExpectedVotes = "expected-quorum-votes";
 
     private readonly NodeImport _nodes = new(input, corosync, ledger);
@@ -45,7 +46,7 @@ internal sealed class ClusterImport(
             name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, [],
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
-        cluster = fencing.AddTo(cluster, sbd);
+        cluster = PillRace.Decide(fencing.AddTo(cluster, sbd), _options, ledger);
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
         foreach (var colocation in input.Colocations) constraints.Add(colocation);

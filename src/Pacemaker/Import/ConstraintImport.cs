@@ -29,6 +29,20 @@ internal sealed class ConstraintImport(
             if (fencing.TargetsOf(id) is { } targets) LeaveOutForDevice(location, targets);
             else if (GroupOf(id) is { } group) Add(location with { Resources = [id] }, group);
             else LeaveOut(location.Id, id);
+        if (Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id)) ReportMove(location);
+    }
+
+    /// <summary>The constraint is kept, because without it the resource might move at once.</summary>
+    private void ReportMove(LocationConstraint location)
+    {
+        if (location.Resources is not [var id] || GroupOf(id) is null) return;
+        if (location.Node is not null && nodes.Find(location.Node) is null) return;
+        var expires = location.Rules.SelectMany(rule => rule.Conditions).Any(each => each is DateCondition);
+        ledger.Inherit(
+            location.Id, ImportImpact.Placement,
+            $"{location.Id} is left over from a move or ban of {id}, and holds here "
+            + $"{(expires ? "until its date" : "permanently")}, even after 'ocf resource clear': delete it from the "
+            + $"file, or run 'crm_resource --clear --resource {id}' and import again");
     }
 
     private void Add(LocationConstraint location, ResourceGroup group)
@@ -267,7 +281,7 @@ internal sealed class ConstraintImport(
 
     private static bool IsOfRole(string action) => action is "promote" or "demote";
 
-    private static string Word(Role role) =>
+    public static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
 
     /// <summary>One of the resources that the constraint names is missing, or lacks the role.</summary>

@@ -77,7 +77,7 @@ internal sealed class DeviceImport(
         var obeyed = _parameters.Names.Where(name => name is not (HostMap.Parameter or "priority")
             && rules.WhyIgnored(name, _parameters.Peek(name) ?? "") is null
             && (_legacy is null || name.StartsWith("pcmk_", StringComparison.Ordinal))
-            && (name != RebootAction || IsReboot(_parameters.Peek(name) ?? "") is null));
+            && (name != RebootAction || Reboots(_parameters.Peek(name) ?? "") is null));
         if (_legacy is not null)
             ledger.Add(
                 _id, _legacy.Missing is null ? ImportImpact.Setup : ImportImpact.Fencing,
@@ -85,13 +85,17 @@ internal sealed class DeviceImport(
         return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.TakeAll(obeyed)];
     }
 
+    /// <summary>An agent may have a word of its own for 'off'. Null for any other custom action.</summary>
+    private bool? Reboots(string action) =>
+        IsReboot(action) ?? (action == _parameters.Peek("pcmk_off_action") ? false : null);
+
     /// <summary>Old configurations have <c>action</c> in place of <c>pcmk_reboot_action</c>.</summary>
     private FencingDevice WithAction(FencingDevice device, bool reboots)
     {
         var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
         var isSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
-        var own = isCustom || _parameters.Take($"{RebootAction}|action", IsReboot) != false;
+        var own = isCustom || _parameters.Take($"{RebootAction}|action", Reboots) != false;
         var timeout = reboots && own ? "pcmk_reboot_timeout|pcmk_off_timeout" : "pcmk_off_timeout|pcmk_reboot_timeout";
         return device with
         {

@@ -55,7 +55,7 @@ internal static class Leftovers
         ("meta", "interleave ordered clone-* master-* promot*", Cosmetic, "it does not apply to this kind of resource"),
         ("meta", "description", Cosmetic, "it is a comment"),
         ("meta", "container-attribute-target", Cosmetic, "Ocf runs no agent inside a container"),
-        ("device", "pcmk_*_timeout", Operation, "one 'timeout' limits all actions of a device"),
+        ("device", "pcmk_*_timeout power_timeout", Operation, "one 'timeout' limits all actions of a device"),
         ("device", "pcmk_action_limit", Operation, "Ocf does not limit the parallel actions of a device"),
         ("device", "pcmk_list_*", Cosmetic, "Ocf uses 'targets' instead of the action list"),
         ("device", "provides", Fencing, "if a fenced node keeps its power, write 'cuts: storage' or 'cuts: network'"),

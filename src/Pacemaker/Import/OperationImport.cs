@@ -108,16 +108,14 @@ internal sealed class OperationImport(
         var plain = recurring.FindAll(each => DepthOf(each) == 0 && each.Source.Role != Role.Stopped);
         plain = plain.FindAll(each => plain.Max(other => other.Interval) - each.Interval <= SameInterval);
         foreach (var each in plain.Where(each => each.Interval > plain.Min(other => other.Interval)))
-            ledger.Add(
-                each.Source, ImportImpact.Cosmetic,
-                $"the monitor {each.Source.Id} is merged with that of nearly the same interval");
+            ReportMerged(each);
         // In Pacemaker a monitor without a role watches only the unpromoted instances.
         if (plain.Find(each => each.Source.Role > Role.Started) is { } only
             && plain.DistinctBy(each => each.Source.Role == Role.Promoted).Count() == 1)
             ledger.Add(
                 only.Source, ImportImpact.Cosmetic,
                 $"the monitor {only.Source.Id} watches all roles here, not only {only.Source.Role}");
-        var further = recurring.Except(plain).ToList();
+        var further = WithoutTwins([.. recurring.Except(plain)]);
         foreach (var each in further.Skip(WatchOptions.MaxMonitors))
             ledger.Omit(
                 each.Source, ImportImpact.Operation,
@@ -129,6 +127,20 @@ internal sealed class OperationImport(
                 CibValue.Choice<MonitorRole>($"{each.Source.Role}") ?? MonitorRole.Started)),
         ]);
     }
+
+    /// <summary>A monitor without a role watches all roles here, so it needs no twin for the promoted one.</summary>
+    private List<Operation> WithoutTwins(List<Operation> monitors)
+    {
+        var twins = monitors.FindAll(each => each.Source.Role == Role.Promoted && monitors.Exists(other =>
+            other.Source.Role == Role.Unknown && (DepthOf(other), other.Limit) == (DepthOf(each), each.Limit)
+            && other.Interval < each.Interval && each.Interval - other.Interval <= SameInterval));
+        twins.ForEach(ReportMerged);
+        return [.. monitors.Except(twins)];
+    }
+
+    private void ReportMerged(Operation monitor) => ledger.Add(
+        monitor.Source, ImportImpact.Cosmetic,
+        $"the monitor {monitor.Source.Id} is merged with that of nearly the same interval");
 
     private static int DepthOf(Operation monitor) => monitor.Meta.Number("OCF_CHECK_LEVEL", 0, 0, MaxDepth);
 

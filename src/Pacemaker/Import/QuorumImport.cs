@@ -53,7 +53,7 @@ internal sealed partial class QuorumImport(
         uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Corosync knows only backslashes and double quotes, and Ocf gives the line to a shell.</summary>
-    private static string ForShell(string line) => string.Join(' ',
+    public static string ForShell(string line) => string.Join(' ',
         from word in CommandWord().Matches(line)
         let plain = string.Concat(word.Groups["c"].Captures.Select(each => each.Value))
         select plain != "" && plain.All(each => char.IsAsciiLetterOrDigit(each) || "/._-:,@+".Contains(each))

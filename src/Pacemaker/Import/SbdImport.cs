@@ -67,10 +67,6 @@ internal sealed class SbdImport(
             ledger.Add(
                 id, ImportImpact.Setup,
                 $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
-        if (cluster.Quorum.TwoNode && device.Delays.Max() - device.Delays.Min() < timeout / 4)
-            ledger.Add(
-                id, ImportImpact.Fencing,
-                $"with {id} a cut link can reset both nodes: give one a 'delay' of {TimeText.Write(timeout / 4)}");
         return device with { Timeout = timeout, Parameters = [.. own.UnionBy(Watchdog(), each => each.Key)] };
     }
 

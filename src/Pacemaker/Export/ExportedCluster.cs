@@ -7,9 +7,11 @@ namespace Ocf.Pacemaker;
 /// <summary>Adds to a <see cref="ClusterDescription"/> the fence devices, and settings that no plan needs.</summary>
 internal static class ExportedCluster
 {
-    public static SchedulerInput Of(ClusterConfiguration cluster)
+    /// <param name="bundles">Those that become bundles of Pacemaker, in which replicas may differ.</param>
+    public static SchedulerInput Of(ClusterConfiguration cluster, SchedulerInput input, string[] bundles)
     {
-        var input = ClusterDescription.Of(cluster);
+        // With 'off' Pacemaker never reboots, whatever a device says. With 'reboot' each device decides.
+        var action = Block([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
         // A cluster file has Pacemaker's names, with few exceptions.
         var options = SettingList.Of(cluster).All
             .Where(each => each.Path.StartsWith("properties.", StringComparison.Ordinal))
@@ -18,12 +20,13 @@ internal static class ExportedCluster
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         var whole = input with
         {
-            Options = [.. input.Options, Block([("cluster-name", cluster.Name), .. options])],
+            Options = [action, .. input.Options, Block([("cluster-name", cluster.Name), .. options])],
             Nodes = [.. input.Nodes.Select(WithAttributes)],
             Resources = [.. cluster.Fencing.Select(each => Device(each, cluster)), .. input.Resources.Select(WithMeta)],
         };
         return cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>().Where(each => each.Number == 0)
-            .Aggregate(whole, (all, first) => new ExportedInstances(cluster, first.Owner).Into(all));
+            .Aggregate(whole, (all, first) =>
+                new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).Into(all));
 
         NodeDefinition WithAttributes(NodeDefinition node) => node with
         {
@@ -55,17 +58,19 @@ internal static class ExportedCluster
     private static ResourceDefinition Device(FencingDevice device, ClusterConfiguration cluster)
     {
         var targets = cluster.Names.Where(name => cluster.FindNode(name) is { } node && device.Targets.Contains(node));
-        var own = Block(
+        List<(string Name, string Value)> own =
         [
             ("pcmk_host_list", string.Join(' ', targets)), ("pcmk_off_timeout", Text(device.Timeout)),
-            ("pcmk_delay_base", BaseDelay(device, cluster)), ("pcmk_delay_max", Text(device.DelayMax)),
-            ("pcmk_reboot_action", device.Reboots ? "reboot" : "off"),
-        ]);
+            ("pcmk_reboot_timeout", Text(device.Timeout)), ("pcmk_delay_base", BaseDelay(device, cluster)),
+            ("pcmk_delay_max", Text(device.DelayMax)),
+        ];
+        if (!device.Reboots) own.Add(("pcmk_reboot_action", new FenceParameters(device).WordFor("off") ?? "off"));
         return new ResourceDefinition(ResourceKind.Primitive, device.Id)
         {
             Class = "stonith",
             Type = device.Agent,
-            Parameters = [new AttributeBlock("", 0, null, device.Parameters), own],
+            Parameters = [new("", 0, null, device.Parameters), Block(own.Where(each => each.Value != Text(default)))],
+            Meta = device.LeavesPower ? [Block([("provides", "unfencing")])] : [],
         };
     }
 
@@ -77,7 +82,8 @@ internal static class ExportedCluster
         return delays.Select(each => each.Time).Distinct().ToList() is [var same] ? same : HostMap.Write(delays);
     }
 
-    private static string Text(TimeSpan span) => $"{(long)span.TotalMilliseconds}ms";
+    public static string Text(TimeSpan span) =>
+        span.Milliseconds == 0 ? $"{(long)span.TotalSeconds}s" : $"{(long)span.TotalMilliseconds}ms";
 
     public static AttributeBlock Block(IEnumerable<(string Name, string Value)> values) =>
         new("", 0, null, [.. values.Select(each => KeyValuePair.Create(each.Name, each.Value))]);

@@ -8,12 +8,13 @@ namespace Ocf.Pacemaker;
 /// Exports a <see cref="UniqueClone"/>. The instances of a clone of Pacemaker have the same parameters and constraints.
 /// So instances that differ in these, and replicas with an address, stay resources of their own.
 /// </summary>
-internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClone clone)
+/// <param name="isBundle">A <see cref="BundleExport"/> replaces the clone, and numbers addresses and folders.</param>
+internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClone clone, bool isBundle)
 {
     private readonly string _name = clone.Id + "-clone";
     private readonly IReadOnlyList<ResourceGroup> _instances = cluster.InstancesOf(clone.Id);
-    private bool _differ = clone.Network.Count > 0 || clone.Pattern.Members.SelectMany(member => member.Parameters)
-        .Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal));
+    private bool _differ = !isBundle && (clone.Network.Count > 0 || clone.Pattern.Members.Any(
+        member => member.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal))));
 
     public SchedulerInput Into(SchedulerInput input)
     {

@@ -1,0 +1,79 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The reverse of <see cref="ContainerReader"/>, for a bundle that is only a container.</summary>
+internal sealed partial class BundleExport
+{
+    private readonly UniqueClone _bundle;
+    private readonly XElement[] _parts;
+
+    private BundleExport(UniqueClone bundle, Resource engine)
+    {
+        _bundle = bundle;
+        var options = Options().Match(Parameter("run_opts") ?? "").Groups;
+        var ports = options["port"].Captures.Select((each, i) => Port(each.Value.Split(':'), i)).ToList();
+        var folders = options["folder"].Captures.Select((each, i) => Folder(each.Value.Split(':'), i)).ToList();
+        XElement[] parts =
+        [
+            Element(
+                engine.Agent.Split(':')[^1], ("image", Parameter("image")), ("replicas", $"{bundle.Max}"),
+                ("replicas-per-host", $"{bundle.NodeMax}"), ("network", options["net"].Value),
+                ("run-command", Parameter("run_cmd")), ("options", options["rest"].Value)),
+            new("network", bundle.Network.Select(each => new XAttribute(each.Key, each.Value)), ports),
+            new("storage", folders),
+        ];
+        _parts = Array.FindAll(parts, each => each.HasAttributes || each.HasElements);
+
+        string? Parameter(string name) => engine.Parameters.FirstOrDefault(each => each.Key == name).Value;
+    }
+
+    public string Id => _bundle.Id;
+
+    /// <summary>Other bundles lose less as clones, or as separate resources.</summary>
+    public static List<BundleExport> In(ClusterConfiguration cluster) =>
+    [
+        .. from first in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
+           where first is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
+           let engine = first.Owner.Pattern.Members[0]
+           where engine.Agent is "ocf:heartbeat:podman" or "ocf:heartbeat:docker"
+               && engine.Id == $"{first.Owner.Id}-{engine.Agent.Split(':')[^1]}"
+               && engine.Parameters.Any(each => each.Key == "image")
+               && engine.Parameters.All(each => Leftovers.Matches("image allow_pull run_* mount_points", each.Key))
+           let export = new BundleExport(first.Owner, engine)
+           where !export._parts.Any(part => part.DescendantsAndSelf().Attributes().Any(it => it.Value.Contains("${")))
+           select export,
+    ];
+
+    /// <summary>Replicas that differ in their constraints are no clone, and stay as they are.</summary>
+    public void ReplaceCloneIn(XElement cib)
+    {
+        var name = Id + SchedulerModel.CloneEnding;
+        if (cib.Descendants("clone").FirstOrDefault(each => ClusterFiles.IdOf(each) == name) is not { } clone) return;
+        var meta = clone.Elements("group").Descendants("meta_attributes").ToList();
+        clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _parts, meta));
+        foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References))
+            if (each.Value == name)
+                each.Value = Id;
+    }
+
+    private XElement Port(string[] parts, int number) => parts[0].Contains('-')
+        ? Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("range", parts[0]))
+        : Element("port-mapping", ("id", $"_{Id}-port-{number}"), ("port", parts[0]), ("internal-port", parts[1]));
+
+    private XElement Folder(string[] parts, int number) => Element(
+        "storage-mapping", ("id", $"_{Id}-folder-{number}"),
+        parts[0].Split($"/{Id}-${{instance}}") is [var root, ""] ? ("source-dir-root", root) : ("source-dir", parts[0]),
+        ("target-dir", parts[1]), ("options", parts.ElementAtOrDefault(2)));
+
+    private static XElement Element(string name, params (string Key, string? Value)[] attributes) => new(
+        name, attributes.Select(each => each.Value is [_, ..] value ? new XAttribute(each.Key, value) : null));
+
+    [GeneratedRegex(
+        @"^(--net=(?<net>\S+) ?)?(-p (\$\{address\}:)?(?<port>[\d-]+:[\d-]+)( |$))*"
+        + @"(-v (?<folder>/[^\s:]*(:[^\s:]+){1,2})( |$))*(?<rest>.*)", RegexOptions.Singleline)]
+    private static partial Regex Options();
+}

@@ -1,0 +1,108 @@
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// The files with which Pacemaker, Corosync and SBD run a cluster. The export imports them again and reports each
+/// difference, so a setting that it does not know cannot be lost in silence.
+/// </summary>
+internal sealed class ClusterExport
+{
+    private const string OwnProperties =
+        "client-sessions fence-loop-window fencing-disarmed initial-cluster-state routers sick-node-handover";
+
+    private readonly List<string> _warnings = [];
+
+    /// <exception cref="XmlException">No CIB can describe the cluster.</exception>
+    public ClusterExport(ClusterConfiguration cluster)
+    {
+        var ids = new ExportedIds(cluster, _warnings);
+        cluster = ids.RenameDevicesAndAlerts();
+        var fencing = new FencingExport(cluster);
+        var cib = Describe(fencing);
+        (Corosync, Sbd) = (CorosyncWriter.Write(cluster), fencing.SbdFile());
+        var back = ImportedCluster.Read(("", cib.ToString()), ("", Corosync), ("", Sbd ?? "")).Cluster;
+        _warnings.AddRange(ExportLosses.Between(cluster, back));
+        ids.RenameResources(cib);
+        Cib = cib + "\n";
+        Notes = [.. fencing.Notes(), .. NotesOn(cluster)];
+    }
+
+    public string Cib { get; }
+
+    public string Corosync { get; }
+
+    /// <summary><c>/etc/sysconfig/sbd</c>; null without a watchdog or poison pill.</summary>
+    public string? Sbd { get; }
+
+    /// <summary>What the files do not hold, or hold in a form that only Ocf obeys.</summary>
+    public IReadOnlyList<string> Warnings => _warnings;
+
+    /// <summary>What else a move to Pacemaker needs.</summary>
+    public IReadOnlyList<string> Notes { get; }
+
+    private static XElement Describe(FencingExport fencing)
+    {
+        var cluster = fencing.Cluster;
+        var bundles = BundleExport.In(cluster);
+        var input = ExportedCluster.Of(cluster, ResourceExport.Of(cluster), [.. bundles.Select(each => each.Id)]);
+        var options = input.Options.SelectMany(block => block.Values)
+            .Where(each => !Leftovers.Matches(OwnProperties, each.Key)).Select(each => (each.Key, each.Value));
+        var cib = CibWriter.Tree(cluster, input with
+        {
+            Options = [ExportedCluster.Block([.. fencing.Options(), .. options])],
+            Nodes = cluster.AllNodes.Select(id => Node(input.Nodes.First(each => each.Name == cluster.NameOf(id)), id)),
+            Resources =
+            [
+                .. cluster.RemoteNodes.Select(id => Connection(cluster.Nodes[id.Index])),
+                .. input.Resources.Select(each => ResourceExport.WithoutOwnOptions(each, cluster)),
+            ],
+        });
+        foreach (var bundle in bundles) bundle.ReplaceCloneIn(cib);
+        // The tools change only this set, and another one could override it.
+        cib.Descendants("cluster_property_set").Single().SetAttributeValue("id", ClusterImport.Bootstrap);
+        Check(cib);
+        return cib;
+
+        static NodeDefinition Node(NodeDefinition node, Kernel.NodeId id) =>
+            node.IsAttached ? node with { Kind = NodeKind.Remote } : node with { Id = $"{id.Index + 1}" };
+    }
+
+    private static ResourceDefinition Connection(NodeConfiguration node) => new(ResourceKind.Primitive, node.Name)
+    {
+        Class = "ocf",
+        Provider = "pacemaker",
+        Type = "remote",
+        Parameters = [ExportedCluster.Block([("server", node.Addresses.FirstOrDefault(node.Name))])],
+        Operations = [new("", "monitor", 30_000, Role.Unknown, true, null, "30s", [])],
+    };
+
+    private static void Check(XElement cib)
+    {
+        // As clones of their own, all of these instances would be promoted.
+        foreach (var clone in cib.Descendants("clone"))
+            if (clone.Elements().Count(each => each.Name.LocalName is "primitive" or "group") > 1)
+                throw new XmlException(
+                    $"the instances of {ClusterFiles.IdOf(clone)[..^SchedulerModel.CloneEnding.Length]} differ and "
+                    + "have roles, which no clone of Pacemaker can; give them the same parameters and constraints");
+        foreach (var each in cib.Descendants().Attributes())
+            if (each.Parent is { } place && !each.Value.All(it => XmlConvert.IsXmlChar(it) || char.IsSurrogate(it)))
+                throw new XmlException(
+                    $"'{place.Attribute("name")?.Value ?? place.Name.LocalName}' has a control character, which XML "
+                    + "cannot hold; remove it");
+    }
+
+    private static IEnumerable<string> NotesOn(ClusterConfiguration cluster)
+    {
+        if (cluster.Groups.Any(group => group is { Stickiness: 0, CloneOptions: null, TotalStickiness: 1 }))
+            yield return "without a resource-stickiness Pacemaker moves resources to balance the nodes, which Ocf "
+                + "does not; a stickiness of 1 prevents that";
+        if (cluster.Quorum.Device is { } device)
+            yield return $"Corosync cannot use Ocf's arbiter: run corosync-qnetd on {device.Arbiter.Host}";
+        foreach (var node in cluster.RemoteNodes) yield return $"run pacemaker-remoted on {cluster.NameOf(node)}";
+    }
+}

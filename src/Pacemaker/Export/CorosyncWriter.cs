@@ -1,0 +1,80 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Writes the members, votes and timing of a cluster as a <c>corosync.conf</c> of Corosync 3.</summary>
+internal static class CorosyncWriter
+{
+    public static string Write(ClusterConfiguration cluster)
+    {
+        var (token, consensus, join) = cluster.Timing;
+        string[] lines =
+        [
+            .. Section(
+                "totem", "version: 2", $"cluster_name: {cluster.Name}", "transport: knet", "crypto_cipher: aes256",
+                "crypto_hash: sha256", Time("token", token), "token_coefficient: 0", Time("consensus", consensus),
+                Time("join", join)),
+            "",
+            .. Section("nodelist", cluster.MemberNodes.Select(id => Node(cluster, id)).SelectMany(each => each)),
+            "",
+            .. Section("quorum", Quorum(cluster)),
+        ];
+        return string.Join('\n', lines) + "\n";
+    }
+
+    private static string[] Node(ClusterConfiguration cluster, NodeId id)
+    {
+        var node = cluster.Nodes[id.Index];
+        return Section("node",
+        [
+            $"name: {node.Name}", $"nodeid: {id.Index + 1}", $"quorum_votes: {node.Votes}",
+            .. node.Addresses.DefaultIfEmpty(node.Name).Select((address, ring) => $"ring{ring}_addr: {address}"),
+        ]);
+    }
+
+    private static List<string> Quorum(ClusterConfiguration cluster)
+    {
+        var quorum = cluster.Quorum;
+        List<string> lines = ["provider: corosync_votequorum", $"wait_for_all: {(quorum.Waits ? 1 : 0)}"];
+        if (quorum.TwoNode) lines.Add("two_node: 1");
+        if (quorum.AutoTieBreaker is { Nodes: var nodes })
+            lines.AddRange("auto_tie_breaker: 1", $"auto_tie_breaker_node: {string.Join(' ', nodes.Select(IdOf))}");
+        if (quorum.LastManStanding is { Window: var window })
+            lines.AddRange("last_man_standing: 1", Time("last_man_standing_window", window));
+        if (quorum.Device is not { } device) return lines;
+        var isLms = device.Algorithm == DeviceAlgorithm.Lms;
+        var votes = isLms ? cluster.MemberNodes.Select(id => cluster.Nodes[id.Index].Votes).Sum() - 1 : 1;
+        lines.AddRange(Section("device",
+        [
+            "model: net", $"votes: {votes}", Time("timeout", device.Timeout), Time("sync_timeout", device.Timeout),
+            .. Section(
+                "net", $"host: {device.Arbiter.Host}", $"algorithm: {(isLms ? "lms" : "ffsplit")}",
+                $"tie_breaker: {IdOf(device.TieBreaker)}"),
+            .. Heuristics(device.Heuristics),
+        ]));
+        return lines;
+
+        string IdOf(string name) => cluster.FindNode(name) is { } id ? $"{id.Index + 1}" : name;
+    }
+
+    /// <summary>A value has one line, so a longer script is left out.</summary>
+    private static string[] Heuristics(HeuristicsOptions options) => options.Commands.Count == 0 ? [] : Section(
+        "heuristics",
+        [
+            $"mode: {options.Mode}".ToLowerInvariant(), Time("timeout", options.Timeout),
+            Time("interval", options.Interval),
+            .. options.Commands.Where(each => !each.Value.Trim().Any(char.IsControl))
+                .Select(each => $"exec_{each.Key}: {Command(each.Value.Trim())}"),
+        ]);
+
+    /// <summary>Corosync starts no shell, and searches no path.</summary>
+    private static string Command(string line) => line.StartsWith('/') && QuorumImport.ForShell(line) == line
+        ? line
+        : $"/bin/sh -c \"{line.Replace(@"\", @"\\").Replace("\"", "\\\"")}\"";
+
+    private static string Time(string key, TimeSpan time) => $"{key}: {(long)time.TotalMilliseconds}";
+
+    private static string[] Section(string name, params IEnumerable<string> lines) =>
+        [$"{name} {{", .. lines.Select(line => "    " + line), "}"];
+}

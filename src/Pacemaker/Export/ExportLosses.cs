@@ -1,0 +1,120 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Compares a cluster with the import of its export, by what the settings mean.</summary>
+internal static class ExportLosses
+{
+    /// <summary>A file can say these in several ways, so they are compared in the form that Ocf acts on.</summary>
+    private const string Restated = "constraints.* resources.*.prefer.* resources.*.resource-stickiness "
+        + "fencing.*.delay.* fencing.*.target-delay.* fencing.*.targets nodes.*.number quorum.wait-for-all";
+
+    /// <summary>The first row that matches a path explains the difference.</summary>
+    private static readonly (string Paths, string Why)[] Reasons =
+    [
+        ("fencing.*.resources.*", "Pacemaker fences whole nodes, so the device and its levels are left out"),
+        ("fencing.*.target-delay.*", "Pacemaker delays by the target, whichever node fences it"),
+        ("fencing.*.cuts", "a CIB says only that a device needs unfencing"),
+        ("quorum.disk.*", "Corosync has no quorum disk, so its vote is missing; set up a quorum device"),
+        ("quorum.device.port quorum.device.fingerprint", "it belongs to Ocf's arbiter"),
+        ("nodes.*.port", "Corosync uses its own port"),
+        ("networks", "Corosync numbers its links"),
+        ("nodes.*.zone resources.*.quorum-scope", "Pacemaker has no zones"),
+        ("tickets.*", "configure the ticket in booth.conf"),
+        ("properties.routers", "use ocf:pacemaker:ping and a rule"),
+        ("resources.*.watch.monitors.*", "each monitor needs an interval of its own in a CIB"),
+        ("resources.*.instance-of resources.*.clone.*", "no clone or bundle of Pacemaker has such instances"),
+        ("resources.*.watch.* resources.*.process.* properties.* timing.* components.*", "only Ocf has it"),
+    ];
+
+    public static IEnumerable<string> Between(ClusterConfiguration cluster, ClusterConfiguration back)
+    {
+        var (before, after) = (Meaning(cluster), Meaning(back));
+        var (lost, added) = (before.Except(after).ToLookup(it => it.Path), after.Except(before).ToLookup(it => it.Path));
+        foreach (var path in lost.Concat(added).Select(same => same.Key).Distinct().Order(StringComparer.Ordinal))
+            yield return (!added.Contains(path) ? $"{path}={Shown(lost[path])} is lost"
+                    : !lost.Contains(path) ? $"{path} becomes {Shown(added[path])}"
+                    : $"{path}={Shown(lost[path])} becomes {Shown(added[path])}")
+                + Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
+                    .FirstOrDefault();
+        // These return unchanged, but Pacemaker would not obey them.
+        foreach (var each in before)
+            if (ParameterName.IsFromFile(each.Path))
+                yield return $"{each.Path} is read only by Ocf: give Pacemaker the value, perhaps with cibsecret";
+            else if (Leftovers.Matches("resources.*.agent", each.Path) && Leftovers.Matches("ocf:ocf:*", each.Value))
+                yield return $"{each.Path}={each.Value} runs only under Ocf: choose another agent";
+        if (cluster.Plugins is not null) yield return "plugins is lost: only Ocf has it";
+
+        static string Shown(IEnumerable<Setting> same) =>
+            string.Join(", ", same.Select(each => each.Shown.ReplaceLineEndings(" ")));
+    }
+
+    private static List<Setting> Meaning(ClusterConfiguration cluster) =>
+    [
+        .. SettingList.Of(cluster).All.Where(each => !Leftovers.Matches(Restated, each.Path)),
+        .. OfOptions(cluster).Concat(OfConstraints(cluster)).Select(each => new Setting(true, each.Path, each.Value)),
+    ];
+
+    private static IEnumerable<(string Path, string Value)> OfOptions(ClusterConfiguration cluster)
+    {
+        yield return ("quorum.wait-for-all", cluster.Quorum.Waits ? "true" : "false");
+        foreach (var group in cluster.Groups)
+        {
+            var sum = group.Members.Select(each => each.Stickiness).Aggregate(group.Stickiness, Score.Add);
+            yield return ($"resources.{group.Id}.resource-stickiness", ScoreText.Write(sum));
+        }
+
+        foreach (var device in cluster.Fencing)
+        {
+            var targets = device.Targets.Select(cluster.NameOf).Order(StringComparer.Ordinal);
+            yield return ($"fencing.{device.Id}.targets", string.Join(' ', targets));
+            foreach (var target in device.Targets)
+            {
+                var level = new FencingLevel(target, [device]);
+                var waits = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, 0)).Distinct().Order();
+                if (waits.Any(wait => wait > TimeSpan.Zero))
+                    yield return (
+                        $"fencing.{device.Id}.target-delay.{cluster.NameOf(target)}",
+                        string.Join(" or ", waits.Select(TimeText.Write)));
+            }
+        }
+    }
+
+    private static IEnumerable<(string Path, string Value)> OfConstraints(ClusterConfiguration cluster)
+    {
+        var input = ClusterDescription.Of(cluster);
+        foreach (var same in input.Locations.GroupBy(each => $"constraints.location.{Sentence(each)}"))
+        {
+            var sum = same.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
+            if (sum != 0 || !cluster.Properties.SymmetricCluster || same.First().Node is null)
+                yield return (same.Key, ScoreText.Write(sum));
+            foreach (var each in same.Where(each => each.Discovery != LocationConstraint.Always))
+                yield return ($"{same.Key}.resource-discovery", each.Discovery);
+        }
+
+        foreach (var it in input.TicketConstraints)
+            yield return ($"constraints.ticket.{Subject(it.Role, it.Resource)} needs {it.Ticket}", it.LossPolicy);
+        foreach (var it in input.Colocations)
+            yield return (
+                $"constraints.colocation.{Subject(it.DependentRole, it.Dependent)} with "
+                + Subject(it.PrimaryRole, it.Primary),
+                ScoreText.Write(it.Score) + (it.NodeAttribute is { } name ? $" by {name}" : "")
+                + (it.Influence == false ? " without influence" : ""));
+        foreach (var it in input.Orders)
+            yield return (
+                $"constraints.order.{it.FirstAction} {string.Join(" or ", it.Firsts)} then {it.ThenAction} {it.Then}",
+                $"{it.Kind}{(it.Symmetrical ? "" : ", not symmetrical")}");
+
+        // The score of a member for a node is that of its group.
+        string Sentence(LocationConstraint location) => location.Rules is [var rule]
+            ? $"{Subject(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}".Trim()
+            : $"{Subject(location.Role, GroupOf(location.Resources[0]))} on {location.Node}";
+
+        string GroupOf(string id) => cluster.FindGroupWith(id) is >= 0 and var at ? cluster.Groups[at].Id : id;
+    }
+
+    private static string Subject(Role role, string id) => ConstraintImport.Word(role) + id;
+}

@@ -1,0 +1,49 @@
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Changes the names that cannot be ids of a CIB: an id is unique in the file, and no digit leads it.</summary>
+internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> warnings)
+{
+    private readonly HashSet<string> _taken =
+    [
+        ClusterImport.Bootstrap, .. cluster.RemoteNodes.Select(cluster.NameOf),
+        .. from top in cluster.Groups
+           from each in (ResourceGroup[])[top, top.Instance?.Owner.Pattern ?? top]
+           from id in each.Members.Select(member => member.Id).Concat([each.Id, each.Id + SchedulerModel.CloneEnding])
+           select id,
+    ];
+
+    /// <summary>Pacemaker expects a device with the agent fence_watchdog under one name.</summary>
+    public ClusterConfiguration RenameDevicesAndAlerts() => cluster.WithDevices(device => device with
+    {
+        Id = Claim("fence device", device.Id, device.Agent == FencingDevice.WatchdogAgent ? "watchdog" : device.Id),
+    }) with
+    {
+        Alerts = [.. cluster.Alerts.Select(alert => alert with { Id = Claim("alert", alert.Id, alert.Id) })],
+    };
+
+    public void RenameResources(XElement cib)
+    {
+        var references = cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References)
+            .ToLookup(each => each.Value);
+        foreach (var id in cib.Descendants("resources").Descendants().Attributes("id"))
+        {
+            if (!char.IsAsciiDigit(id.Value[0])) continue;
+            if (cluster.FindNode(id.Value) is not null)
+                throw new System.Xml.XmlException($"the remote node {id.Value} needs a name that begins with a letter");
+            var name = Claim("resource", id.Value, id.Value);
+            foreach (var each in references[id.Value].Append(id)) each.Value = name;
+        }
+    }
+
+    private string Claim(string kind, string name, string wanted)
+    {
+        var id = wanted;
+        while (char.IsAsciiDigit(id[0]) || !_taken.Add(id)) id = $"{kind.Split(' ')[0]}-{id}";
+        if (id != name) warnings.Add($"the {kind} {name} is called {id} in the CIB: Pacemaker cannot use its name");
+        return id;
+    }
+}

@@ -1,0 +1,81 @@
+using Ocf.Configuration;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The reverse of <see cref="SbdImport"/>, and what else Pacemaker needs to fence as Ocf does.</summary>
+internal sealed class FencingExport(ClusterConfiguration given)
+{
+    /// <summary>With the devices and levels that the CIB gets.</summary>
+    public ClusterConfiguration Cluster { get; } = Adapt(given);
+
+    public IEnumerable<(string Name, string Value)> Options()
+    {
+        if (given.Fencing.Any(device => device.IsWatchdog)) yield return ("have-watchdog", "true");
+        foreach (var device in given.Fencing.Where(each => each.Agent == FencingDevice.WatchdogAgent).Take(1))
+            yield return ("stonith-watchdog-timeout", ExportedCluster.Text(device.Timeout));
+    }
+
+    /// <summary>Null if the cluster needs no SBD.</summary>
+    public string? SbdFile()
+    {
+        if (given.Fencing.Where(each => each.IsWatchdog).MinBy(each => each.Timeout) is not { } device) return null;
+        var disks = given.Fencing.Where(each => each.IsPoisonPill).Select(each => Parameter(each, "disk")).Distinct();
+        return (disks.Any() ? $"SBD_DEVICE={Quote(string.Join(';', disks))}\n" : "")
+            + $"SBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV={Quote(Parameter(device, "device") ?? "/dev/watchdog")}\n"
+            + $"SBD_WATCHDOG_TIMEOUT={Seconds(device) / 2}\n";
+    }
+
+    public IEnumerable<string> Notes()
+    {
+        foreach (var pill in given.Fencing.Where(each => each.IsPoisonPill))
+            yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
+                + $"sbd -d {Quote(Parameter(pill, "disk") ?? "")} -1 {Seconds(pill) / 2} -4 {Seconds(pill)} create";
+        var unordered = given.AllNodes.Those(node =>
+            given.Topology.All(level => level.Target != node) && given.LevelsOf(node).Count > 1);
+        if (!unordered.IsEmpty)
+            yield return $"Pacemaker may try the fence devices of {string.Join(", ", unordered.Select(given.NameOf))} "
+                + "in another order than that of the file; a 'fencing-topology' keeps it";
+    }
+
+    /// <summary>
+    /// Pacemaker would use a device without targets for any node. It would take the cut of one resource's path for the
+    /// fencing of the whole node, and it asks the devices of a level in their order.
+    /// </summary>
+    private static ClusterConfiguration Adapt(ClusterConfiguration cluster)
+    {
+        cluster = cluster.WithDevices(ForSbd);
+        return cluster with
+        {
+            Fencing = [.. cluster.Fencing.Where(IsSafe)],
+            Topology =
+            [
+                .. cluster.Topology.Where(level => level.Devices.All(IsSafe))
+                    .Select(level => new FencingLevel(level.Target, [.. level.Guards, .. level.Switches])),
+            ],
+        };
+
+        static bool IsSafe(FencingDevice device) => !device.Targets.IsEmpty && device.Resources.Count == 0;
+    }
+
+    /// <summary>The timeout exceeds msgwait by a fifth. An import reads no msgwait from the default timeout.</summary>
+    private static FencingDevice ForSbd(FencingDevice device)
+    {
+        if (!device.IsPoisonPill) return device.IsWatchdog ? device with { Reboots = true, Parameters = [] } : device;
+        var timeout = TimeSpan.FromSeconds((Seconds(device) * 6 + 4) / 5);
+        return device with
+        {
+            Agent = "fence_sbd",
+            Reboots = true,
+            Parameters =
+                [new("devices", Parameter(device, "disk") ?? ""), new("power_timeout", $"{Seconds(device) + 1}")],
+            Timeout = timeout + TimeSpan.FromSeconds(timeout == ClusterProperties.Default.FencingTimeout ? 1 : 0),
+        };
+    }
+
+    private static long Seconds(FencingDevice device) => Math.Max(2, (long)device.Timeout.TotalSeconds);
+
+    private static string? Parameter(FencingDevice device, string name) =>
+        device.Parameters.FirstOrDefault(each => each.Key == name).Value;
+
+    private static string Quote(string text) => $"'{text.Replace("'", @"'\''")}'";
+}

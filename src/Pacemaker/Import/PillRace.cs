@@ -1,0 +1,72 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Translates the delays of an SBD pair by their purpose: after a cut link, one node is reset before it can write a
+/// pill. That takes a lead of a quarter of the pill's timeout here, which a random or short delay does not ensure.
+/// </summary>
+internal static class PillRace
+{
+    public static ClusterConfiguration Decide(ClusterConfiguration cluster, Attributes options, ImportLedger ledger)
+    {
+        if (!cluster.Quorum.TwoNode || RacersOf(cluster) is not [var fast, var slow]) return cluster;
+        var lead = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
+        var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
+            && cluster.Groups.Any(group => group.Priority != 0);
+        if (fast.Earliest == slow.Latest && fast.Earliest == fast.Latest
+            && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
+        {
+            ledger.Inherit(
+                slow.Pill.Id, ImportImpact.Fencing,
+                $"with {slow.Pill.Id} a cut link can reset both nodes, in Pacemaker too: give one a 'delay' of "
+                + TimeText.Write(lead));
+            return cluster;
+        }
+
+        if (slow.Earliest - fast.Latest < fast.Pill.Timeout / 4)
+        {
+            cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
+            var delays = slow.Pill.Delays.ToArray();
+            delays[slow.Node.Index] = RacersOf(cluster)[0].Latest + lead;
+            cluster = cluster.WithDevices(device => device.Id == slow.Pill.Id ? device with { Delays = delays } : device);
+            ledger.Add(
+                slow.Pill.Id, ImportImpact.Fencing,
+                $"the delay of {slow.Pill.Id} became a fixed {TimeText.Write(delays[slow.Node.Index])} for "
+                + $"{cluster.NameOf(slow.Node)}, so that {cluster.NameOf(fast.Node)} survives a cut link"
+                + $"{(hasPriority ? " at equal priorities" : "")}: a random or shorter one can reset both nodes here");
+        }
+
+        return hasPriority ? WithPriority(cluster, options) : cluster;
+    }
+
+    /// <summary>The delays add up, and the more important node must win even if it has the fixed one.</summary>
+    private static ClusterConfiguration WithPriority(ClusterConfiguration cluster, Attributes options)
+    {
+        var racers = RacersOf(cluster);
+        var least = racers[1].Latest - racers[0].Earliest + racers[1].Pill.Timeout / 4;
+        if (cluster.Properties.PriorityFencingDelay >= least) return cluster;
+        least = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
+        options.Remark(
+            "priority-fencing-delay", ImportImpact.Fencing,
+            $"became {TimeText.Write(least)}, so that the more important node survives a cut link");
+        return cluster with { Properties = cluster.Properties with { PriorityFencingDelay = least } };
+    }
+
+    /// <summary>The nodes that can write a pill for the other one, that with the shorter fixed delay first.</summary>
+    private static List<Racer> RacersOf(ClusterConfiguration cluster) =>
+    [
+        .. from node in cluster.MemberNodes.Select(each => each)
+           let levels = cluster.LevelsOf((cluster.MemberNodes - node).Lowest).ToList()
+           from pill in levels.SelectMany(level => level.Devices).Where(each => each.IsPoisonPill).Take(1)
+           let tried = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
+           let earliest = tried.Max(level => level.DelayOf(node, 0))
+           let random = tried.SelectMany(level => level.Devices).Max(each => each.DelayMax)
+           orderby earliest
+           select new Racer(node, pill, earliest, random > earliest ? random : earliest),
+    ];
+
+    private sealed record Racer(NodeId Node, FencingDevice Pill, TimeSpan Earliest, TimeSpan Latest);
+}
