@@ -53,7 +53,10 @@ internal sealed partial class BundleExport
     {
         var name = Id + SchedulerModel.CloneEnding;
         if (cib.Descendants("clone").FirstOrDefault(each => ClusterFiles.IdOf(each) == name) is not { } clone) return;
-        var meta = clone.Elements("group").Descendants("meta_attributes").ToList();
+        // The stickiness of the members only says how an address and a container share that of their group.
+        clone.Descendants("primitive").Descendants("nvpair")
+            .Where(each => ClusterFiles.Text(each, "name") == "resource-stickiness").Remove();
+        var meta = clone.Elements("group").Descendants("meta_attributes").Where(each => each.HasElements).ToList();
         clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _parts, meta));
         foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.References))
             if (each.Value == name)

@@ -65,6 +65,8 @@ internal sealed class ClusterExport
         foreach (var bundle in bundles) bundle.ReplaceCloneIn(cib);
         // The tools change only this set, and another one could override it.
         cib.Descendants("cluster_property_set").Single().SetAttributeValue("id", ClusterImport.Bootstrap);
+        // With an empty status crm_verify takes all nodes for lost, and fails.
+        cib.Elements("status").Remove();
         Check(cib);
         return cib;
 

@@ -33,7 +33,8 @@ internal static class ExportLosses
     public static IEnumerable<string> Between(ClusterConfiguration cluster, ClusterConfiguration back)
     {
         var (before, after) = (Meaning(cluster), Meaning(back));
-        var (lost, added) = (before.Except(after).ToLookup(it => it.Path), after.Except(before).ToLookup(it => it.Path));
+        var lost = before.Except(after).ToLookup(each => each.Path);
+        var added = after.Except(before).ToLookup(each => each.Path);
         foreach (var path in lost.Concat(added).Select(same => same.Key).Distinct().Order(StringComparer.Ordinal))
             yield return (!added.Contains(path) ? $"{path}={Shown(lost[path])} is lost"
                     : !lost.Contains(path) ? $"{path} becomes {Shown(added[path])}"

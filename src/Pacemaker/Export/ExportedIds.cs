@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Changes the names that cannot be ids of a CIB: an id is unique in the file, and no digit leads it.</summary>
+/// <summary>Changes the names that cannot be ids of a CIB, which are unique and begin with no digit.</summary>
 internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> warnings)
 {
     private readonly HashSet<string> _taken =

@@ -57,8 +57,8 @@ internal static class ResourceExport
     }
 
     /// <summary>
-    /// Null where the inherited value is right. Pacemaker counts the stickiness of a group for each member that inherits
-    /// it, and Ocf counts it once. So it is shared among the members, or else the first one carries it.
+    /// Null where the inherited value is right. Pacemaker counts a group's stickiness for each member that inherits it,
+    /// and Ocf counts it once. So it is shared among the members, or else the first one carries it.
     /// </summary>
     private static int? StickinessOf(string id, ClusterConfiguration cluster)
     {

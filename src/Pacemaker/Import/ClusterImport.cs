@@ -53,6 +53,7 @@ internal sealed class ClusterImport(
         foreach (var order in input.Orders) constraints.Add(order);
         foreach (var ticket in input.TicketConstraints) constraints.Add(ticket);
         ReportUnused();
+        ReportWeakFencing(cluster);
         return PropertyImport.WithValidPolicy(cluster, _options) with
         {
             Name = PlainName.Of(name),
@@ -101,6 +102,13 @@ internal sealed class ClusterImport(
                 $"consensus became {TimeText.Write(least)}: it is at least 1.2 times the token with its coefficient");
         var join = _totem.TakeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
         return new TimingOptions(token, consensus < least ? least : consensus, join);
+    }
+
+    private void ReportWeakFencing(ClusterConfiguration cluster)
+    {
+        if (Resources.KernelDlm.ObjectionTo(cluster) is not { } why) return;
+        var id = cluster.Resources.First(Resources.KernelDlm.IsController).Id;
+        ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {why}");
     }
 
     /// <summary>What the readers have resolved, and the decisions of operators in the status.</summary>

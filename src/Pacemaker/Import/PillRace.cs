@@ -31,7 +31,7 @@ internal static class PillRace
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
             var delays = slow.Pill.Delays.ToArray();
             delays[slow.Node.Index] = RacersOf(cluster)[0].Latest + lead;
-            cluster = cluster.WithDevices(device => device.Id == slow.Pill.Id ? device with { Delays = delays } : device);
+            cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
             ledger.Add(
                 slow.Pill.Id, ImportImpact.Fencing,
                 $"the delay of {slow.Pill.Id} became a fixed {TimeText.Write(delays[slow.Node.Index])} for "

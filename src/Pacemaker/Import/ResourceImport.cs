@@ -160,10 +160,10 @@ internal sealed class ResourceImport(
     {
         var (definition, parameters) = (path[0], new Attributes(ledger, path.Select(each => each.Parameters)));
         if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.Without("provider");
-        if (definition.Type is "controld" or "o2cb" or "clvm" or "clvmd")
+        if (definition.Type is "o2cb" or "clvm" or "clvmd")
             ledger.Add(
                 definition.Id, ImportImpact.Placement,
-                $"{definition.Id} cannot start on a real node: its daemon needs Corosync, which Ocf does not run");
+                $"{definition.Id} may not start on a real node: its daemon is untested on Ocf's Corosync libraries");
         var resource = MetaOf(path).Take(ResourceOptions.Meta, ResourceOptions.Defaults) with
         {
             Agent = definition.Class == "ocf"

@@ -29,8 +29,11 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
             if (each.PrimaryRole == Resources.Scheduling.Role.Promoted)
                 yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
         if (Services(each => each.UsesDlm) is [_, ..] locking)
-            yield return $"{locking}: blocked on all nodes from the loss of one until its fencing, as DLM is. "
-                + "The real dlm_controld needs Corosync's libraries, which Ocf does not provide.";
+            yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
+                + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
+                + "A real node that returns before its fencing is fenced all the same.";
+        if (KernelDlm.ObjectionTo(given) is { } objection)
+            yield return $"The DLM is rehearsed as running, but would not start on Ocf: {objection}.";
         var unmanaged = given.Groups.Where(each => !each.IsLookedAfter || given.Properties.MaintenanceMode);
         if (Rehearsal.List(unmanaged.Select(RehearsedService.IdOf)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";

@@ -13,7 +13,7 @@ internal sealed class DowntimeMeter
     private readonly Dictionary<int, RehearsedService> _byResource;
     private readonly Dictionary<RehearsedService, List<(long At, NodeSet Nodes)>> _history;
     private readonly Dictionary<(int Resource, bool Demotes), NodeSet> _stopping = [];
-    private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
+    private KernelLocks? _locks;
     private World? _world;
     private long _lastActivity;
 
@@ -68,6 +68,8 @@ internal sealed class DowntimeMeter
 
     private void Observe(World world, Aspect changed)
     {
+        if (_world is null && _services.Any(service => service.UsesDlm)) _locks = new KernelLocks(world);
+        _locks?.Observe();
         _world = world;
         if ((changed & (Aspect.Resources | Aspect.Machines)) != 0) _lastActivity = world.Simulation.Now;
         foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegun)
@@ -94,7 +96,7 @@ internal sealed class DowntimeMeter
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < service.Groups.Count; i++) nodes |= Serving(service.Groups[i], service.NeedsPrimary);
-        if (service.UsesDlm) nodes = nodes.Those(GrantsLocks);
+        if (service.UsesDlm && _locks is not null) nodes = nodes.Those(_locks.AreGrantedOn);
         var history = _history[service];
         if (history[^1].Nodes != nodes) history.Add((World.Simulation.Now, nodes));
     }
@@ -116,14 +118,4 @@ internal sealed class DowntimeMeter
 
     private NodeSet Steady((int, bool) key, NodeSet active) =>
         _stopping.TryGetValue(key, out var stopping) ? active - (_stopping[key] = stopping & active) : active;
-
-    /// <summary>A node that has been fenced holds no locks until it is a member again.</summary>
-    private bool GrantsLocks(NodeId node)
-    {
-        var lost = World.Configuration.MemberNodes.Those(other =>
-            !World.Nodes[other.Index].IsHealthy || (other != node && !World.Network.AreConnected(node, other)));
-        var fenced = (_fenced[node.Index] | World.Truth.Beliefs.KnownOffOn(node)) & lost;
-        _fenced[node.Index] = fenced;
-        return fenced == lost;
-    }
 }

@@ -31,6 +31,7 @@ internal sealed class RehearsedCluster
                 - that: stable
             """);
         Services = RehearsedService.In(Cluster);
+        foreach (var service in Services) service.UsesDlm = KernelLocks.Block(service, given);
         var meter = new DowntimeMeter(Services);
         var wait = Timeout + new QuorumSurvey(given).LongestReservation;
         ScenarioRunner.Run(Baseline, 1, meter.Options(TimeSpan.Zero, Hold, wait));

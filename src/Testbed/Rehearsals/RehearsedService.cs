@@ -33,7 +33,7 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
     public IReadOnlyList<RehearsedService> Needs { get; private set; } = [];
 
     /// <summary>The kernel's lock manager grants nothing between the loss of a node and its fencing.</summary>
-    public bool UsesDlm { get; private set; }
+    public bool UsesDlm { get; set; }
 
     /// <summary>As a condition of a scenario.</summary>
     public string IsUp => NeedsPrimary ? $"promoted({Id}) >= 1"
@@ -61,7 +61,6 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
             List<RehearsedService> all = [service];
             for (var i = 0; i < all.Count; i++) all.AddRange([.. needs[all[i]].OfType<RehearsedService>().Except(all)]);
             service.Needs = all;
-            service.UsesDlm = all.SelectMany(each => each.Members).Select(RehearsalModels.TypeOf).Contains("controld");
         }
 
         return services;
