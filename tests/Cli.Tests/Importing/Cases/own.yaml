@@ -19,6 +19,7 @@ fencing:
   - {id: pdu, agent: fence_mock, params: {pcmk_off_action: disable}}
   - {id: path, agent: fence_mock, cuts: storage, resources: [data], params: {password: hunter2}}
   - {id: pill, agent: fence_poison_pill, timeout: 50s, params: {disk: /dev/sdx, device: /dev/watchdog1}}
+fencing-topology: {oak: [[pdu, path], pill], ash: [web, pill], elm: [web, pill]}
 resources:
   - id: web
     group:
