@@ -8,10 +8,11 @@ namespace Ocf.Pacemaker;
 internal sealed class ClusterImport(
     SchedulerInput input, CibTree tree, CorosyncFile? corosync, CorosyncSection sbd, ImportLedger ledger)
 {
+    public const string Bootstrap = "cib-bootstrap-options";
+
     // The defaults of corosync.conf(5), version 3.1.
     private const int DefaultTokenMs = 3000;
     private const int DefaultCoefficientMs = 650;
-    private const string Bootstrap = "cib-bootstrap-options";
     private const string ExpectedVotes = "expected-quorum-votes";
 
     private readonly NodeImport _nodes = new(input, corosync, ledger);
@@ -45,13 +46,14 @@ internal sealed class ClusterImport(
             name, _nodes.All, quorum, Timing(corosync?.Nodes.Count() ?? members.Count), properties, [],
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
-        cluster = fencing.AddTo(cluster, sbd);
+        cluster = PillRace.Decide(fencing.AddTo(cluster, sbd), _options, ledger);
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
         foreach (var colocation in input.Colocations) constraints.Add(colocation);
         foreach (var order in input.Orders) constraints.Add(order);
         foreach (var ticket in input.TicketConstraints) constraints.Add(ticket);
         ReportUnused();
+        ReportWeakFencing(cluster);
         return PropertyImport.WithValidPolicy(cluster, _options) with
         {
             Name = PlainName.Of(name),
@@ -100,6 +102,13 @@ internal sealed class ClusterImport(
                 $"consensus became {TimeText.Write(least)}: it is at least 1.2 times the token with its coefficient");
         var join = _totem.TakeNumber("join") is { } ms ? TimeSpan.FromMilliseconds(ms) : TimingOptions.Default.Join;
         return new TimingOptions(token, consensus < least ? least : consensus, join);
+    }
+
+    private void ReportWeakFencing(ClusterConfiguration cluster)
+    {
+        if (Resources.KernelDlm.ObjectionTo(cluster) is not { } why) return;
+        var id = cluster.Resources.First(Resources.KernelDlm.IsController).Id;
+        ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {why}");
     }
 
     /// <summary>What the readers have resolved, and the decisions of operators in the status.</summary>
