@@ -7,6 +7,12 @@ namespace Ocf.Cli;
 /// <param name="Rejected">The changes that were tried in vain.</param>
 internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? Change, IReadOnlyList<string> Rejected)
 {
+    /// <summary>Null for a <c>cluster.yaml</c>.</summary>
+    public Attribution? Whose { get; init; }
+
+    /// <summary>The change for the Pacemaker cluster, as lines for a shell.</summary>
+    public IReadOnlyList<string> Commands { get; init; } = [];
+
     public string Remedy => Describe(Change, Rejected);
 
     public static string Describe(string? change, IReadOnlyList<string> rejected) =>

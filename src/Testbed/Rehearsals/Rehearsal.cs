@@ -26,6 +26,8 @@ internal sealed record Rehearsal(
         + $"{Words.Count(Source.Cluster.Fencing.Count, "fence device")}, "
         + $"token {Words.Exact(Source.Cluster.Timing.Token)}, {Words.Count(Runs, "run")} with seeds {Seeds}";
 
+    public IReadOnlyList<DoctorFinding> Doctor { get; private init; } = [];
+
     public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).All();
 
     public IEnumerable<TimeSource> Times => Cluster.Models.SourcesOf(

@@ -12,6 +12,12 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
 
     public string Remedy { get; init; } = "";
 
+    /// <inheritdoc cref="Advice.Whose"/>
+    public Attribution? Whose { get; init; }
+
+    /// <inheritdoc cref="Advice.Commands"/>
+    public IReadOnlyList<string> Commands { get; init; } = [];
+
     public string Share => $"{Words.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
 }
 
