@@ -34,7 +34,8 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         ["used-twice"] = null,
     };
 
-    public static IReadOnlyList<Finding> Examine(string path, string text)
+    /// <param name="tools">Null asks the agents and devices of this machine.</param>
+    public static IReadOnlyList<Finding> Examine(string path, string text, IDoctorTools? tools = null)
     {
         var (read, source) = (ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path), new SourceText(path, text));
         var findings = read.Diagnostics.Select(each => new Finding(
@@ -42,7 +43,8 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         if (read.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
         {
             var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
-            findings = [.. findings, .. doctor.OfNodes(), .. doctor.OfAgents(), .. doctor.OfCib()];
+            var ofAgents = tools is null ? doctor.OfAgents() : [];
+            findings = [.. findings, .. doctor.OfNodes(), .. ofAgents, .. doctor.OfCib(tools ?? new InstalledAgents())];
         }
 
         return [.. findings.Distinct().OrderBy(each => (each.Line, each.Column))];
@@ -89,13 +91,13 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
                     device.IsWatchdog ? "make it available on each node, or correct its path under 'params'" : remedy);
     }
 
-    private IEnumerable<Finding> OfCib()
+    private IEnumerable<Finding> OfCib(IDoctorTools tools)
     {
         var cib = XDocument.Parse(CibWriter.Write(cluster), LoadOptions.SetLineInfo);
         foreach (var name in cib.Descendants("nvpair").Attributes("name"))
             name.Value = Resources.ParameterName.ForAgent(name.Value);
         var elements = cib.Descendants().ToLookup(element => ((IXmlLineInfo)element).LineNumber);
-        return from finding in ClusterDoctor.Examine((path, cib.ToString()), null, new InstalledAgents())
+        return from finding in ClusterDoctor.Examine((path, cib.ToString()), null, tools)
                where Remedies.ContainsKey(finding.Kind)
                let element = elements[finding.Line].First()
                where element.AncestorsAndSelf().All(each => each.Attribute("class")?.Value != "stonith")

@@ -334,7 +334,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             // PAF's scores outlast a boot.
             if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
                 name = name with { Scope = AttributeName.Permanent };
-            var score = ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
+            var score = ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } own
+                ? ValueOf(own, resource.Index)
+                : ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {
                 var call = _node.Clients.Connect(new ScoreTold(() => End(run, outcome, exitCode, reason)));
@@ -350,17 +352,25 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// <summary>Like <c>attrd_updater</c> the agent does not wait for the commit.</summary>
     private void SetAttributes(int resource)
     {
-        var (cables, owner) = (_world.Network.Cables, _world.Configuration.NameOf(_node.Id));
+        var (definition, owner) = (_world.Configuration.Resources[resource], _world.Configuration.NameOf(_node.Id));
         foreach (var attribute in ModelOf(resource).Attributes)
         {
             var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);
-            var value = !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
-                ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
+            // The agent waits for its own promotion score, so Reply sets that.
+            if (definition.IsPromotable && name == AttributeName.PromotionScore(owner, definition.Id)) continue;
+            var value = ValueOf(attribute, resource);
             if (_sent.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value) continue;
             _sent[name] = value;
             var call = _node.Clients.Connect(new ScoreTold(static () => { }));
             _node.Schedule(0, NodeInput.Command, 0, new SetAttribute(name, value, attribute.Dampen) { Call = call });
         }
+    }
+
+    private string? ValueOf(AgentAttribute attribute, int resource)
+    {
+        var cables = _world.Network.Cables;
+        return !_world.Truth.IsActive(resource, _node.Id) ? attribute.Stopped : attribute.WhileActive(
+            ReportsPromoted(resource), cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id));
     }
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)

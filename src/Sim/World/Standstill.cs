@@ -26,8 +26,8 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     }
 
     /// <summary>What the planner has recorded against that resource or group; null if it does not wait.</summary>
-    public string? ObstacleOf(string id) => Nodes.SelectMany(node => node.Waits)
-        .FirstOrDefault(wait => wait.StartsWith($"{id}: ", StringComparison.Ordinal))?[(id.Length + 2)..];
+    public string? ObstacleOf(string id) => Nodes.SelectMany(node => node.Obstacles)
+        .Where(wait => wait.Subject == id).Select(wait => wait.Reason).FirstOrDefault();
 
     public IEnumerable<string> Lines()
     {
@@ -57,7 +57,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         return new(
             name, frozen + Standing(world, status),
             [.. status.Waits.Select(wait => $"{wait.Subject}: {wait.Reason}"), .. fencing],
-            [.. warnings, .. status.Mismatches, .. status.Concerns]);
+            [.. warnings, .. status.Mismatches, .. status.Concerns]) { Obstacles = status.Waits };
     }
 
     private static string Standing(World world, StatusDetails status)
@@ -71,4 +71,8 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
 
 /// <param name="State">A sentence whose subject is the node, as each warning is.</param>
 internal sealed record NodeWaits(
-    string Node, string State, IReadOnlyList<string> Waits, IReadOnlyList<string> Warnings);
+    string Node, string State, IReadOnlyList<string> Waits, IReadOnlyList<string> Warnings)
+{
+    /// <summary>The waits as the status has them. A report that was read from a file has only their text.</summary>
+    public IReadOnlyList<WaitSummary> Obstacles { get; init; } = [];
+}

@@ -22,18 +22,22 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
 }
 
 /// <summary>Applies remedies to the configuration, runs the faults again, and keeps those that help.</summary>
-internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalRow> rows, RehearsalRunner runner)
+/// <param name="origin">Null for a <c>cluster.yaml</c>.</param>
+internal sealed class Adviser(
+    RehearsedCluster cluster, IReadOnlyList<RehearsalRow> rows, RehearsalRunner runner, PacemakerOrigin? origin)
 {
     /// <summary>A smaller gain, or one of less than a third, is not worth a change.</summary>
     public static readonly TimeSpan LeastGain = TimeSpan.FromSeconds(15);
 
-    private readonly Remedies _remedies = new(cluster);
+    private readonly Remedies _remedies = new(cluster, origin);
+    private readonly Ownership? _ownership = origin is null ? null : new(origin, cluster);
+    private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
     private readonly Dictionary<string, RehearsedCluster?> _changed = [];
     private readonly Dictionary<string, bool> _isHarmless = [];
 
     public List<Advice> Advise() =>
     [
-        .. rows.Where(row => row.Shown is null).Select(row => new Advice(row, null, null, [])),
+        .. ForIdle([.. rows.Where(row => row.Shown is null)]),
         .. rows.Where(row => row.Shown is not null && (!row.IsGood || row.Worst > LeastGain))
             .GroupBy(row => (row.Fault.Name, row.Shown?.Cause, row.Shown?.Broken is null))
             .SelectMany(same => Advise([.. same])),
@@ -52,18 +56,43 @@ internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalR
                 return failure with
                 {
                     Remedy = $"{Advice.Describe(remedy.Text, [])} With that it happens in 0 of {again.Runs} runs.",
+                    Whose = _ownership?.Of(failure, remedy),
+                    Commands = CommandsOf(remedy),
                 };
             rejected.Add(remedy.Text);
         }
 
-        return failure with { Remedy = Advice.Describe(null, rejected) };
+        return failure with { Remedy = Advice.Describe(null, rejected), Whose = _ownership?.Of(failure, null) };
     }
+
+    /// <summary>For services that never ran, a remedy helps if they run with it.</summary>
+    private IEnumerable<Advice> ForIdle(List<RehearsalRow> idle)
+    {
+        List<Remedy> remedies = idle.Count == 0 ? [] : [.. _remedies.For(idle)];
+        return from row in idle
+               let helpful = remedies.Find(each => Apply(each)?.Running.Any(it => it.Id == row.Service.Id) == true)
+               select AdviceOf(row, null, helpful, remedies.TakeWhile(each => each != helpful).Select(it => it.Text));
+    }
+
+    /// <summary>A Pacemaker cluster is not told to change for a problem that it does not have.</summary>
+    private Advice AdviceOf(RehearsalRow before, RehearsalRow? after, Remedy? remedy, IEnumerable<string> rejected)
+    {
+        var whose = _ownership?.Of(before, remedy);
+        return new Advice(before, after, remedy?.Text, [.. rejected])
+        {
+            Whose = whose, Commands = remedy is null || whose?.Owner == FindingOwner.OnlyOcf ? [] : CommandsOf(remedy),
+        };
+    }
+
+    private IReadOnlyList<string> CommandsOf(Remedy remedy) => origin is null ? []
+        : _commands.TryGetValue(remedy.Key, out var known) ? known
+        : _commands[remedy.Key] = new FixCommands(origin).Of(remedy.Fixes);
 
     private IEnumerable<Advice> Advise(List<RehearsalRow> open)
     {
         var rejected = new List<string>();
         // A change that is advised already costs the administrator nothing more.
-        foreach (var remedy in _remedies.For(open).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Text)).ToList())
+        foreach (var remedy in _remedies.For(open).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key)).ToList())
         {
             if (open.Count == 0 || Apply(remedy) is not { } changed) continue;
             var worst = open.Select(row => row.Shown).MaxBy(each => each?.Severity)?.Seed ?? 1;
@@ -73,24 +102,44 @@ internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalR
                 foreach (var (before, after) in Improved(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
                 {
                     open.Remove(before);
-                    yield return new Advice(before, after, remedy.Text, [.. rejected]);
+                    yield return AdviceOf(before, after, remedy, rejected);
                 }
 
             rejected.Add(remedy.Text + (isHarmful ? " (then another fault is not survived)" : ""));
         }
 
-        foreach (var row in open.Where(each => !each.IsGood)) yield return new Advice(row, null, null, rejected);
+        foreach (var advice in SafeAtLeast(open)) yield return advice;
+        foreach (var row in open.Where(each => !each.IsGood)) yield return AdviceOf(row, null, null, rejected);
+    }
+
+    /// <summary>A change that saves the data helps, even if something else then keeps the service down.</summary>
+    private IEnumerable<Advice> SafeAtLeast(List<RehearsalRow> open)
+    {
+        foreach (var remedy in open is [{ Shown.Broken: not null }, ..] ? _remedies.For(open).ToList() : [])
+        {
+            if (open.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
+            foreach (var (before, after) in Trial(open, changed, runner.Seeds, $"trying: {remedy.Text}"))
+                if (after.Shown is { Broken: null } && open.Remove(before))
+                    yield return AdviceOf(before, after, remedy, []);
+        }
     }
 
     private List<(RehearsalRow Before, RehearsalRow After)> Improved(
+        List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
+    [
+        .. from each in Trial(open, changed, seeds, phase)
+           let gain = each.Before.Worst - each.After.Worst
+           where each.After.IsGood && (!each.Before.IsGood || (gain >= LeastGain && 3 * gain >= each.Before.Worst))
+           select each,
+    ];
+
+    private List<(RehearsalRow Before, RehearsalRow After)> Trial(
         List<RehearsalRow> open, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
         .. from fault in RehearsedFault.For(changed.Given)
            where fault.Name == open[0].Fault.Name
            from after in runner.Run(changed, fault, seeds, phase)
            join before in open on after.Name equals before.Name
-           let gain = before.Worst - after.Worst
-           where after.IsGood && (!before.IsGood || (gain >= LeastGain && 3 * gain >= before.Worst))
            select (before, after),
     ];
 
@@ -99,22 +148,23 @@ internal sealed class Adviser(RehearsedCluster cluster, IReadOnlyList<RehearsalR
     {
         // Without fencing a cluster recovers from everything, by luck. That is nothing to preserve.
         if (changed.Given.Properties.FencingEnabled != cluster.Given.Properties.FencingEnabled) return true;
-        if (_isHarmless.TryGetValue(remedy.Text, out var known)) return known;
+        if (_isHarmless.TryGetValue(remedy.Key, out var known)) return known;
         var good = rows.Where(row => row.IsGood).Select(row => row.Name).ToHashSet();
-        return _isHarmless[remedy.Text] = changed.Running.Count >= cluster.Running.Count
+        var safe = rows.Where(row => row.Shown?.Broken is null).Select(row => row.Name).ToHashSet();
+        return _isHarmless[remedy.Key] = changed.Running.Count >= cluster.Running.Count
             && RehearsedFault.For(changed.Given)
                 .SelectMany(fault => runner.Run(changed, fault, Only(runner.Seeds.All().First())))
-                .All(row => row.IsGood || !good.Contains(row.Name));
+                .All(row => row.IsGood || !(row.Shown?.Broken is null ? good : safe).Contains(row.Name));
     }
 
     private RehearsedCluster? Apply(Remedy remedy)
     {
-        if (_changed.TryGetValue(remedy.Text, out var known)) return known;
+        if (_changed.TryGetValue(remedy.Key, out var known)) return known;
         var changed = cluster.With(remedy);
         // A trial repeats the same fault, even if the remedy gives its victim a monitor.
         foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
             after.VictimIndex = before.VictimIndex;
-        return _changed[remedy.Text] = changed;
+        return _changed[remedy.Key] = changed;
     }
 
     private static SeedSet Only(ulong seed) => new([new SeedRange(seed, 1)]);

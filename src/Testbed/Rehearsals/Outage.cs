@@ -13,6 +13,9 @@ internal enum OutageCause
     Unfenced,
     NotStarted,
     Recurs,
+
+    /// <summary>The configuration allows it on none of the remaining nodes.</summary>
+    Confined,
 }
 
 /// <summary>What one run did to one service.</summary>
@@ -28,7 +31,13 @@ internal sealed record Outage(
     public string? Obstacle { get; init; }
 
     /// <summary>The first safety invariant that the run violated.</summary>
+    public PromiseResult? BrokenInRun { get; init; }
+
+    /// <summary>The first one that this service is blamed for.</summary>
     public PromiseResult? Broken { get; init; }
+
+    /// <summary>The nodes that could still run something at the end.</summary>
+    public NodeSet Remaining { get; init; }
 
     public bool WasFenced { get; init; }
 
@@ -41,4 +50,14 @@ internal sealed record Outage(
 
     /// <summary>Orders outages, the worst last.</summary>
     public (bool, TimeSpan) Severity => (Broken is not null, IsLost ? TimeSpan.MaxValue : Downtime);
+
+    /// <summary>
+    /// A violation may belong to no measured service, as a lost change of the configuration does. The fault must not
+    /// pass as safe then, so all services of that run show it.
+    /// </summary>
+    /// <param name="outages">All of one fault.</param>
+    public static IEnumerable<Outage> Accounted(IReadOnlyList<Outage> outages) =>
+        outages.Any(each => each.Broken is not null)
+            ? outages
+            : outages.Select(each => each with { Broken = each.BrokenInRun });
 }

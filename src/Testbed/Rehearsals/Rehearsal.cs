@@ -61,9 +61,9 @@ internal sealed record Rehearsal(
     ];
 
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
-    public static Rehearsal Of(ImportedCluster source, KnownTimes known, RehearsalRunner runner, double? minutes)
+    public static Rehearsal Of(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
     {
-        var cluster = RehearsedCluster.Of(source.Cluster, known);
+        var cluster = RehearsedCluster.Of(input.Source.Cluster, known);
         var faults = RehearsedFault.For(cluster.Given).ToList();
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))
@@ -78,10 +78,10 @@ internal sealed record Rehearsal(
             : new SeedSet([new SeedRange(1, int.MaxValue)]).All()
                 .TakeWhile(seed => seed == 1 || clock.Elapsed.TotalMinutes < minutes);
         runner.Run(swarm, seeds, (long)runner.Seeds.Count, "random faults");
-        var adviser = new Adviser(cluster, rows, runner);
+        var adviser = new Adviser(cluster, rows, runner, input.Origin);
         var advice = adviser.Advise();
         swarm.Failures = swarm.Failures.ConvertAll(adviser.Advise);
-        return new Rehearsal(source, cluster, rows, swarm, advice, runner.Seeds, runner.Runs);
+        return new(input.Source, cluster, rows, swarm, advice, runner.Seeds, runner.Runs) { Doctor = input.Doctor };
     }
 
     public static string Seconds(TimeSpan span) =>

@@ -81,11 +81,12 @@ internal sealed class RehearsalCell(
     /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
-        var meter = new DowntimeMeter(services);
-        var run = ScenarioRunner.Run(scenario, seed, OptionsOf(meter) with { KeepsLastStatus = true });
+        var (meter, offenders) = (new DowntimeMeter(services), new Offenders());
+        var run = ScenarioRunner.Run(scenario, seed, offenders.Watch(OptionsOf(meter)) with { KeepsLastStatus = true });
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
-        var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
+        var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
+        var remaining = fault.Name is "stop" or "standby" ? meter.Reachable - node : meter.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the target is still a member.
         var isInVain = wasFenced && fault.Name == "stop"
@@ -106,10 +107,13 @@ internal sealed class RehearsalCell(
                select new Outage(this, service, seed, meter.NodesBefore(service, at), at, spans)
                {
                    Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
-                       : end == run.VirtualTime.Ticks ? cause
-                       : OutageCause.None,
+                       : end != run.VirtualTime.Ticks ? OutageCause.None
+                       : remaining.IsEmpty || new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining) ? cause
+                       : OutageCause.Confined,
+                   Remaining = remaining,
                    Obstacle = end == run.VirtualTime.Ticks ? run.Standstills[^1].ObstacleOf(service.Id) : null,
-                   Broken = broken,
+                   BrokenInRun = broken.FirstOrDefault(),
+                   Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
                    WasFenced = wasFenced,
                    AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
                },

@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -61,8 +62,12 @@ internal sealed class RehearsalRow(
     /// <summary>What the worst run shows.</summary>
     public string Why => Shown switch
     {
+        null when Allowed.IsEmpty => "Its constraints allow it on no node.",
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
         { Broken: { } broken } => Explain(broken.Promise, cluster),
+        { Cause: OutageCause.Confined } =>
+            $"Its constraints allow it only on {Rehearsal.List(Allowed.Select(cluster.Cluster.NameOf))}.",
+        { Cause: OutageCause.NoNode } when fault.Name == "split" => "The nodes fence each other at the same time.",
         { Cause: OutageCause.NoNode } => "No node is left that has power and a network.",
         { Cause: OutageCause.NoQuorum } when cluster.Given.Quorum is { TwoNode: true, Waits: true } =>
             "Both nodes go down, and after its boot neither has quorum without the other ('wait-for-all').",
@@ -71,13 +76,18 @@ internal sealed class RehearsalRow(
         { Cause: OutageCause.Unfenced } => "No device confirms that the lost node is off, so nothing is recovered.",
         { Cause: OutageCause.Recurs } => "The cluster does not come to rest: the outage recurs.",
         { Cause: OutageCause.NotStarted } => WhyNotStarted(fault.TargetsIn(service).First()),
-        _ => fault.IsDeath ? "Only the next monitor notices the death." : "Fencing waits for a device that is silent.",
+        _ when fault.IsDeath => "Only the next monitor notices the death.",
+        _ when cluster.Given.Fencing is [{ IsWatchdog: true }] => "The other nodes wait for the lost node's watchdog.",
+        _ => "Fencing waits for a device that is silent.",
     };
 
-    public static string Explain(Promise broken, RehearsedCluster cluster) => !cluster.Cluster.Properties.FencingEnabled
-        ? "Fencing is off, so a second copy starts while the first may still run. That can destroy data."
-        : broken.Id switch
+    private NodeSet Allowed => new Bans(cluster.Cluster).Allowed(service);
+
+    public static string Explain(Promise broken, RehearsedCluster cluster) =>
+        broken.Id switch
         {
+            "S1" or "S2" when !cluster.Cluster.Properties.FencingEnabled =>
+                "Fencing is off, so a second copy starts while the first may still run. That can destroy data.",
             "S1" => "A resource runs on two nodes at once. That can destroy data.",
             "S2" => "A second copy starts while the first may still run. That can destroy data.",
             "S3" => "Two partitions have quorum at once, so each may run the services.",

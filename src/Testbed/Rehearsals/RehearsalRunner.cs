@@ -28,7 +28,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
             phase, batches.Count * (long)some.Count,
             batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
             job => Measure(job.batch, job.seed), outages.AddRange);
-        var byService = outages.GroupBy(each => each.Service);
+        var byService = Outage.Accounted(outages).GroupBy(each => each.Service);
         return [.. byService.Select(all => new RehearsalRow(cluster, all.Key, fault, [.. all]))];
     }
 

@@ -10,6 +10,9 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
 {
     public List<ulong> Seeds { get; } = [];
 
+    /// <summary>Null if a service stays down.</summary>
+    public Promise? Broken { get; init; }
+
     public string Remedy { get; init; } = "";
 
     /// <inheritdoc cref="Advice.Whose"/>
@@ -77,7 +80,10 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
             : failure.Promise is { } broken ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
             : failure.Explanation;
         if (Failures.Find(each => each.What == what) is not { } known)
-            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service));
+            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)
+            {
+                Broken = failure.Promise,
+            });
         known.Seeds.Add(run.Seed);
     }
 

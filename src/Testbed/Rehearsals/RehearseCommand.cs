@@ -49,7 +49,8 @@ internal static class RehearseCommand
         command.SetAction((parsed, stop) =>
         {
             var paths = parsed.GetValue(files) ?? [];
-            var source = ClusterSource.Read(paths, terminal);
+            var input = RehearsedInput.Read(paths, terminal);
+            var source = input.Source;
             if (RehearsedService.In(source.Cluster).Count == 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
@@ -63,7 +64,7 @@ internal static class RehearseCommand
             var count = Math.Clamp(UsualRuns * UsualResources / source.Cluster.Resources.Count, FewestRuns, UsualRuns);
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
             var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);
-            var rehearsal = Rehearsal.Of(source, known, runner, parsed.GetValue(minutes));
+            var rehearsal = Rehearsal.Of(input, known, runner, parsed.GetValue(minutes));
             if (parsed.GetValue(folder) is { } results) RehearsalFolder.Save(results, rehearsal, stop);
             Report(rehearsal, parsed.GetValue(format), parsed.GetValue(folder), terminal);
             return Task.FromResult(rehearsal.IsGood ? ExitCode.Success : ExitCode.ClaimFailed);

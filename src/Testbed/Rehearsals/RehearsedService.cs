@@ -70,6 +70,9 @@ internal sealed class RehearsedService(int index, IReadOnlyList<ResourceGroup> g
             byId.GetValueOrDefault(cluster.FindGroupWith(id) is >= 0 and var group ? IdOf(cluster.Groups[group]) : id);
     }
 
+    /// <summary>Whether the id is its own, or that of a part.</summary>
+    public bool Has(string id) => id == Id || groups.Any(group => group.Has(id));
+
     /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
     public TimeSpan MonitorOf(Resource member) => member.Watch.Monitors
         .Where(each => each.Role == MonitorRole.Started

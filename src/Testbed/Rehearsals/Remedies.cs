@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -6,15 +7,22 @@ namespace Ocf.Cli;
 
 /// <summary>A change of a configuration.</summary>
 /// <param name="Text">An imperative without its full stop, in the words of a cluster file.</param>
-internal sealed record Remedy(string Text, Func<ClusterConfiguration, ClusterConfiguration> Apply)
+internal sealed record Remedy(
+    string Text, IReadOnlyList<Fix> Fixes, Func<ClusterConfiguration, ClusterConfiguration> Apply)
 {
-    public Remedy And(Remedy next) => new($"{Text}; and {next.Text}", cluster => next.Apply(Apply(cluster)));
+    /// <summary>Tells remedies apart, which the text does not when it cuts a long list of names.</summary>
+    public string Key => field ??= string.Join('\n', Fixes);
+
+    public Remedy And(Remedy next) =>
+        new($"{Text}; and {next.Text}", [.. Fixes, .. next.Fixes], cluster => next.Apply(Apply(cluster)));
 }
 
 /// <summary>The changes that are worth a trial, the cheapest first. None of them gives up safety.</summary>
-internal sealed class Remedies(RehearsedCluster rehearsed)
+/// <param name="origin">Null for a <c>cluster.yaml</c>.</param>
+internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? origin = null)
 {
-    private static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan UsualFailureTimeout = TimeSpan.FromMinutes(1);
 
     private readonly ClusterConfiguration _cluster = rehearsed.Given;
 
@@ -26,6 +34,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         "add an arbiter outside the cluster ('device' under 'quorum')"
         + (_cluster.Quorum.TwoNode ? " in place of 'two-node'" : "")
         + (_cluster.Quorum.HasRules ? " in place of the other quorum rules" : ""),
+        [new Fix.AddArbiter()],
         cluster => cluster with
         {
             Quorum = new QuorumOptions { Device = new QuorumDeviceOptions(new ArbiterAddress("arbiter")) },
@@ -35,18 +44,29 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
     {
         var (fault, services) = (rows[0].Fault, rows.Select(row => row.Service).ToList());
-        if (rows[0].IsGood) return fault.IsDeath ? ShorterMonitors(services.FindAll(IsSlow)) : ShorterTimeouts(rows);
+        if (rows[0].IsGood)
+            return fault.IsDeath
+                ? ShorterMonitors(services.FindAll(IsSlow))
+                : [.. ShorterTimeouts(rows), .. ShorterToken()];
         var hitsSupply = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].Shown switch
         {
-            { Broken: not null } => [.. Safety(), .. Both(Safety(), MoreNodes(services))],
+            null => MoreNodes(services),
+            { Broken: not null } => Safety(),
+            { Cause: OutageCause.Confined } =>
+            [
+                .. MoreNodes(services),
+                .. Both(
+                    MoreNodes(services),
+                    _cluster.Properties.FencingEnabled ? [.. Fallbacks(hitsSupply), .. Quorum()] : Fencing()),
+            ],
             // A delay favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" => [.. Quorum(), .. Both(Quorum(), Fallbacks(false))],
             { Cause: OutageCause.NoQuorum } => [.. Delay(), .. Quorum(), .. Both(Quorum(), Fallbacks(hitsSupply))],
             { Cause: OutageCause.Unfenced } => Fallbacks(hitsSupply),
-            { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. Quorum()],
+            { Cause: OutageCause.NoNode or OutageCause.Recurs } => [.. Delay(), .. HeadStart(), .. Quorum()],
             _ when fault.IsDeath => [.. Recovery(services), .. ShorterMonitors(services)],
             _ when fault.Name == "stop" =>
             [
@@ -66,13 +86,13 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         service.Victims.Any(each => service.MonitorOf(each) - UsualMonitor >= Adviser.LeastGain);
 
     private static IEnumerable<Remedy> Both(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
-        firsts.SelectMany(first => seconds.Where(each => !each.Text.Contains(first.Text)).Select(first.And));
+        firsts.SelectMany(first => seconds.Where(each => !each.Fixes.Any(first.Fixes.Contains)).Select(first.And));
 
     private IEnumerable<Remedy> Safety()
     {
         if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return Fencing();
         var wait = new Remedy(
-            "write 'wait-for-all: true' under 'quorum'",
+            "write 'wait-for-all: true' under 'quorum'", [new Fix.WaitForAll()],
             cluster => cluster with { Quorum = cluster.Quorum with { WaitForAll = true } });
         return _cluster.Properties.FencingEnabled
             ? [wait, .. Both([wait], Delay()), .. Quorum()]
@@ -83,7 +103,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     {
         if (_cluster.Properties.FencingEnabled) return [];
         var on = new Remedy(
-            "turn fencing on ('fencing-enabled: true')",
+            "turn fencing on ('fencing-enabled: true')", [new Fix.EnableFencing()],
             cluster => cluster with { Properties = cluster.Properties with { FencingEnabled = true } });
         Remedy[] ways = _cluster.Fencing.Count > 0 ? [on, on.And(PowerSwitch())] : [on.And(PowerSwitch())];
         return [.. ways, .. Both(ways, Quorum())];
@@ -93,10 +113,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     {
         if (IsPair && _cluster.Quorum is { TwoNode: false, HasRules: false })
             yield return new(
-                "write 'two-node: true' under 'quorum'",
+                "write 'two-node: true' under 'quorum'", [new Fix.TwoNode()],
                 cluster => cluster with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: true) });
         if (_cluster.Nodes.Any(node => node.Votes > 1))
-            yield return new("give each node one vote", cluster => cluster with
+            yield return new("give each node one vote", [new Fix.EqualVotes()], cluster => cluster with
             {
                 Nodes = [.. cluster.Nodes.Select(node => node with { Votes = Math.Min(1, node.Votes) })],
             });
@@ -108,22 +128,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         if (!hitsSupply && !_cluster.Fencing.Any(each => each.IsCloud() || each.IsManager()))
             yield return PowerSwitch();
         if (HasWatchdog) yield break;
-        var least = _cluster.Quorum.Witness is { } witness
-            ? WatchdogTimes.LeastWith(witness, _cluster.Timing)
-            : _cluster.Timing.Token * WatchdogTimes.LeastTokens;
-        var timeout = TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(least.TotalSeconds)));
+        var timeout = TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(LeastWait(_cluster.Timing).TotalSeconds)));
         var watchdog = LastLevel(
             "add the nodes' watchdogs as the last fencing level "
             + $"('fence_watchdog', 'timeout: {TimeText.Write(timeout)}')",
-            FencingDevice.WatchdogAgent, timeout);
+            FencingDevice.WatchdogAgent, timeout, new Fix.AddWatchdogs(timeout));
         yield return _cluster.Quorum.TwoNode ? Arbiter.And(watchdog) : watchdog;
     }
 
     private Remedy PowerSwitch() => LastLevel(
         "add a switched PDU, such as 'fence_apc_snmp', as the last fencing level", "fence_apc_snmp",
-        _cluster.Properties.FencingTimeout);
+        _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
 
-    private static Remedy LastLevel(string text, string agent, TimeSpan timeout) => new(text, cluster =>
+    private static Remedy LastLevel(string text, string agent, TimeSpan timeout, Fix fix) => new(text, [fix], cluster =>
     {
         var device = new FencingDevice(
             cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, [], timeout,
@@ -134,17 +151,44 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
     });
 
     /// <summary>Both nodes of a pair reset unless one reads its poison pill before it writes the other's.</summary>
-    private IEnumerable<Remedy> Delay()
+    private IEnumerable<Remedy> Delay() => _cluster.Fencing.Where(each => _cluster.Quorum.TwoNode && each.IsPoisonPill)
+        .Take(1).Select(pill => Delay(pill, pill.Timeout / 3));
+
+    /// <summary>One node of a pair waits until the other has had the time to switch it off.</summary>
+    private IEnumerable<Remedy> HeadStart()
     {
-        if (!_cluster.Quorum.TwoNode || _cluster.Fencing.FirstOrDefault(each => each.IsPoisonPill) is not { } pill)
-            yield break;
-        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
-        delays[node.Index] = TimeSpan.FromSeconds(Math.Ceiling(pill.Timeout.TotalSeconds / 3));
-        yield return OfDevices(
-            $"give {pill.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(delays[node.Index])}}}' "
-            + "as its only delay",
-            [pill], device => device with { Delays = delays, DelayMax = default });
+        if (IsPair && !HasWatchdog && _cluster.LevelsOf(_cluster.MemberNodes.Lowest)
+                .SelectMany(level => level.Devices).FirstOrDefault(each => !each.IsKdump) is { } device)
+            yield return Delay(device, rehearsed.OffTakes(device) + TimeSpan.FromSeconds(5));
     }
+
+    private Remedy Delay(FencingDevice device, TimeSpan least)
+    {
+        var (node, delays) = (_cluster.MemberNodes.Select(each => each)[^1], new TimeSpan[_cluster.Nodes.Count]);
+        var time = delays[node.Index] = TimeSpan.FromSeconds(Math.Ceiling(least.TotalSeconds));
+        return OfDevices(
+            $"give {device.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(time)}}}' as its only delay",
+            [device], id => new Fix.Delay(id, _cluster.MemberNodes.Lowest, time),
+            each => each with { Delays = delays, DelayMax = default });
+    }
+
+    /// <summary>The import lengthens the wait for a watchdog to what Corosync's long token needs in Ocf.</summary>
+    private IEnumerable<Remedy> ShorterToken()
+    {
+        if (origin?.WatchdogWait is not { } wait || _cluster.Fencing is not [{ Agent: FencingDevice.WatchdogAgent } it])
+            yield break;
+        var timing = TimingOptions.Default;
+        var timeout = TimeSpan.FromSeconds(Math.Ceiling(Math.Max(wait.TotalSeconds, LeastWait(timing).TotalSeconds)));
+        if (it.Timeout - timeout >= Adviser.LeastGain)
+            yield return new(
+                $"remove 'timing' if the network allows a token of {TimeText.Write(timing.Token)}, "
+                + $"and give {it.Id} 'timeout: {TimeText.Write(timeout)}'", [new Fix.ShortenToken()],
+                cluster => cluster with { Timing = timing, Fencing = [it with { Timeout = timeout }] });
+    }
+
+    private TimeSpan LeastWait(TimingOptions timing) => _cluster.Quorum.Witness is { } witness
+        ? WatchdogTimes.LeastWith(witness, timing)
+        : timing.Token * WatchdogTimes.LeastTokens;
 
     /// <summary>Only of devices with a level behind them, and far above the time that they need.</summary>
     private IEnumerable<Remedy> ShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
@@ -160,11 +204,13 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         if (early.Count > 0)
             yield return OfDevices(
                 $"give {Rehearsal.List(early.Select(each => each.Id))} 'timeout: {TimeText.Write(timeout)}', "
-                + "if a test shows that this is enough", early, device => device with { Timeout = timeout });
+                + "if a test shows that this is enough", early, id => new Fix.DeviceTimeout(id, timeout),
+                device => device with { Timeout = timeout });
     }
 
-    private static Remedy OfDevices(string text, List<FencingDevice> some, Func<FencingDevice, FencingDevice> change) =>
-        new(text, cluster => cluster with
+    private static Remedy OfDevices(
+        string text, List<FencingDevice> some, Func<string, Fix> fix, Func<FencingDevice, FencingDevice> change) =>
+        new(text, some.ConvertAll(each => fix(each.Id)), cluster => cluster with
         {
             Fencing = [.. cluster.Fencing.Select(each => some.Exists(one => one.Id == each.Id) ? change(each) : each)],
         });
@@ -175,37 +221,40 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         [
             .. OfMembers(
                 services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsHelper(each),
-                WithUsualMonitor),
+                WithUsualMonitor, id => new Fix.Monitor(id)),
             .. OfMembers(
                 services, "'on-fail: {monitor: restart}'",
                 (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
-                each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } }),
+                each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } },
+                id => new Fix.Response(id, "monitor", OnFail.Restart)),
             .. OfMembers(
                 services, "'failure-timeout: 1m'",
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
-                each => each with { FailureTimeout = TimeSpan.FromMinutes(1) }),
+                each => each with { FailureTimeout = UsualFailureTimeout }, id => new Fix.FailureTimeout(id)),
         ];
         return all.Length < 2 ? all : [.. all, all.Aggregate((first, next) => first.And(next))];
     }
 
     private static IEnumerable<Remedy> ShorterMonitors(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'monitor: 10s'",
-        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor);
+        (service, each) => service.Victims.Contains(each) && service.MonitorOf(each) > UsualMonitor, WithUsualMonitor,
+        id => new Fix.Monitor(id));
 
     private static Resource WithUsualMonitor(Resource resource) => resource with { Monitor = UsualMonitor };
 
     private static IEnumerable<Remedy> FenceOnStop(IReadOnlyList<RehearsedService> services) => OfMembers(
         services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
-        each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } });
+        each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
+        id => new Fix.Response(id, "stop", OnFail.Fence));
 
     private static IEnumerable<Remedy> OfMembers(
         IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
-        Func<Resource, Resource> change)
+        Func<Resource, Resource> change, Func<string, Fix> fix)
     {
         var ids = services.SelectMany(service => service.Members.Where(each => lacks(service, each)))
             .Select(WrittenId).Distinct().ToList();
         if (ids.Count > 0)
-            yield return new($"give {Rehearsal.List(ids)} {setting}", cluster => SimulatedCluster.Map(
+            yield return new($"give {Rehearsal.List(ids)} {setting}", [.. ids.Select(fix)], cluster => SimulatedCluster.Map(
                 cluster, group => group with
                 {
                     Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
@@ -214,23 +263,37 @@ internal sealed class Remedies(RehearsedCluster rehearsed)
         static string WrittenId(Resource each) => each.Instance is null ? each.Id : each.Id[..each.Id.LastIndexOf('-')];
     }
 
-    private static IEnumerable<Remedy> MoreNodes(IReadOnlyList<RehearsedService> services)
+    /// <summary>A ban that a move has left behind goes first, because any other may have a purpose.</summary>
+    private IEnumerable<Remedy> MoreNodes(IReadOnlyList<RehearsedService> services)
     {
-        var ids = services.SelectMany(service => service.Needs)
-            .Where(each => each.Groups[0].Scores.Any(score => score < 0)).Select(each => each.Id).Distinct().ToList();
-        if (ids.Count > 0)
+        const string Proviso = "if the other nodes can run it";
+        var (bans, needs) = (new Bans(rehearsed.Cluster), services.SelectMany(each => each.Needs).Distinct().ToList());
+        Remedy[] all =
+        [
+            .. Open(ids => $"remove the ban that a move of {ids} has left behind",
+                each => bans.Avoided(each) & (origin?.LeftoverBans(each.Id) ?? NodeSet.Empty), lifts: true),
+            .. Open(ids => $"remove the ban of {ids}, {Proviso}", each => bans.Avoided(each), lifts: true),
+            .. Open(ids => $"give {ids} a 'prefer' for each node, {Proviso}",
+                each => bans.NotAdmitted(each) - bans.Avoided(each), lifts: false),
+        ];
+        return all.DistinctBy(each => each.Key);
+
+        IEnumerable<Remedy> Open(Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool lifts)
+        {
+            if (needs.FindAll(each => !nodes(each).IsEmpty) is not [_, ..] some) yield break;
             yield return new(
-                $"remove 'avoid' from {Rehearsal.List(ids)}, if the other nodes can run it",
-                cluster => SimulatedCluster.Map(cluster, group => ids.Contains(RehearsedService.IdOf(group))
-                    ? group with { Scores = [.. group.Scores.Select(score => Math.Max(0, score))] }
-                    : group));
+                text(Rehearsal.List(some.Select(each => each.Id))),
+                some.ConvertAll<Fix>(it => lifts ? new Fix.Unban(it.Id, nodes(it)) : new Fix.Admit(it.Id, nodes(it))),
+                cluster => some.Aggregate(cluster, (last, it) =>
+                    lifts ? new Bans(last).Lift(it, nodes(it)) : new Bans(last).Raise(it, nodes(it), 1)));
+        }
     }
 
     private IEnumerable<Remedy> TicketArbiters()
     {
         if (_cluster.ArbitratedTickets.Any(ticket => ticket.Arbiters.Count < 3))
             yield return new(
-                "give each ticket three arbiters at three sites",
+                "give each ticket three arbiters at three sites", [new Fix.AddTicketArbiters()],
                 cluster => cluster with { ArbitratedTickets = [.. cluster.ArbitratedTickets.Select(WithThree)] });
 
         static ArbitratedTicket WithThree(ArbitratedTicket ticket) => ticket with

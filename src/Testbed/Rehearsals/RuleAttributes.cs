@@ -18,6 +18,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// <summary>Those that neither a node nor a known agent defines.</summary>
     public IEnumerable<string> Unknown => _read
         .Except(cluster.Resources.SelectMany(SetBy).Select(each => each.Name))
+        .Except(cluster.Resources.Where(each => each.IsPromotable).Select(ScoreName))
         .Except(cluster.Nodes.SelectMany(node => node.Attributes).Select(each => each.Key));
 
     public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(WithNested)
@@ -31,20 +32,47 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         return cluster.Locations.Where(each => NamesIn(each).Any(names.Contains)).SelectMany(each => each.Resources);
     }
 
-    public AgentAttribute[] SetBy(Resource resource) => [.. ModelsOf(resource).Where(one => _read.Contains(one.Name))];
+    /// <summary>The ids of what a rule draws to the primary of that clone, without banning other nodes.</summary>
+    public IEnumerable<string> DrawnTo(Resource clone) => cluster.Locations
+        .Where(each => NamesIn(each).Contains(ScoreName(clone)))
+        .SelectMany(each => each.Resources, (each, id) => (id, each.Rules)).GroupBy(each => each.id, each => each.Rules)
+        .Where(same => same.All(rules => rules.All(rule => rule.Score >= 0))).Select(same => same.Key);
+
+    public AgentAttribute[] SetBy(Resource resource) =>
+        [.. ModelsOf(resource).Concat(ScoreOf(resource)).Where(one => _read.Contains(one.Name))];
 
     /// <summary>For unknown attributes: values with which their rules admit a node.</summary>
     public KeyValuePair<string, string>[] Admitting() =>
-    [
-        .. from name in Unknown
-           let values = from rule in cluster.Locations.SelectMany(each => each.Rules)
-                        from test in TestsIn(rule)
-                        where test.Attribute == name
-                        orderby test.Value is null
-                        select Admitting(test, bans: rule.Score < 0)
-           from value in values.OfType<string>().Take(1)
-           select KeyValuePair.Create(name, value),
-    ];
+        [.. from name in Unknown from value in Admitting(name).Take(1) select KeyValuePair.Create(name, value)];
+
+    private static string ScoreName(Resource resource) => $"master-{resource.Id}";
+
+    /// <summary>The primary of an unknown agent gets the highest promotion score that a rule asks for.</summary>
+    private IEnumerable<AgentAttribute> ScoreOf(Resource resource)
+    {
+        var name = ScoreName(resource);
+        if (!resource.IsPromotable || resource.IsDatabase || !_read.Contains(name)) yield break;
+        var asked = Admitting(name).Select(each => Number(each, 0)).Where(each => each > 1).Distinct()
+            .OrderDescending().ToList();
+        var (promoted, replica) = (RehearsalModels.TypeOf(resource), asked) switch
+        {
+            ("SAPHana" or "SAPHanaController", _) => (150L, 100L),
+            ("pgsql", _) => (1000, 100),
+            ("pgsqlms", _) => (1001, 1000),
+            ("drbd", _) => (10000, 10000),
+            ("Stateful", _) or (_, []) => (10, 5),
+            (_, [var first, var second, ..]) => (first, second),
+            _ => (asked[0], asked[0] / 2),
+        };
+        yield return new(name, $"{replica}") { Promoted = $"{promoted}" };
+    }
+
+    private IEnumerable<string> Admitting(string name) => (
+        from rule in cluster.Locations.SelectMany(each => each.Rules)
+        from test in TestsIn(rule)
+        where test.Attribute == name
+        orderby test.Value is null
+        select Admitting(test, bans: rule.Score < 0)).OfType<string>();
 
     private static string? Admitting(AttributeCondition test, bool bans) => (bans, test.Operation) switch
     {

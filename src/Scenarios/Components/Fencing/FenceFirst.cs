@@ -16,16 +16,18 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
     public string? Look()
     {
         foreach (var index in truth.ChangedResources)
-        {
-            var resource = truth.Cluster.Resources[index];
-            var mostPromoted = resource.MaxPromoted;
-            var offence = Find(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
-                ?? Find(resource, truth.Promotion(resource.Index), mostPromoted, "promotes", "have promoted")
-                ?? FindAmongInstances(resource);
-            if (offence is not null) return offence;
-        }
-
+            if (Check(index) is { } offence)
+                return offence;
         return null;
+    }
+
+    /// <summary>What is wrong with one resource, or null.</summary>
+    public string? Check(int index)
+    {
+        var resource = truth.Cluster.Resources[index];
+        return Find(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
+            ?? Find(resource, truth.Promotion(resource.Index), resource.MaxPromoted, "promotes", "have promoted")
+            ?? FindAmongInstances(resource);
     }
 
     /// <summary>The instances of a globally unique clone share its promoted role.</summary>

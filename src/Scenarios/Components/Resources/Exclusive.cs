@@ -16,20 +16,24 @@ internal sealed class Exclusive(ITruth truth) : IChecker
     public string? Look()
     {
         foreach (var index in truth.ChangedResources)
-        {
-            var resource = truth.Cluster.Resources[index];
-            var active = truth.ActiveOn(resource.Index);
-            IsExercised |= !active.IsEmpty;
-            if (active.Count > resource.MaxActive) return Describe(resource.Id, "active", active);
-            var promoted = truth.PromotedOn(resource.Index);
-            if (promoted.Count > resource.MaxPromoted && !Switchovers.Exempt(truth, resource, promoted))
-                return Describe(resource.Id, "promoted", promoted);
-            if (resource.Instance is { Owner: var clone, Number: var number }
-                && Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number]) is { } offence)
+            if (Check(index) is { } offence)
                 return offence;
-        }
-
         return null;
+    }
+
+    /// <summary>What is wrong with one resource, or null.</summary>
+    public string? Check(int index)
+    {
+        var resource = truth.Cluster.Resources[index];
+        var active = truth.ActiveOn(resource.Index);
+        IsExercised |= !active.IsEmpty;
+        if (active.Count > resource.MaxActive) return Describe(resource.Id, "active", active);
+        var promoted = truth.PromotedOn(resource.Index);
+        if (promoted.Count > resource.MaxPromoted && !Switchovers.Exempt(truth, resource, promoted))
+            return Describe(resource.Id, "promoted", promoted);
+        return resource.Instance is { Owner: var clone, Number: var number }
+            ? Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number])
+            : null;
     }
 
     private string? Look(UniqueClone clone, ResourceGroup first)

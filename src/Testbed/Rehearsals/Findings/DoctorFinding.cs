@@ -1,8 +1,78 @@
+using System.Xml;
+using System.Xml.Linq;
 using Ocf.Pacemaker;
+using static Ocf.Pacemaker.ClusterFiles;
 
 namespace Ocf.Cli;
 
 /// <summary>A finding of <c>ocf doctor</c> in the files of a rehearsal.</summary>
 /// <param name="Whose">Null for a <c>cluster.yaml</c>.</param>
 /// <param name="Commands">See <see cref="Advice.Commands"/>.</param>
-internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands);
+internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands)
+{
+    /// <summary>The checks read the CIB as it is, so each finding is Pacemaker's. The import ends some.</summary>
+    public static IEnumerable<DoctorFinding> In(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
+    {
+        var elements = origin.Files.Whole.Descendants()
+            .ToLookup(each => (cib.Path, ((IXmlLineInfo)each).LineNumber, ((IXmlLineInfo)each).LinePosition - 1));
+        return from finding in ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new NoAgents())
+               let place = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
+               select new DoctorFinding(
+                   cib.Locate(finding), OwnerOf(finding.Kind, place),
+                   place is null ? [] : CommandsOf(finding.Kind, place, origin));
+    }
+
+    private static Attribution OwnerOf(string kind, XElement? place) => kind switch
+    {
+        "unwatched-role" => new(FindingOwner.OnlyPacemaker, "a monitor of Ocf watches all roles"),
+        "duplicate-monitor" => new(FindingOwner.OnlyPacemaker, "monitors of Ocf may share an interval"),
+        "ignored-stop-failure" => new(FindingOwner.OnlyPacemaker, "Ocf blocks the resource instead"),
+        "no-monitor" when IsDevice(place) => new(FindingOwner.OnlyPacemaker, "Ocf checks each fence device by itself"),
+        _ => new(FindingOwner.Both, ""),
+    };
+
+    private static bool IsDevice(XElement? place) => place is not null && Text(place, "class") == "stonith";
+
+    /// <summary>None where only the administrator knows what was meant.</summary>
+    private static IReadOnlyList<string> CommandsOf(string kind, XElement place, PacemakerOrigin origin)
+    {
+        var (script, cluster) = (new PacemakerScript(origin), origin.Cluster);
+        var (owner, first) = (place.Parent?.Parent ?? place, cluster.MemberNodes.Lowest);
+        switch (kind)
+        {
+            case "no-fencing":
+                return new FixCommands(origin).Of(origin.Files.FenceDevices.Any()
+                    ? [new Fix.EnableFencing()]
+                    : [new Fix.AddPowerSwitch(), new Fix.EnableFencing()]);
+            case "fence-race":
+                return new FixCommands(origin).Of(cluster.LevelsOf(first).SelectMany(level => level.Devices)
+                    .Where(each => !each.IsKdump).Take(1)
+                    .Select(each => new Fix.Delay(each.Id, first, TimeSpan.FromSeconds(5))));
+            case "leftover-move":
+                script.Clear(Text(place, "rsc"));
+                break;
+            case "no-monitor" or "unwatched-role":
+                script.Monitor(place, IsDevice(place) ? TimeSpan.FromHours(1) : Remedies.UsualMonitor);
+                break;
+            case "ignored-stop-failure":
+                script.Operation(owner, place, "on-fail", cluster.Properties.FencingEnabled ? "fence" : "block");
+                break;
+            case "clone-restart":
+                script.Meta(place, "interleave", "true");
+                break;
+            // A pair that is not known to have two_node would lose its failover.
+            case "quorum-ignored" when cluster.MemberNodes.Count > 2
+                || (origin.Files.Corosync is not null && cluster.Quorum is { TwoNode: true } or { Device: not null }):
+                script.Property("no-quorum-policy", "stop");
+                break;
+            case "left-switched-off" when owner.Name == "crm_config":
+                script.Property(Text(place, "name"), "false");
+                break;
+            case "left-switched-off":
+                script.Meta(owner, "is-managed", "true");
+                break;
+        }
+
+        return script.Lines;
+    }
+}

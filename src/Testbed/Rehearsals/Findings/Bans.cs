@@ -1,0 +1,65 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The nodes that the configuration alone denies to a service, whatever the state of the cluster.</summary>
+internal sealed class Bans(ClusterConfiguration cluster)
+{
+    /// <summary>Where it may serve, together with all that it must run with.</summary>
+    public NodeSet Allowed(RehearsedService service)
+    {
+        List<RehearsedService> together = [service];
+        var ties = cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
+        for (var i = 0; i < together.Count; i++)
+            foreach (var tie in ties.Where(each => together[i].Has(each.Dependent)))
+                together.AddRange([.. service.Needs.Where(each => IsFollowed(each, tie)).Except(together)]);
+        return together.Aggregate(
+            cluster.AllNodes, (nodes, each) => nodes - Avoided(each, Score.MinusInfinity) - NotAdmitted(each));
+
+        // A ban of the primary does not bind what runs with any instance.
+        static bool IsFollowed(RehearsedService other, ColocationConstraint tie) =>
+            other.Has(tie.Primary) && (!other.NeedsPrimary || tie.PrimaryRole == Role.Promoted);
+    }
+
+    /// <summary>The nodes to which an <c>avoid</c> or a location gives that score or less.</summary>
+    public NodeSet Avoided(RehearsedService service, int score = -1) => cluster.AllNodes.Those(node =>
+        service.Groups.All(group => group.Scores[node.Index] <= score
+            || LocationsOf(group).Any(each => ScoreOf(each) <= score && NodesOf(each).Contains(node))));
+
+    /// <summary>The nodes for which a cluster that is not symmetric has no location.</summary>
+    public NodeSet NotAdmitted(RehearsedService service) => cluster.AllNodes.Those(node =>
+        !cluster.Properties.SymmetricCluster && service.Groups.All(group => group.Scores[node.Index] <= 0
+            && !LocationsOf(group).Any(each => ScoreOf(each) >= 0
+                && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)))));
+
+    /// <summary>The cluster without what keeps the service off those nodes.</summary>
+    public ClusterConfiguration Lift(RehearsedService service, NodeSet nodes)
+    {
+        var lifted = service.Groups.SelectMany(LocationsOf)
+            .Where(each => ScoreOf(each) < 0 && NodesOf(each).Overlaps(nodes));
+        return Raise(service, nodes, 0) with { Locations = [.. cluster.Locations.Except(lifted)] };
+    }
+
+    public ClusterConfiguration Raise(RehearsedService service, NodeSet nodes, int least)
+    {
+        var indices = nodes.Select(node => (int)node.Index);
+        return SimulatedCluster.Map(cluster, group => RehearsedService.IdOf(group) != service.Id ? group : group with
+        {
+            Scores = [.. group.Scores.Select((score, i) => indices.Contains(i) ? Math.Max(least, score) : score)],
+        });
+    }
+
+    private static int ScoreOf(LocationConstraint location) =>
+        location.Rules is [var rule] ? rule.Score : location.Score;
+
+    private IEnumerable<LocationConstraint> LocationsOf(ResourceGroup group) =>
+        cluster.Locations.Where(each => each.Role != Role.Unpromoted && each.Resources.Any(group.Has));
+
+    /// <summary>None for a rule about something that changes, such as connectivity: that is no ban to lift.</summary>
+    private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Those(
+        node => location.Rules.All(FixedFacts.Decide) && FixedFacts.Fit(location, cluster.Nodes[node.Index]));
+}

@@ -1,0 +1,189 @@
+using System.Xml.Linq;
+using Ocf.Pacemaker;
+using static Ocf.Cli.PacemakerScript;
+using static Ocf.Pacemaker.ClusterFiles;
+
+namespace Ocf.Cli;
+
+/// <summary>Says one remedy as the commands that make the same change in the Pacemaker cluster.</summary>
+internal sealed class FixCommands(PacemakerOrigin origin)
+{
+    private readonly PacemakerScript _script = new(origin);
+    private readonly ClusterFiles _files = origin.Files;
+
+    /// <summary>Pacemaker starts nothing while fencing is on without a device, so the device comes first.</summary>
+    public IReadOnlyList<string> Of(IEnumerable<Fix> fixes)
+    {
+        foreach (var fix in fixes.OrderBy(each => each is not Fix.AddPowerSwitch)) Write(fix);
+        return _script.Lines;
+    }
+
+    private void Write(Fix fix)
+    {
+        switch (fix)
+        {
+            case Fix.EnableFencing:
+                _script.Property("stonith-enabled", "true");
+                break;
+            case Fix.AddPowerSwitch:
+                AddPowerSwitch();
+                break;
+            case Fix.AddWatchdogs(var timeout):
+                AddWatchdogs(timeout);
+                break;
+            case Fix.AddArbiter:
+                AddArbiter();
+                break;
+            case Fix.AddTicketArbiters:
+                _script.Add($"# add arbitrators to booth.conf");
+                break;
+            case Fix.TwoNode or Fix.WaitForAll:
+                SetQuorumFlag(fix is Fix.TwoNode ? "two_node" : "wait_for_all");
+                break;
+            case Fix.EqualVotes:
+                _script.Add($"# with the cluster stopped, remove each quorum_votes from corosync.conf, then:");
+                _script.Add($"pcs cluster sync", $"crm corosync push");
+                break;
+            case Fix.Delay delay when origin.PrimitiveOf(delay.Device) is { } device:
+                Delay(device, delay);
+                break;
+            case Fix.DeviceTimeout(var id, var time) when origin.PrimitiveOf(id) is { } device:
+                _script.Parameter(device, "pcmk_reboot_timeout", Seconds(time));
+                _script.Parameter(device, "pcmk_off_timeout", Seconds(time));
+                break;
+            case Fix.Monitor(var id) when origin.PrimitiveOf(id) is { } primitive:
+                _script.Monitor(primitive, Remedies.UsualMonitor);
+                break;
+            case Fix.Monitor(var id):
+                _script.Add($"# Pacemaker itself defines the monitor of {id}, a part of a bundle");
+                break;
+            case Fix.Response response when origin.PrimitiveOf(response.Resource) is { } primitive:
+                Respond(primitive, response);
+                break;
+            case Fix.FailureTimeout(var id) when origin.PrimitiveOf(id) is { } primitive:
+                _script.Meta(primitive, "failure-timeout", Seconds(Remedies.UsualFailureTimeout));
+                break;
+            case Fix.Unban unban:
+                Unban(unban);
+                break;
+            case Fix.Admit admit:
+                Admit(admit);
+                break;
+        }
+    }
+
+    private void AddPowerSwitch()
+    {
+        var id = Unused("fence-pdu");
+        var outlets = origin.Cluster.AllNodes.Select(node => $"{origin.NameOf(node)}:OUTLET{node.Index + 1}");
+        string[] parameters = ["ip=PDU_ADDRESS", "community=COMMUNITY", $"pcmk_host_map={string.Join(';', outlets)}"];
+        _script.Add($"# fill in PDU_ADDRESS, COMMUNITY and each OUTLET");
+        _script.Add(
+            $"pcs stonith create {id} fence_apc_snmp {parameters}",
+            $"crm configure primitive {id} stonith:fence_apc_snmp params {parameters} op monitor interval=60s");
+        if (_files.FenceDevices.Any()) AddLastLevel(id);
+    }
+
+    /// <summary>A node with levels uses no other device, so one that had none gets a level for each device.</summary>
+    private void AddLastLevel(string id)
+    {
+        var cluster = origin.Cluster;
+        var given = _files.Whole.Descendants("fencing-level").Select(each =>
+            (Target: TargetOf(each), Index: CibValue.Count(Text(each, "index")) ?? 1, Devices: Text(each, "devices")))
+            .ToList();
+        var added = given.GroupBy(each => each.Target)
+            .Select(same => (Target: same.Key, Index: same.Max(each => each.Index) + 1, Devices: id)).ToList();
+        foreach (var node in cluster.AllNodes)
+        {
+            var target = origin.NameOf(node) + (origin.UsesCrm ? ":" : "");
+            if (cluster.Topology.Any(each => each.Target == node) || given.Exists(it => it.Target == target)) continue;
+            // Pacemaker still has the devices that the import has left out.
+            var others = cluster.Fencing.Where(each => !each.Targets.Contains(node)).Select(each => each.Id);
+            added.AddRange(_files.FenceDevices.Select(IdOf).Where(each => !others.Contains(PlainName.Of(each)))
+                .Append(id).Select((device, i) => (target, i + 1, device)));
+        }
+
+        var words = given.Concat(added).OrderBy(each => each.Index).GroupBy(each => each.Target, each => each.Devices)
+            .SelectMany(same => same.Prepend(same.Key));
+        if (!origin.UsesCrm)
+            added.ForEach(each => _script.Add($"pcs stonith level add {each.Index} {each.Target} {each.Devices}"));
+        else if (given.Count == 0) _script.Add($"crm configure fencing_topology {words}");
+        else _script.Add($"echo fencing_topology {words} | crm configure load update -");
+    }
+
+    private string TargetOf(XElement level) =>
+        Text(level, "target") is [_, ..] node ? node + (origin.UsesCrm ? ":" : "")
+        : Text(level, "target-pattern") is [_, ..] pattern ? (origin.UsesCrm ? "pattern:" : "regexp%") + pattern
+        : $"{(origin.UsesCrm ? "attr:" : "attrib%")}{Text(level, "target-attribute")}={Text(level, "target-value")}";
+
+    private void AddWatchdogs(TimeSpan timeout)
+    {
+        _script.Add($"pcs stonith sbd enable", $"crm cluster init sbd --enable-sbd");
+        _script.Add($"# restart the whole cluster, and go on only when sbd runs on every node:");
+        _script.Property("stonith-watchdog-timeout", Seconds(timeout));
+    }
+
+    private void AddArbiter()
+    {
+        if (origin.Cluster.Quorum.HasRules)
+            _script.Add($"# first remove auto_tie_breaker and last_man_standing from corosync.conf");
+        _script.Add($"# QNETD_HOST is a machine outside the cluster that runs corosync-qnetd");
+        _script.Add(
+            $"pcs quorum device add model net host=QNETD_HOST algorithm=ffsplit",
+            $"crm cluster init qdevice --qnetd-hostname QNETD_HOST");
+    }
+
+    /// <summary>pcs has no command for <c>two_node</c>.</summary>
+    private void SetQuorumFlag(string key)
+    {
+        _script.Add($"# with the cluster stopped:");
+        if (origin.UsesCrm) _script.Add($"crm corosync set quorum.{key} 1 && crm corosync push");
+        else if (key == "wait_for_all") _script.Add($"pcs quorum update {key}=1");
+        else _script.Add($"pcs cluster sync  # after writing {key}: 1 under quorum in corosync.conf");
+    }
+
+    /// <summary><c>pcmk_delay_max</c> would cap the fixed delay, and add a random one for the other node.</summary>
+    private void Delay(XElement device, Fix.Delay delay)
+    {
+        var isShared = origin.Cluster.Fencing.Any(each => each.Id == delay.Device && each.Targets.Count > 1);
+        if (isShared) _script.Add($"# a delay for one node needs Pacemaker 2.1.2 or later");
+        _script.Parameter(
+            device, "pcmk_delay_base", (isShared ? $"{origin.NameOf(delay.Winner)}:" : "") + Seconds(delay.Time));
+        if (_files.Parameter(device, "pcmk_delay_max") is not null) _script.Parameter(device, "pcmk_delay_max", null);
+    }
+
+    private void Respond(XElement primitive, Fix.Response response)
+    {
+        var value = $"{response.OnFail}".ToLowerInvariant();
+        var implied = new XElement("op", new XAttribute("name", response.Action), new XAttribute("interval", "0s"));
+        var all = _files.Operations(primitive).Where(each => Text(each, "name") == response.Action);
+        foreach (var operation in all.DefaultIfEmpty(implied).Where(each => Text(each, "on-fail") != value))
+            _script.Operation(primitive, operation, "on-fail", value);
+    }
+
+    /// <summary>A constraint with other resources or further rules must not be deleted as a whole.</summary>
+    private void Unban(Fix.Unban unban)
+    {
+        var parts = origin.PartsOf(unban.Service).Select(IdOf).ToList();
+        foreach (var (ban, _) in origin.BansOf(unban.Service).Where(each => each.Nodes.Overlaps(unban.Nodes)))
+            if (ban.Rules.Count > 1
+                || origin.Input.Locations.Any(each => each.Id == ban.Id && !each.Resources.All(parts.Contains)))
+                _script.Add(
+                    $"pcs cluster edit scope=constraints  # and take the ban of {parts[0]} out of {ban.Id}",
+                    $"crm configure edit {ban.Id}  # and take the ban of {parts[0]} out");
+            else if (PacemakerOrigin.IsLeftover(ban)) _script.Clear(ban.Resources[0]);
+            else _script.Add($"pcs constraint remove {ban.Id}", $"crm configure delete {ban.Id}");
+    }
+
+    private void Admit(Fix.Admit admit)
+    {
+        foreach (var id in origin.PartsOf(admit.Service).Take(1).Select(IdOf))
+        foreach (var node in admit.Nodes.Select(origin.NameOf))
+            _script.Add(
+                $"pcs constraint location {id} prefers {node}=1",
+                $"crm configure location {Unused($"{id}-on-{node}")} {id} 1: {node}");
+    }
+
+    private string Unused(string id) =>
+        _files.Whole.Descendants().Any(each => IdOf(each) == id) ? Unused($"{id}-2") : id;
+}

@@ -1,0 +1,12 @@
+using System.Xml.Linq;
+using Ocf.Pacemaker;
+
+namespace Ocf.Cli;
+
+/// <summary>A rehearsal runs no program that its files name, and gives the same report on every machine.</summary>
+internal sealed class NoAgents : IDoctorTools
+{
+    public XElement? MetadataOf(string provider, string type) => null;
+
+    public string? Nearest(string word, IEnumerable<string> known) => Spelling.Nearest(word, known);
+}

@@ -1,0 +1,167 @@
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Resources;
+using Ocf.Scenarios;
+using static Ocf.Pacemaker.ClusterFiles;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Decides whose a finding is. No Pacemaker runs here, so each answer needs evidence. A finding is Pacemaker's too if
+/// both stacks have the rule behind it, and the import has changed nothing that the rule reads. It is Ocf's alone if
+/// the CIB has a setting that avoids it. Anything else stays undecided.
+/// </summary>
+internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster)
+{
+    private const string Timing = "it depends on the timing of events, and only Ocf's is simulated";
+
+    private readonly PacemakerPlacement _placement = new(origin, cluster);
+    private readonly ClusterFiles _files = origin.Files;
+    private readonly ClusterConfiguration _given = cluster.Given;
+
+    /// <param name="remedy">The one that helps, if any does.</param>
+    public Attribution Of(RehearsalRow row, Remedy? remedy) => row.Shown switch
+    {
+        null => OfIdle(row.Service),
+        { Broken: { } broken } => OfUnsafe(broken.Promise),
+        { Cause: OutageCause.None } => OfSlow(row, remedy),
+        { Cause: OutageCause.Unfenced } => OfUnfenced(row),
+        { Cause: OutageCause.NoQuorum } when !_given.Quorum.TwoNode => OfQuorum(row),
+        { Cause: OutageCause.NoQuorum or OutageCause.NoNode or OutageCause.LostRace } => OfRace(row),
+        { Cause: OutageCause.Recurs } => Undecided(Timing),
+        { Cause: OutageCause.Confined } outage => OfPlacement(outage),
+        var outage => OfFailure(row, remedy) ?? OfPlacement(outage),
+    };
+
+    public Attribution Of(SwarmFailure failure, Remedy? remedy) =>
+        failure.Broken is { } broken ? OfUnsafe(broken)
+        : failure.Service is { } service && remedy is not null
+            && remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout)
+            ? Changed(origin.ChangeOf(service.Needs)) ?? Both("Pacemaker handles a failed resource by the same settings")
+            : Undecided(Timing);
+
+    private static Attribution Both(string reason) => new(FindingOwner.Both, reason);
+
+    private static Attribution OnlyOcf(string reason) => new(FindingOwner.OnlyOcf, reason);
+
+    private static Attribution Undecided(string reason) => new(FindingOwner.Undecided, reason);
+
+    private static Attribution? Changed(ImportRemark? remark) =>
+        remark is null ? null : Undecided($"the import made a change that may matter ({remark.What})");
+
+    private Attribution OfUnsafe(Promise broken) => broken.Id is "S1" or "S2" && !_given.Properties.FencingEnabled
+        ? Both("without fencing Pacemaker takes a silent node for stopped")
+        : Undecided(Timing);
+
+    private Attribution OfSlow(RehearsalRow row, Remedy? remedy)
+    {
+        if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
+            return OnlyOcf($"Pacemaker waits {Words.Exact(wait)}, and Ocf needs "
+                + $"{Words.Exact(_given.Fencing[0].Timeout)} with Corosync's token");
+        if (!row.Fault.IsDeath) return ChangedFencing() ?? Both("Pacemaker tries one device after another");
+        return origin.PrimitiveOf(row.Service.Victims.First().Id) is { } victim && origin.IsPromotable(victim)
+            && !origin.ServingMonitorsOf(victim).Any()
+            ? Both("there it is worse, because no monitor has the promoted role and the death is never noticed")
+            : Both("the interval is the same");
+    }
+
+    private Attribution OfUnfenced(RehearsalRow row) =>
+        Requires(row.Service, "quorum", "nothing")
+            ? OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing")
+        : origin.WatchdogWait is not null && !_given.Fencing.Any(each => each.IsWatchdog)
+            ? OnlyOcf("Pacemaker falls back on SBD's watchdog, which the import has left out")
+        : ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
+
+    private Attribution OfQuorum(RehearsalRow row) =>
+        origin.Option("no-quorum-policy") == "ignore"
+            ? OnlyOcf("with no-quorum-policy=ignore Pacemaker goes on without quorum")
+        : Requires(row.Service, "nothing") ? OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum")
+        : ChangedQuorum() ?? Both("Corosync counts the same votes");
+
+    private Attribution OfRace(RehearsalRow row)
+    {
+        if (_given.AllNodes.Count == 1) return Both("it has one node");
+        if (ChangedQuorum() is { } changed) return changed;
+        if (!_given.Quorum.TwoNode) return Undecided(Timing);
+        if (row.Shown?.Cause == OutageCause.LostRace)
+            return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
+        var hasDelay = _given.Properties.PriorityFencingDelay > TimeSpan.Zero
+            || _given.Fencing.Any(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) > TimeSpan.Zero);
+        return hasDelay || row.Fault.Name is not ("split" or "network") ? Undecided(Timing)
+            : ChangedFencing() ?? Both("both nodes keep quorum, and no delay decides the fence race");
+    }
+
+    /// <summary>Null unless the response to a failed resource keeps the service down.</summary>
+    private Attribution? OfFailure(RehearsalRow row, Remedy? remedy)
+    {
+        var member = row.Fault.TargetsIn(row.Service).First();
+        var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
+        var stop = _files.Operations(primitive).Where(each => Text(each, "name") == "stop");
+        return (row.Fault.Name, member) switch
+        {
+            ("stop", _) when stop.Any(each => Text(each, "on-fail") == "ignore") =>
+                OnlyOcf($"Pacemaker ignores the failed stop of {IdOf(primitive)}, at the risk of a second copy"),
+            ("stop", { OnFail.Stop: OnFail.Block }) => Unless("Pacemaker obeys on-fail=block too"),
+            ("stop", _) when !_given.Properties.FencingEnabled =>
+                Unless("without fencing Pacemaker blocks after a failed stop too"),
+            ("death", { IsWatched: false }) => Both("Pacemaker learns of a death only from a monitor"),
+            ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
+                Unless("Pacemaker obeys the same on-fail"),
+            ("death", _) when remedy is not null => Unless("Pacemaker handles a failed resource by the same settings"),
+            ("route", _) => Unless("Pacemaker adds up the same scores"),
+            _ => null,
+        };
+
+        Attribution Unless(string reason) => Changed(origin.ChangeOf([row.Service])) ?? Both(reason);
+    }
+
+    private Attribution OfIdle(RehearsedService service)
+    {
+        if (_placement.Starts(service, _given.AllNodes))
+            return OnlyOcf("by Pacemaker's rules your configuration starts it"
+                + (origin.ChangeOf(service.Needs) is { } change ? $", but {change.What}" : ""));
+        if (new Bans(cluster.Cluster).Allowed(service).IsEmpty)
+            return Changed(origin.ChangeOf(service.Needs)) ?? Both("Pacemaker obeys the same constraints");
+        return _given.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
+                && each.Resources.Any(id => service.Needs.Any(need => need.Has(id))))
+            ? Undecided("its rules read values that may be different on your nodes")
+            : Changed(origin.ChangeOf(service.Needs)) ?? Both("by Pacemaker's rules it does not start either");
+    }
+
+    /// <summary>A plan in which the service does not even start with all nodes says nothing about a fault.</summary>
+    private Attribution OfPlacement(Outage outage)
+    {
+        var (service, isConfined) = (outage.Service, outage.Cause == OutageCause.Confined);
+        var (starts, change) = (_placement.Starts(service, outage.Remaining), origin.ChangeOf(service.Needs));
+        if (!starts && (_placement.Starts(service, _given.AllNodes) || (isConfined && change is null)))
+            return Both("by Pacemaker's rules none of the remaining nodes may run it either");
+        return starts && isConfined
+            ? OnlyOcf("by Pacemaker's rules a remaining node may run it")
+            : Changed(change) ?? Undecided("no setting that both have explains it");
+    }
+
+    private bool Requires(RehearsedService service, params string[] values) =>
+        service.Needs.SelectMany(each => each.Members).All(member =>
+            origin.PrimitiveOf(member.Id) is { } primitive && values.Contains(_files.Meta(primitive, "requires")));
+
+    /// <summary>A delay or a longer wait does not change whether a poison pill confirms.</summary>
+    private Attribution? ChangedFencing()
+    {
+        var devices = _files.FenceDevices.Where(each => _files.Meta(each, "target-role") is not ("Stopped" or "stopped"))
+            .ToList();
+        return devices.Find(each => Imported(each) is null) is { } missing
+            ? Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out")
+            : Changed(origin.Change(ImportImpact.Fencing, each =>
+                each.Name == "fencing-level" || (devices.Contains(each) && Imported(each) is { IsWatchdog: false })));
+
+        FencingDevice? Imported(XElement device) =>
+            _given.Fencing.FirstOrDefault(each => each.Id == PlainName.Of(IdOf(device)));
+    }
+
+    private Attribution? ChangedQuorum() =>
+        _files.Corosync is null ? Undecided("the votes are assumed, so name corosync.conf too")
+        : _given.Quorum.Device is not null ? Undecided("an arbiter of Ocf stands in for corosync-qnetd here")
+        : _given.Quorum.LastManStanding is not null ? Undecided("Ocf's last-man-standing differs from Corosync's")
+        : Changed(origin.Imported.Remarks.FirstOrDefault(each => each.Impact == ImportImpact.Quorum));
+}

@@ -1,0 +1,117 @@
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Pacemaker;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+using static Ocf.Pacemaker.ClusterFiles;
+
+namespace Ocf.Cli;
+
+/// <summary>The Pacemaker cluster behind a rehearsal, and which of its parts became what.</summary>
+internal sealed class PacemakerOrigin
+{
+    private readonly CibFile _cib;
+    private readonly ILookup<int, XElement> _byLine;
+
+    public PacemakerOrigin(CibFile cib, (string Path, string Text)? corosync, ImportedCluster imported)
+    {
+        (_cib, Imported, Input) = (cib, imported, CibReader.ReadTree(cib.Xml, now: 0).Input);
+        Files = new ClusterFiles(
+            XElement.Parse(cib.Xml, LoadOptions.SetLineInfo),
+            corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());
+        _byLine = Files.Whole.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
+        // XML does not name its tool. These agents and ids come with SUSE's clusters and with crmsh's own setup.
+        UsesCrm = cib.Dialect == CibDialect.Crm || (cib.Dialect == CibDialect.Xml && Files.Whole.Descendants().Any(
+            each => IdOf(each) is "rsc-options" or "op-options" || Text(each, "provider") == "suse"
+                || Text(each, "type").StartsWith("external/", StringComparison.Ordinal)));
+    }
+
+    public ClusterFiles Files { get; }
+
+    public SchedulerInput Input { get; }
+
+    public ImportedCluster Imported { get; }
+
+    public ClusterConfiguration Cluster => Imported.Cluster;
+
+    /// <summary>Otherwise its administrator uses pcs.</summary>
+    public bool UsesCrm { get; }
+
+    /// <summary>How long Pacemaker waits for SBD without a disk; null if the CIB gives no such time.</summary>
+    public TimeSpan? WatchdogWait =>
+        Files.IsOn("have-watchdog", true) ? CibValue.Timeout(Option("stonith-watchdog-timeout")) : null;
+
+    public string Option(string name) => Files.Option(name) is { } pair ? Text(pair, "value") : "";
+
+    public string NameOf(NodeId node) => Imported.Names.Where(each => each.Value == Cluster.NameOf(node))
+        .Select(each => each.Key).FirstOrDefault(Cluster.NameOf(node));
+
+    /// <summary>Null for what the import has made up, such as the container of a bundle.</summary>
+    public XElement? PrimitiveOf(string id) => Files.Find(id) is { Name.LocalName: "primitive" } same ? same
+        : Files.Primitives.FirstOrDefault(each => PlainName.Of(IdOf(each)) == id)
+            ?? Files.Primitives.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == id);
+
+    /// <summary>The outermost resource of a service, and all resources in it.</summary>
+    public XElement[] PartsOf(string service) =>
+        (Files.Find(service) ?? Files.Resources.FirstOrDefault(
+            each => Imported.Names.GetValueOrDefault(IdOf(each)) == service))
+        ?.AncestorsAndSelf().LastOrDefault(IsResource)?.DescendantsAndSelf().Where(IsResource).ToArray() ?? [];
+
+    /// <summary>The locations that keep a service off some nodes by their names.</summary>
+    public IEnumerable<(LocationConstraint Ban, NodeSet Nodes)> BansOf(string service)
+    {
+        var ids = PartsOf(service).Select(IdOf).ToList();
+        return from location in Input.Locations
+               where location.Resources.SelectMany(Files.ResourcesOf).Any(ids.Contains)
+               let nodes = Cluster.AllNodes.Those(node => Bans(location, node))
+               where !nodes.IsEmpty
+               select (location, nodes);
+    }
+
+    public static bool IsLeftover(LocationConstraint ban) => ban.Id.StartsWith("cli-ban-", StringComparison.Ordinal);
+
+    /// <summary>The nodes from which nothing but a move that was never cleared bans the service.</summary>
+    public NodeSet LeftoverBans(string service)
+    {
+        var bans = BansOf(service).ToList();
+        return Cluster.AllNodes.Those(node => bans.FindAll(each => each.Nodes.Contains(node)) is [_, ..] own
+            && own.TrueForAll(each => IsLeftover(each.Ban)));
+    }
+
+    /// <summary>The first change of the import in a line that has such an element.</summary>
+    public ImportRemark? Change(ImportImpact impact, Func<XElement, bool> concerns) => Imported.Remarks.FirstOrDefault(
+        each => each.Impact == impact && !each.IsInherited && each.File == _cib.Path && _byLine[each.Line].Any(concerns)
+            // A hidden password gets a remark, and changes nothing in a simulation.
+            && !_byLine[each.Line].Any(pair => Text(pair, "value") is "******" or "lrm://"));
+
+    /// <summary>The first change of placement in these services, or in a constraint that names one.</summary>
+    public ImportRemark? ChangeOf(IEnumerable<RehearsedService> services)
+    {
+        var ids = services.SelectMany(each => PartsOf(each.Id)).Select(IdOf).ToHashSet();
+        return Change(ImportImpact.Placement, element => element.AncestorsAndSelf().Any(each =>
+            each.Name.LocalName is "crm_config" or "rsc_defaults" or "op_defaults" || ids.Contains(IdOf(each))
+            || (each.Parent?.Name == "constraints"
+                && References(each).SelectMany(name => Files.ResourcesOf(name.Value)).Any(ids.Contains))));
+    }
+
+    /// <summary>The operations that repeat, in all roles.</summary>
+    public IEnumerable<XElement> MonitorsOf(XElement primitive) => Files.Operations(primitive)
+        .Where(each => Text(each, "name") == "monitor" && Written.Milliseconds(Text(each, "interval")) > 0);
+
+    /// <summary>Those that watch the role in which it serves. One without a role does not watch a primary.</summary>
+    public IEnumerable<XElement> ServingMonitorsOf(XElement primitive) => MonitorsOf(primitive).Where(each =>
+        CibValue.RoleOf(Text(each, "role")) is var role and not Role.Stopped
+        && role == Role.Promoted == IsPromotable(primitive));
+
+    public bool IsPromotable(XElement primitive) => CloneOf(primitive) is { } clone
+        && (clone.Name == "master" || Written.IsTrue(Files.Meta(clone, "promotable") ?? ""));
+
+    private bool IsResource(XElement element) => Files.Find(IdOf(element)) == element;
+
+    private bool Bans(LocationConstraint location, NodeId node) => location.Rules.Count == 0
+        ? location.Score < 0 && string.Equals(location.Node, NameOf(node), StringComparison.OrdinalIgnoreCase)
+        : location.Rules.Any(rule => rule.Score < 0 && FixedFacts.Decide(rule) && FixedFacts.Fit(
+            location with { Rules = [rule] }, Cluster.Nodes[node.Index] with { Name = NameOf(node) }));
+}

@@ -1,0 +1,111 @@
+using System.Xml.Linq;
+using Ocf.Pacemaker;
+using static Ocf.Pacemaker.ClusterFiles;
+
+namespace Ocf.Cli;
+
+/// <summary>Writes changes of a CIB as commands of pcs(8) or crm(8), to be pasted into a shell.</summary>
+internal sealed class PacemakerScript(PacemakerOrigin origin)
+{
+    private readonly List<string> _lines = [];
+    private bool _isRefused;
+
+    /// <summary>None if a word of the files would break its line, or be taken for an option.</summary>
+    public IReadOnlyList<string> Lines => _isRefused ? [] : [.. _lines.Distinct()];
+
+    public static string Seconds(TimeSpan time) => $"{(long)Math.Ceiling(time.TotalSeconds)}s";
+
+    /// <summary>Adds a command or a comment. Each hole is a word or a list of words, and is quoted.</summary>
+    public void Add(FormattableString line) => _lines.Add(string.Format(
+        null, line.Format,
+        [
+            .. from hole in line.GetArguments()
+               select string.Join(' ', (hole as IEnumerable<string> ?? [$"{hole}"]).Select(Quote)),
+        ]).TrimEnd());
+
+    public void Add(FormattableString pcs, FormattableString crm) => Add(origin.UsesCrm ? crm : pcs);
+
+    /// <summary>Keeps the name that the CIB has for the property, since a newer one overrides an older one.</summary>
+    public void Property(string name, string value)
+    {
+        if (origin.Files.Option(name) is { } pair) name = Text(pair, "name");
+        Add($"pcs property set {name}={value}", $"crm configure property {name}={value}");
+    }
+
+    public void Meta(XElement resource, string name, string value) => Add(
+        $"pcs resource meta {IdOf(resource)} {name}={value}", $"crm resource meta {IdOf(resource)} set {name} {value}");
+
+    /// <param name="value">Null removes the parameter.</param>
+    public void Parameter(XElement device, string name, string? value)
+    {
+        var id = IdOf(device);
+        if (value is null) Add($"pcs stonith update {id} {name}=", $"crm resource param {id} delete {name}");
+        else Add($"pcs stonith update {id} {name}={value}", $"crm resource param {id} set {name} {value}");
+    }
+
+    public void Clear(string resource) => Add($"pcs resource clear {resource}", $"crm resource clear {resource}");
+
+    /// <summary>Has the serving role watched that often. No two monitors of a resource may share an interval.</summary>
+    public void Monitor(XElement primitive, TimeSpan interval)
+    {
+        var own = origin.ServingMonitorsOf(primitive).MinBy(IntervalOf);
+        while (origin.MonitorsOf(primitive).Any(each => each != own && IntervalOf(each) == interval))
+            interval += TimeSpan.FromSeconds(1);
+        if (own is not null)
+        {
+            var isOff = CibValue.Flag(Text(own, "enabled")) == false;
+            Operation(primitive, own, isOff ? "enabled" : "interval", isOff ? "true" : Seconds(interval));
+            return;
+        }
+
+        var (id, time) = (IdOf(primitive), Seconds(interval));
+        // Pacemaker before 2.1 knows only the old name of the role, and pcs 0.12 only the new one.
+        var role = origin.Files.Whole.Descendants().Any(each =>
+            each.Name == "master" || each.Attributes().Any(it => it.Value is "Master" or "Slave"))
+            ? "Master"
+            : "Promoted";
+        if (origin.IsPromotable(primitive))
+            Add(
+                $"pcs resource op add {id} monitor interval={time} role={role}",
+                $"crm configure monitor {id}:{role} {time}");
+        else if (Text(primitive, "class") == "stonith")
+            Add($"pcs stonith update {id} op monitor interval={time}", $"crm configure monitor {id} {time}");
+        else Add($"pcs resource op add {id} monitor interval={time}", $"crm configure monitor {id} {time}");
+
+        static TimeSpan? IntervalOf(XElement monitor) => CibValue.Time(Text(monitor, "interval"));
+    }
+
+    /// <summary>Changes one setting of an operation, and keeps its others.</summary>
+    public void Operation(XElement primitive, XElement operation, string name, string value)
+    {
+        var (id, action) = (IdOf(primitive), Text(operation, "name"));
+        var same = primitive.Elements("operations").Elements().Where(each => Text(each, "name") == action).ToList();
+        // pcs resets what is not repeated, and updates only the first operation of a name.
+        var settings = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value))
+            .Concat(operation.Descendants("nvpair").Select(it => (Name: Text(it, "name"), Value: Text(it, "value"))))
+            .Where(each => each.Name is not ("id" or "name") && each.Name != name)
+            .Select(each => $"{each.Name}={each.Value}").Prepend($"{name}={value}");
+        var isOwn = same.Contains(operation);
+        if (origin.UsesCrm)
+        {
+            // The path of 'set' has no escape for a dot.
+            var path = same.Count > 1 ? $"{id}.{action}.{Text(operation, "interval")}" : $"{id}.{action}";
+            if (isOwn && !id.Contains('.')) Add($"crm configure set {path}.{name} {value}");
+            else Add($"crm configure edit {id}  # and write: op {action} {settings}");
+        }
+        else if (isOwn && same.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
+        else
+        {
+            if (isOwn) Add($"pcs resource op remove {id} {action} interval={Text(operation, "interval")}");
+            Add($"pcs resource op add {id} {action} {settings}");
+        }
+    }
+
+    private string Quote(string word)
+    {
+        _isRefused |= word.StartsWith('-') || word.Any(char.IsControl);
+        return word != "" && word.All(each => char.IsAsciiLetterOrDigit(each) || "_-.,:/=%@+".Contains(each))
+            ? word
+            : $"'{word.Replace("'", @"'\''")}'";
+    }
+}

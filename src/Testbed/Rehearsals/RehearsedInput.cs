@@ -1,0 +1,30 @@
+using System.Text;
+using Ocf.Pacemaker;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>What a rehearsal knows of its files before any run.</summary>
+/// <param name="Origin">Null for a <c>cluster.yaml</c>.</param>
+internal sealed record RehearsedInput(
+    ImportedCluster Source, PacemakerOrigin? Origin, IReadOnlyList<DoctorFinding> Doctor)
+{
+    /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
+    public static RehearsedInput Read(IReadOnlyList<string> paths, Terminal terminal)
+    {
+        var files = ClusterSource.Texts(paths, terminal);
+        if (files is [var (path, text)] && InputFormat.MayBeYaml(text))
+        {
+            var cluster = ClusterSource.ReadYaml(path, text, terminal);
+            var findings = ClusterFileReader.IsMeant(Encoding.UTF8.GetBytes(text))
+                ? ClusterFileDoctor.Examine(path, text, new NoAgents())
+                : [];
+            return new(new(cluster, []), null, [.. findings.Select(each => new DoctorFinding(each, null, []))]);
+        }
+
+        var source = ClusterSource.Import(files, terminal);
+        var (cib, corosync) = (CibFile.Among(files), InputFormat.Find(files, InputKind.Corosync));
+        var origin = new PacemakerOrigin(cib, corosync, source);
+        return new(source, origin, [.. DoctorFinding.In(cib, corosync, origin)]);
+    }
+}
