@@ -26,6 +26,8 @@ internal sealed class CibFile
 
     public bool IsCrm => _crm is not null;
 
+    public CibDialect Dialect => IsCrm ? CibDialect.Crm : CibDialect.Xml;
+
     public IEnumerable<ImportRemark> Remarks =>
         from word in _crm?.Valueless ?? []
         select new ImportRemark(Path, word.Line, $"{word.Shown} has no value, so it has no effect")
@@ -81,4 +83,12 @@ internal sealed class CibFile
         _crm?.WordAt(fault.LineNumber) is { } word
             ? $"{Path}:{word.Line}:{word.Column}: {fault.Message.Split($" Line {fault.LineNumber},")[0]}"
             : $"{Path}: {fault.Message}");
+}
+
+/// <summary>The tool in whose words a configuration is written.</summary>
+internal enum CibDialect
+{
+    Xml,
+    Crm,
+    Pcs,
 }
