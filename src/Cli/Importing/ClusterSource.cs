@@ -13,15 +13,6 @@ internal static class ClusterSource
     public const string Description =
         "A cluster.yaml; or a CIB or the text of 'crm configure show', and its corosync.conf";
 
-    /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
-    public static ImportedCluster Read(IReadOnlyList<string> paths, Terminal terminal)
-    {
-        var files = Texts(paths, terminal);
-        return files is [var (path, text)] && InputFormat.MayBeYaml(text)
-            ? new ImportedCluster(ReadYaml(path, text, terminal), [])
-            : Import(files, terminal);
-    }
-
     /// <summary>Each file is read once, because one may be the standard input.</summary>
     public static (string Path, string Text)[] Texts(IEnumerable<string> paths, Terminal terminal) =>
         [.. paths.Select(path => (path, ClusterText.Read(path, terminal)))];

@@ -254,8 +254,9 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         var ids = services.SelectMany(service => service.Members.Where(each => lacks(service, each)))
             .Select(WrittenId).Distinct().ToList();
         if (ids.Count > 0)
-            yield return new($"give {Rehearsal.List(ids)} {setting}", [.. ids.Select(fix)], cluster => SimulatedCluster.Map(
-                cluster, group => group with
+            yield return new(
+                $"give {Rehearsal.List(ids)} {setting}", [.. ids.Select(fix)],
+                cluster => SimulatedCluster.Map(cluster, group => group with
                 {
                     Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
                 }));

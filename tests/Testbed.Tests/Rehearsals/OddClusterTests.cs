@@ -110,7 +110,7 @@ public sealed class OddClusterTests : IDisposable
         Assert.Matches("all nodes lose power for 10 s +it never ran", output);
         Assert.DoesNotContain("until repaired", output);
         var json = await ProgramRun.Of("rehearse", _file, "--seeds", "7", "-o", "json");
-        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"The rehearsal knows no change", json.Output);
+        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"Remove the ban of web", json.Output);
     }
 
     [Theory]

@@ -15,6 +15,7 @@ namespace Ocf.Cli;
 internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster)
 {
     private const string Timing = "it depends on the timing of events, and only Ocf's is simulated";
+    private const string SameResponse = "Pacemaker handles a failed resource by the same settings";
 
     private readonly PacemakerPlacement _placement = new(origin, cluster);
     private readonly ClusterFiles _files = origin.Files;
@@ -38,7 +39,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         failure.Broken is { } broken ? OfUnsafe(broken)
         : failure.Service is { } service && remedy is not null
             && remedy.Fixes.All(each => each is Fix.Monitor or Fix.Response or Fix.FailureTimeout)
-            ? Changed(origin.ChangeOf(service.Needs)) ?? Both("Pacemaker handles a failed resource by the same settings")
+            ? Changed(origin.ChangeOf(service.Needs)) ?? Both(SameResponse)
             : Undecided(Timing);
 
     private static Attribution Both(string reason) => new(FindingOwner.Both, reason);
@@ -108,7 +109,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
             ("death", { IsWatched: false }) => Both("Pacemaker learns of a death only from a monitor"),
             ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
                 Unless("Pacemaker obeys the same on-fail"),
-            ("death", _) when remedy is not null => Unless("Pacemaker handles a failed resource by the same settings"),
+            ("death", _) when remedy is not null => Unless(SameResponse),
             ("route", _) => Unless("Pacemaker adds up the same scores"),
             _ => null,
         };
@@ -148,8 +149,8 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
     /// <summary>A delay or a longer wait does not change whether a poison pill confirms.</summary>
     private Attribution? ChangedFencing()
     {
-        var devices = _files.FenceDevices.Where(each => _files.Meta(each, "target-role") is not ("Stopped" or "stopped"))
-            .ToList();
+        var devices = _files.FenceDevices
+            .Where(each => _files.Meta(each, "target-role") is not ("Stopped" or "stopped")).ToList();
         return devices.Find(each => Imported(each) is null) is { } missing
             ? Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out")
             : Changed(origin.Change(ImportImpact.Fencing, each =>
