@@ -5,9 +5,6 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>A heading of a report, and its items with their lines.</summary>
-internal sealed record ReportSection(string Title, string[][] Items);
-
 /// <summary>What a rehearsal has found, for all its reports.</summary>
 internal sealed record Rehearsal(
     ImportedCluster Source, RehearsedCluster Cluster, IReadOnlyList<RehearsalRow> Rows, RehearsalSwarm Swarm,
@@ -17,8 +14,6 @@ internal sealed record Rehearsal(
         "These are simulated downtimes of Ocf with this configuration, not those of Pacemaker.";
 
     private const int MostListed = 6;
-
-    public bool IsGood => Rows.All(row => row.IsGood) && Swarm.Failures.Count == 0;
 
     public string Name => Source.Cluster.Name;
 
@@ -35,30 +30,6 @@ internal sealed record Rehearsal(
             .. Cluster.Services.SelectMany(service => service.Members).Select(member => member.Agent),
             .. Cluster.Cluster.Fencing.Select(device => device.Agent),
         ]).Append(new TimeSource("a boot", TimeBasis.Guessed, "5 to 15 s; a physical server takes minutes"));
-
-    public ReportSection Import => new(
-        "What the import left out or changed",
-        [
-            .. from same in Source.Remarks.GroupBy(each => each.Impact)
-               from line in same.Key == ImportImpact.Cosmetic
-                   ? [$"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"]
-                   : same.Select(each => $"{each.What} ({PlaceOf(each)})").ToArray()
-               select new[] { $"{Word(same.Key)}: {line}" },
-        ]);
-
-    public ReportSection[] Findings => [SectionOf("What to fix", false), SectionOf("What to make faster", true)];
-
-    public ReportSection[] Notes =>
-    [
-        new("Where the times come from (a row is marked by the least reliable one)",
-        [
-            .. from same in Times.GroupBy(each => each.Basis)
-               orderby same.Key descending
-               select same.GroupBy(each => each.Times, each => each.Subject)
-                   .Select(each => $"{List(each)}: {each.Key}").Prepend(Explain(same.Key)).ToArray(),
-        ]),
-        new("What is assumed", [.. Assumed.Select(each => new[] { each })]),
-    ];
 
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
     public static Rehearsal Of(ImportedCluster source, KnownTimes known, RehearsalRunner runner, double? minutes)
@@ -87,6 +58,9 @@ internal sealed record Rehearsal(
     public static string Seconds(TimeSpan span) =>
         span.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture) + " s";
 
+    /// <summary>Nobody reads 754.2 s as twelve and a half minutes.</summary>
+    public static string Time(TimeSpan span) => span < TimeSpan.FromMinutes(2) ? Seconds(span) : Words.Span(span);
+
     public static string Word(TimeBasis basis) =>
         basis == TimeBasis.Lab ? "lab-measured" : basis.ToString().ToLowerInvariant();
 
@@ -96,36 +70,4 @@ internal sealed record Rehearsal(
         names.Distinct().ToList() is var all && all.Count > MostListed
             ? $"{string.Join(", ", all.Take(MostListed - 1))} and {all.Count - MostListed + 1} more"
             : string.Join(", ", all);
-
-    private static string PlaceOf(ImportRemark remark) =>
-        Path.GetFileName(remark.File) + (remark.Line > 0 ? $":{remark.Line}" : "");
-
-    private static string Explain(TimeBasis basis) => Word(basis) + basis switch
-    {
-        TimeBasis.Measured => ", in your cluster:",
-        TimeBasis.Lab => ", with Debian's agents, no data and emulated devices; yours may be much slower:",
-        _ => "; --agent-times and --device-times take your measurements:",
-    };
-
-    private ReportSection SectionOf(string title, bool areGood) => new(title,
-    [
-        .. from advice in Advice
-           where advice.Before.IsGood == areGood
-           orderby advice.Before.Service.Index
-           group advice by (advice.Before.Why, advice.Remedy) into same
-           select (string[])
-           [
-               $"{List(same.Select(each => each.Before.Service.Id))}: {same.Key.Why}", same.Key.Remedy,
-               .. same.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title).Select(Effect),
-           ],
-    ]);
-
-    /// <summary>Of the service that fares worst.</summary>
-    private static string Effect(IGrouping<string, Advice> same)
-    {
-        var (before, after, _, _) = same.OrderBy(each => (each.Before.Shown?.Severity, each.After?.Worst)).Last();
-        return after is null
-            ? $"When {before.Title}: {before.Result}."
-            : $"Tried when {before.Title}: {before.Result} before, {after.Result} after (at worst).";
-    }
 }

@@ -76,7 +76,8 @@ internal sealed class RehearsalCell(
         return scenario with { Expect = scenario.Expect with { Claims = [] } };
     }
 
-    public TimelineRun Record(ulong seed) => TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)));
+    public TimelineRun Record(ulong seed) =>
+        TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)), withChanges: false);
 
     /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)

@@ -46,7 +46,7 @@ internal sealed class RehearsalRow(
         _ => "",
     };
 
-    public string Result => IsGood ? Rehearsal.Seconds(Worst) : Trouble;
+    public string Result => IsGood ? Rehearsal.Time(Worst) : Trouble;
 
     /// <summary>That of the least reliable time in the downtime.</summary>
     public TimeBasis Basis => fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)

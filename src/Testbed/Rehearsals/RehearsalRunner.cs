@@ -39,10 +39,19 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         _runs += swarm.Runs;
     }
 
-    private void Each<TJob, TResult>(
-        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take)
+    /// <summary>Does other work that takes runs, in the order of the jobs.</summary>
+    public List<TResult> Map<TJob, TResult>(string phase, TJob[] jobs, Func<TJob, TResult> work)
     {
-        if (phase != "" && !terminal.ErrorIsLive && seeds.Count * (ulong)resources >= LeastLogged)
+        var results = new List<TResult>();
+        if (jobs.Length > 0) Each(phase, jobs.Length, jobs, work, results.Add, isAlwaysLogged: true);
+        return results;
+    }
+
+    private void Each<TJob, TResult>(
+        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take,
+        bool isAlwaysLogged = false)
+    {
+        if (phase != "" && !terminal.ErrorIsLive && (isAlwaysLogged || seeds.Count * (ulong)resources >= LeastLogged))
             terminal.Error.WriteLine(phase);
         using var progress = new ProgressLine(terminal, total);
         var done = 0L;

@@ -10,6 +10,9 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
 {
     public List<ulong> Seeds { get; } = [];
 
+    /// <summary>All that fails in these runs, so that an accepted first failure hides no other.</summary>
+    public List<FailureLine> Lines { get; } = [];
+
     public string Remedy { get; init; } = "";
 
     /// <inheritdoc cref="Advice.Whose"/>
@@ -79,16 +82,25 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         if (Failures.Find(each => each.What == what) is not { } known)
             Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service));
         known.Seeds.Add(run.Seed);
+        known.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(known.Lines)]);
     }
 
-    /// <summary>The smallest scenario that still fails so.</summary>
-    public string Shrink(SwarmFailure failure, CancellationToken stop)
+    /// <summary>The smallest scenario that still fails so, of those that so many runs can try.</summary>
+    public string Shrink(SwarmFailure failure, int runs, CancellationToken stop)
     {
-        var budget = new ShrinkBudget { KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested };
+        var budget = new ShrinkBudget
+        {
+            Runs = runs, KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested,
+        };
         return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, null)?.Text ?? Text;
     }
 
     private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));
+
+    private FailureLine LineOf(Failure failure) =>
+        cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id) is { } service
+            ? new(service.Id, Name, FailureLine.Down)
+            : new(failure.Id, Name, FailureLine.Unsafe);
 
     private static string IdOf(RehearsedService service) => $"service-{service.Index + 1}";
 

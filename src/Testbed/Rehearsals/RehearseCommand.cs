@@ -24,11 +24,6 @@ internal static class RehearseCommand
         };
         var seeds = SeedOptions.Many();
         seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns}, fewer if large)";
-        var folder = new Option<string?>("--results")
-        {
-            Description = "Leave the report here as a page, with a scenario and a timeline for each fault",
-            HelpName = "DIR",
-        };
         var times = new Option<string?>("--agent-times")
         {
             Description = "What 'ocf agent measure' wrote (default: the history of a CIB, or times of Debian's agents)",
@@ -41,11 +36,12 @@ internal static class RehearseCommand
         };
         var minutes = ExploreCommand.Minutes();
         minutes.Description = "Try random faults for so long, from seed 1 on (default: with the seeds)";
-        var format = FormatOption.Create("text", "json", "html");
         var command = new Command("rehearse", "Learn how long your services would be down, before it happens")
         {
-            files, seeds, minutes, folder, times, deviceTimes, format,
+            files, seeds, minutes, times, deviceTimes,
         };
+        var output = new ReportOptions(terminal);
+        output.AddTo(command);
         command.SetAction((parsed, stop) =>
         {
             var paths = parsed.GetValue(files) ?? [];
@@ -53,6 +49,7 @@ internal static class RehearseCommand
             if (RehearsedService.In(source.Cluster).Count == 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
+            var accepted = output.ReadAccepted(parsed, source.Cluster);
             var known = new KnownTimes(
                 parsed.GetValue(times) is { } agents ? AgentMeasureCommand.ReadModels(agents, terminal) : new(),
                 parsed.GetValue(deviceTimes) is { } path ? DeviceMeasureCommand.ReadModels(path, terminal) : new(),
@@ -64,17 +61,10 @@ internal static class RehearseCommand
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, (ulong)count)]);
             var runner = new RehearsalRunner(terminal, asked, source.Cluster.Resources.Count, stop);
             var rehearsal = Rehearsal.Of(source, known, runner, parsed.GetValue(minutes));
-            if (parsed.GetValue(folder) is { } results) RehearsalFolder.Save(results, rehearsal, stop);
-            Report(rehearsal, parsed.GetValue(format), parsed.GetValue(folder), terminal);
-            return Task.FromResult(rehearsal.IsGood ? ExitCode.Success : ExitCode.ClaimFailed);
+            var report = new RehearsalReport(rehearsal, accepted);
+            output.Write(parsed, report, runner, stop);
+            return Task.FromResult(report.Passes ? ExitCode.Success : ExitCode.ClaimFailed);
         });
         return command;
-    }
-
-    private static void Report(Rehearsal rehearsal, string? format, string? folder, Terminal terminal)
-    {
-        if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(rehearsal, stream));
-        else if (format == "html") new RehearsalPage(rehearsal, terminal.Output, null).Write();
-        else new RehearsalText(rehearsal, terminal).Write(folder);
     }
 }

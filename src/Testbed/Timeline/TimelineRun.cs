@@ -18,14 +18,15 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
     public string Repeat { get; init; } = new CommandText("sim run", Scenario.FileName).RepeatSeed(Result.Seed);
 
     /// <summary>Makes the run once more, and writes everything down.</summary>
-    public static TimelineRun Make(Scenario scenario, ulong seed, RunOptions? options = null)
+    /// <param name="withChanges">Also what each event changes in its node, which is many times slower.</param>
+    public static TimelineRun Make(Scenario scenario, ulong seed, RunOptions? options = null, bool withChanges = true)
     {
         scenario = scenario.For(seed);
         var result = ScenarioRunner.Run(
             scenario, seed, (options ?? RunOptions.Default) with
             {
                 Record = true,
-                RecordChanges = true,
+                RecordChanges = withChanges,
                 Aftermath = Aftermath,
             });
         return new TimelineRun(

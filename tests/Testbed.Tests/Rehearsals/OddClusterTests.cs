@@ -52,8 +52,8 @@ public sealed class OddClusterTests : IDisposable
             resources: [{id: db, agent: "ocf:heartbeat:Dummy", start-timeout: 10m}]
             """);
         var run = await ProgramRun.Of("rehearse", _file, "--seeds", "1", "--agent-times", _times);
-        Assert.Matches(@"  its node loses power +30\d\.\d s", run.Output);
-        Assert.Matches(@"its node is put in standby +31\d\.\d s", run.Output);
+        Assert.Matches(@"  its node loses power +5 min \d s", run.Output);
+        Assert.Matches(@"its node is put in standby +5 min 1\d s", run.Output);
         Assert.Contains("every service came back safely in 1 of 1 runs", run.Output);
         Assert.DoesNotMatch("never ran|unsafe|What to make faster", run.Output);
     }

@@ -1,0 +1,55 @@
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>A line of the file of <c>--accept</c>.</summary>
+/// <param name="Reason">Its comment; may be empty.</param>
+internal sealed record Acceptance(FailureLine Line, string Reason, string Place);
+
+/// <summary>The failures that a user knows and lives with. Only another one fails the rehearsal.</summary>
+internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
+{
+    private readonly ILookup<string, Acceptance> _bySubject = all.ToLookup(each => each.Line.Subject);
+
+    public IReadOnlyList<Acceptance> All => all;
+
+    /// <exception cref="CommandFailure">A line is malformed, or names what the cluster does not have.</exception>
+    public static AcceptedFailures Read(string path, ClusterConfiguration cluster)
+    {
+        string[] services = [.. RehearsedService.In(cluster).Select(each => each.Id)];
+        string[] faults =
+            [.. RehearsedFault.For(cluster).Select(each => each.Name), RehearsalSwarm.Name, FailureLine.AnyFault];
+        var lines = Encoding.UTF8.GetString(InputFiles.ReadBytes(path)).TrimStart('\uFEFF').Split('\n');
+        var read = new List<Acceptance>();
+        foreach (var (i, parts) in lines.Select(line => line.Split('#', 2, StringSplitOptions.TrimEntries)).Index())
+        {
+            if (parts[0] == "") continue;
+            var words = parts[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
+            var place = $"{path}:{i + 1}";
+            if (MistakeIn(words, services, faults) is { } mistake)
+                throw new CommandFailure(ExitCode.Usage, $"{place}: {mistake}");
+            read.Add(new Acceptance(new(words[0], words[1], words[2]), parts.ElementAtOrDefault(1) ?? "", place));
+        }
+
+        return new AcceptedFailures(read);
+    }
+
+    public IEnumerable<Acceptance> Covering(FailureLine found) =>
+        _bySubject[found.Subject].Where(each => each.Line.Covers(found));
+
+    public bool Covers(FailureLine found) => Covering(found).Any();
+
+    private static string? MistakeIn(string[] words, string[] services, string[] faults) => words switch
+    {
+        [['S', >= '0' and <= '9', ..], RehearsalSwarm.Name, FailureLine.Unsafe] => null,
+        [var service, var fault, var outcome] => Unknown(service, services, "service")
+            ?? Unknown(fault, faults, "fault") ?? Unknown(outcome, FailureLine.Outcomes, "outcome"),
+        _ => $"a line is SERVICE FAULT OUTCOME, such as '{services[0]} power down'; '-o failures' prints such lines",
+    };
+
+    private static string? Unknown(string word, string[] known, string kind) => known.Contains(word)
+        ? null
+        : $"this rehearsal has no {kind} '{word}'.{Suggestion.Hint(word, known, $"{kind}s")}";
+}

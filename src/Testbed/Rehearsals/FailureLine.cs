@@ -1,0 +1,28 @@
+namespace Ocf.Cli;
+
+/// <summary>A failure of a rehearsal, in the three words by which a user accepts it.</summary>
+/// <param name="Subject">A service, or the invariant that random faults violate.</param>
+internal sealed record FailureLine(string Subject, string Fault, string Outcome)
+{
+    public const string AnyFault = "*";
+    public const string Down = "down";
+    public const string SometimesDown = "sometimes-down";
+    public const string Unsafe = "unsafe";
+    public const string NeverRan = "never-ran";
+
+    public static readonly string[] Outcomes = [Down, SometimesDown, Unsafe, NeverRan];
+
+    /// <summary>A row that is both unsafe and down has two, so that accepting one does not hide the other.</summary>
+    public static IEnumerable<FailureLine> Of(RehearsalRow row)
+    {
+        var (service, fault) = (row.Service.Id, row.Fault.Name);
+        if (row.Shown is null) yield return new(service, AnyFault, NeverRan);
+        if (row.Shown?.Broken is not null) yield return new(service, fault, Unsafe);
+        if (row.Lost > 0) yield return new(service, fault, row.Lost == row.Runs ? Down : SometimesDown);
+    }
+
+    public bool Covers(FailureLine found) => Subject == found.Subject && (Fault == AnyFault || Fault == found.Fault)
+        && (Outcome == found.Outcome || (Outcome, found.Outcome) == (Down, SometimesDown));
+
+    public override string ToString() => $"{Subject} {Fault} {Outcome}";
+}

@@ -1,0 +1,32 @@
+namespace Ocf.Cli;
+
+/// <summary>Finds the services that no client uses, by the types of their agents.</summary>
+internal static class AuxiliaryServices
+{
+    /// <summary>These serve only the cluster.</summary>
+    private static readonly string[] Helpers =
+    [
+        "ping", "pingd", "ethmonitor", "ifspeed", "attribute", "SysInfo", "NodeUtilization", "ClusterMon", "MailTo",
+        "HealthCPU", "HealthIOWait", "HealthSMART", "storage-mon", "healthLNET", "healthLUSTRE", "azure-events",
+        "azure-events-az", "azure-lb", "SAPHanaTopology", "SAPHanaFilesystem", "controld", "lvmlockd", "clvm", "o2cb",
+    ];
+
+    /// <summary>These are services themselves, unless another one needs them and so includes their downtime.</summary>
+    private static readonly string[] Foundations =
+    [
+        "drbd", "LVM", "LVM-activate", "Filesystem", "ZFS", "Raid1", "mdraid", "iscsi", "crypt", "sfex", "portblock",
+        "IPaddr", "IPaddr2", "IPv6addr", "IPsrcaddr", "Route",
+    ];
+
+    public static HashSet<RehearsedService> Among(IReadOnlyList<RehearsedService> services)
+    {
+        var helpers = services.Where(each => ConsistsOf(each, Helpers)).ToList();
+        if (helpers.Count == services.Count) return [];
+        string[] lesser = [.. Helpers, .. Foundations];
+        var plain = services.Where(each => ConsistsOf(each, lesser)).ToHashSet();
+        return [.. helpers, .. services.Except(plain).SelectMany(each => each.Needs).Where(plain.Contains)];
+    }
+
+    private static bool ConsistsOf(RehearsedService service, string[] types) =>
+        service.Members.All(member => types.Contains(RehearsalModels.TypeOf(member)));
+}

@@ -1,0 +1,45 @@
+using static Ocf.Cli.TimelinePage;
+
+namespace Ocf.Cli;
+
+/// <summary>The worst downtime of some services under each fault, as a table whose cells lead to the rows.</summary>
+internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<RehearsedService> services)
+{
+    /// <summary>A fault is a sentence, and reads best at the head of a line. That leaves room for so many.</summary>
+    private const int MostServiceColumns = 5;
+
+    private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
+
+    public string ToHtml()
+    {
+        var faults = services.Select(each => report.Rows[each]).OrderByDescending(rows => rows.Count())
+            .SelectMany(rows => rows).Select(row => row.Fault).DistinctBy(fault => fault.Name).ToList();
+        string[] titles = [.. faults.Select(fault => Text(fault.Title))];
+        string[] names = [.. services.Select(service => Text(service.Id).Replace("_", "_<wbr>"))];
+        return services.Count <= MostServiceColumns
+            ? Table("few", names, titles, (column, line) => Cell(services[column], faults[line]))
+            : Table("many", titles, names, (column, line) => Cell(services[line], faults[column]));
+    }
+
+    private static string Table(string style, string[] columns, string[] lines, Func<int, int, string> cell)
+    {
+        var heads = columns.Select(name => $"<th scope=\"col\">{name}");
+        var body = lines.Select((name, line) =>
+            $"<tr><th scope=\"row\">{name}{string.Concat(columns.Select((_, column) => cell(column, line)))}\n");
+        return $"""
+            <div class="wide" tabindex="0"><table class="{style}">
+            <thead><tr><th scope="col">Worst downtime when{string.Concat(heads)}
+            <tbody>{string.Concat(body)}</table></div>
+            """;
+    }
+
+    private string Cell(RehearsedService service, RehearsedFault fault)
+    {
+        if (report.Rows[service].FirstOrDefault(each => each.Fault.Name == fault.Name) is not { } row)
+            return "<td class=\"quiet\">does not apply";
+        var (style, text) = !row.IsGood ? (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row))
+            : row.Worst == TimeSpan.Zero ? ("quiet", "none")
+            : (row.Worst < Long ? "time" : "time long", (row.Basis == TimeBasis.Guessed ? "≈ " : "") + row.Result);
+        return $"<td class=\"{style}\"><a href=\"#{Text(row.Name)}\">{text}</a>";
+    }
+}

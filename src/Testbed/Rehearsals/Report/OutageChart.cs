@@ -1,0 +1,115 @@
+using Ocf.Charts;
+using Ocf.Kernel;
+
+namespace Ocf.Cli;
+
+/// <summary>The part of a timeline from just before a fault until the service is back, in plain HTML.</summary>
+internal sealed class OutageChart
+{
+    /// <summary>A chart repeats a run and records it, so only the worst rows get one.</summary>
+    private const int MostRuns = 60;
+
+    /// <summary>The most recorded runs times resources.</summary>
+    private const int MostRecorded = 5000;
+
+    private const int MostCharts = 300;
+
+    /// <summary>So much is shown of an outage that does not end.</summary>
+    private static readonly TimeSpan Endless = TimeSpan.FromSeconds(30);
+
+    private readonly TimelineRun _run;
+    private readonly Outage _outage;
+    private readonly long _from;
+    private readonly long _until;
+
+    private OutageChart(TimelineRun run, Outage outage)
+    {
+        (_run, _outage) = (run, outage);
+        var fault = outage.FaultAt.Ticks;
+        var end = outage.Spans is not [.., var last] ? fault : outage.IsLost ? last.From + Endless.Ticks : last.Until;
+        var margin = BandChart.MarginOf(end - fault);
+        (_from, _until) = (Math.Max(0, fault - margin), Math.Min(run.End, end + margin));
+    }
+
+    /// <summary>Rows with the same worst run share its recording.</summary>
+    public static Dictionary<RehearsalRow, string> AllOf(RehearsalReport report, RehearsalRunner runner)
+    {
+        var most = Math.Clamp(MostRecorded / report.Rehearsal.Source.Cluster.Resources.Count, 1, MostRuns);
+        var runs = report.Ranked.Take(MostCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(most);
+        return runner.Map("drawing the worst runs", runs.ToArray(), same =>
+        {
+            var run = same.Key.Cell.Record(same.Key.Seed);
+            var nodes = NodeBands.Of(run);
+            return same.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(nodes))).ToList();
+        }).SelectMany(charts => charts).ToDictionary();
+    }
+
+    /// <summary>The style sheet hides a label that does not fit its band, so a legend names each colour.</summary>
+    private string ToHtml(IReadOnlyList<IReadOnlyList<Band>> nodes)
+    {
+        var (chart, shown) = (new BandChart(_from, _until), new List<Band>());
+        Add("service", ServiceBands());
+        foreach (var node in _run.Scenario.Cluster.AllNodes)
+        {
+            Add(_run.Scenario.Cluster.NameOf(node), Simplify(nodes[node.Index]), isHeading: true);
+            foreach (var member in _outage.Service.Members)
+                Add(member.Id, Simplify(ResourceBands.Of(_run, member.Index, node)));
+        }
+
+        chart.AddAxis("since the fault", _outage.FaultAt.Ticks);
+        var keys = shown.Select(band => band.Style).Distinct().Select(one => $"<i class=\"{one}\">{WordsOf(one)}</i>");
+        return $"{chart.ToHtml()}<div class=\"chart legend\">{string.Concat(keys)}</div>";
+
+        void Add(string label, IEnumerable<Band> bands, bool isHeading = false)
+        {
+            var visible = bands.Where(band => Math.Max(band.From, _from) < Math.Min(band.Until, _until)).ToList();
+            chart.AddRow(label, visible, isHeading);
+            shown.AddRange(visible);
+        }
+    }
+
+    /// <summary>An administrator asks whether a node has quorum, not in which view or who coordinates.</summary>
+    private static List<Band> Simplify(IEnumerable<Band> bands)
+    {
+        var joined = new List<Band>();
+        foreach (var band in bands)
+        {
+            var style = band.Style is "coordinator" or "alone" ? "member" : band.Style;
+            if (joined is [.., var last] && (last.Style, last.Until) == (style, band.From))
+                joined[^1] = last with { Until = band.Until };
+            else
+                joined.Add(band with { Style = style, Text = WordsOf(style) });
+        }
+
+        return joined;
+    }
+
+    private static string WordsOf(string style) => style switch
+    {
+        "active" => "up",
+        "outage" => "down",
+        "both" => "runs twice",
+        "member" => "has quorum",
+        "powerless" => "no quorum",
+        "split" => "rival quorum",
+        "down" => "no cluster process",
+        "frozen" => "hangs",
+        "joining" or "fenced" or "off" => style,
+        _ => throw new InvariantViolation($"no words for the band '{style}'"),
+    };
+
+    private IEnumerable<Band> ServiceBands()
+    {
+        var up = _from;
+        foreach (var (from, until) in _outage.Spans)
+        {
+            yield return new Band(up, from, "active", "up");
+            yield return new Band(from, until, "outage", _outage.IsLost && until == _run.End
+                ? "down until repaired"
+                : $"down for {Rehearsal.Time(new TimeSpan(until - from))}");
+            up = until;
+        }
+
+        yield return new Band(up, _until, "active", "up");
+    }
+}

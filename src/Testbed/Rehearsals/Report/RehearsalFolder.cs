@@ -1,0 +1,57 @@
+namespace Ocf.Cli;
+
+/// <summary>What <c>--results</c> gets: the page, scenarios, and every event of the worst runs.</summary>
+internal sealed class RehearsalFolder(string folder, RehearsalReport report, RehearsalRunner runner)
+{
+    public const string Page = "index.html";
+
+    /// <summary>The most scenarios times resources: each file has the whole cluster.</summary>
+    private const int MostWritten = 100_000;
+
+    /// <summary>Fewer runs take hardly a step out of a scenario.</summary>
+    private const int LeastShrinkRuns = 10;
+
+    private readonly Rehearsal _rehearsal = report.Rehearsal;
+    private readonly HashSet<string> _files = [];
+
+    /// <param name="timelines">So many rows get a page with every event, and as many failures of the swarm.</param>
+    public void Save(IReadOnlyDictionary<RehearsalRow, string> charts, int timelines, CancellationToken stop)
+    {
+        var (swarm, ranked) = (_rehearsal.Swarm, report.Ranked.ToList());
+        var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);
+        foreach (var (row, worst) in ranked.Take(scenarios))
+            SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds));
+        SaveScenario(RehearsalSwarm.Name, swarm.Text);
+        // A run of the swarm is several times as long as another, and shrinking must not outlast the rehearsal.
+        var runs = Math.Max(LeastShrinkRuns, _rehearsal.Runs / 8 / Math.Max(1, swarm.Failures.Count));
+        var shrunk = runner.Map(
+            "shrinking the random faults", [.. swarm.Failures.OrderBy(report.IsAccepted).DistinctBy(each => each.Name)],
+            failure => (failure.Name, Text: swarm.Shrink(failure, runs, stop)));
+        foreach (var (name, text) in shrunk) SaveScenario(name, text);
+        _files.UnionWith(runner.Map(
+            "writing their timelines", [.. shrunk.Take(timelines)], each => SaveTimeline(each.Name, Record(each))));
+        _files.UnionWith(runner.Map(
+            "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
+            each => SaveTimeline(each.Row.Name, each.Worst.Cell.Record(each.Worst.Seed))));
+        TextFile.Save(Path.Combine(folder, Page), page => new RehearsalPage(report, charts, _files, page).Write());
+    }
+
+    private static TimelineRun Record((string Name, string Text) file)
+    {
+        var scenario = EmbeddedScenario.Parse(file.Text, file.Name);
+        return TimelineRun.Make(scenario, scenario.Seeds.All().First(), withChanges: false);
+    }
+
+    private void SaveScenario(string name, string text)
+    {
+        TextFile.Save(Path.Combine(folder, $"{name}.yaml"), writer => writer.Write(text));
+        _files.Add($"{name}.yaml");
+    }
+
+    private string SaveTimeline(string name, TimelineRun run)
+    {
+        var repeat = new CommandText("sim run", Path.Combine(folder, $"{name}.yaml")).RepeatSeed(run.Result.Seed);
+        TimelineFile.WriteTo(Path.Combine(folder, $"{name}.html"), run with { Repeat = repeat });
+        return $"{name}.html";
+    }
+}

@@ -1,0 +1,78 @@
+namespace Ocf.Cli;
+
+/// <summary>A rehearsal as all formats show it: its verdict, and which services come first.</summary>
+internal sealed class RehearsalReport
+{
+    /// <summary>More services do not fit on a screen.</summary>
+    private const int MostLeading = 20;
+
+    public RehearsalReport(Rehearsal rehearsal, AcceptedFailures accepted)
+    {
+        (Rehearsal, Accepted, Rows) = (rehearsal, accepted, rehearsal.Rows.ToLookup(row => row.Service));
+        Failures =
+        [
+            .. rehearsal.Rows.SelectMany(FailureLine.Of).Union(rehearsal.Swarm.Failures.SelectMany(each => each.Lines)),
+        ];
+        Unused = [.. accepted.All.Except(Failures.SelectMany(accepted.Covering))];
+        var all = rehearsal.Cluster.Services;
+        var auxiliary = AuxiliaryServices.Among(all);
+        // Folding must not hide a failure that no other service shows.
+        var shown = all.Except(auxiliary).SelectMany(PatternOf).ToHashSet();
+        Auxiliary = [.. all.Where(each => auxiliary.Contains(each) && PatternOf(each).All(shown.Contains))];
+        // One service of each kind comes first, or hundreds that fail alike would hide the one that differs.
+        var ranked = from service in all.Except(Auxiliary)
+                     group service by string.Join(' ', PatternOf(service)) into same
+                     from each in same.OrderByDescending(one => Rows[one].Max(row => row.Worst)).Index()
+                     orderby same.Key == "", each.Index
+                     select each.Item;
+        Leading = [.. ranked.Take(MostLeading).OrderBy(each => each.Index)];
+        Further = [.. all.Except(Auxiliary).Except(Leading)];
+    }
+
+    public Rehearsal Rehearsal { get; }
+
+    public AcceptedFailures Accepted { get; }
+
+    public ILookup<RehearsedService, RehearsalRow> Rows { get; }
+
+    /// <summary>Accepted or not.</summary>
+    public IReadOnlyList<FailureLine> Failures { get; }
+
+    /// <summary>What is accepted, but did not occur.</summary>
+    public IReadOnlyList<Acceptance> Unused { get; }
+
+    public IReadOnlyList<RehearsedService> Leading { get; }
+
+    public IReadOnlyList<RehearsedService> Further { get; }
+
+    public IReadOnlyList<RehearsedService> Auxiliary { get; }
+
+    public IEnumerable<FailureLine> Unaccepted => Failures.Where(each => !Accepted.Covers(each));
+
+    public bool Passes => !Unaccepted.Any();
+
+    public string Verdict => Failures.Count == 0 ? "Every service comes back after every rehearsed fault."
+        : Passes ? $"Every service comes back, apart from {Words.Count(Failures.Count, "accepted failure")}."
+        : Accepted.All.Count > 0 ? $"Not accepted: {Rehearsal.List(Unaccepted.Select(each => $"'{each}'"))}."
+        : Failures.Any(each => each.Outcome == FailureLine.Unsafe) ? "Some faults can destroy data in this cluster."
+        : Rehearsal.Rows.All(row => row.IsGood) ? "This cluster recovers from each fault, but not from several at once."
+        : "This cluster does not recover from every fault.";
+
+    /// <summary>The rows that most deserve a timeline come first.</summary>
+    public IEnumerable<(RehearsalRow Row, Outage Worst)> Ranked =>
+        from row in Rehearsal.Rows
+        from worst in new[] { row.Shown }.OfType<Outage>()
+        orderby Leading.Contains(row.Service) descending, Fails(row) descending, worst.Severity descending
+        select (row, worst);
+
+    public bool Fails(RehearsalRow row) => !FailureLine.Of(row).All(Accepted.Covers);
+
+    public bool IsAccepted(RehearsalRow row) => !row.IsGood && !Fails(row);
+
+    public bool IsAccepted(SwarmFailure failure) => failure.Lines.All(Accepted.Covers);
+
+    public string ResultOf(RehearsalRow row) => row.Result + (IsAccepted(row) ? " (accepted)" : "");
+
+    private IEnumerable<(string Fault, string Outcome)> PatternOf(RehearsedService service) =>
+        Rows[service].Where(Fails).SelectMany(FailureLine.Of).Select(line => (line.Fault, line.Outcome));
+}

@@ -1,0 +1,62 @@
+namespace Ocf.Cli;
+
+/// <summary>A rehearsal for its reader: how long each service is down, what helps, and what that rests on.</summary>
+internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
+{
+    private const int TitleWidth = 58;
+
+    private readonly int _timeWidth = report.Rehearsal.Rows.Where(row => row.IsGood)
+        .SelectMany(row => new[] { row.Median, row.Worst }).Select(time => Rehearsal.Time(time).Length + 1)
+        .Append(8).Max();
+
+    /// <param name="folder">Where the results are; null if none were written.</param>
+    public void Write(string? folder)
+    {
+        var (output, rehearsal, sections) = (terminal.Output, report.Rehearsal, new ReportSections(report));
+        output.WriteLine($"{rehearsal.Name}: {rehearsal.Size}\n{Rehearsal.Caveat}");
+        Write(sections.Import);
+        foreach (var service in rehearsal.Cluster.Services.Except(report.Auxiliary)) Write(service);
+        if (report.Auxiliary.Count > 0) output.WriteLine("\nAuxiliary resources");
+        foreach (var service in report.Auxiliary) Write(service);
+        output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
+        foreach (var failure in rehearsal.Swarm.Failures) Write(sections.ItemOf(failure), !report.IsAccepted(failure));
+        foreach (var section in sections.Findings.Concat(sections.Notes)) Write(section);
+        output.WriteLine($"\n{(report.Passes ? terminal.Good(report.Verdict) : terminal.Bad(report.Verdict))}");
+        if (!report.Passes)
+            output.WriteLine("If a failure is intended, save its line from '-o failures' for '--accept FILE'.");
+        if (folder is not null)
+            output.WriteLine($"Each fault with its timeline: {Path.Combine(folder, RehearsalFolder.Page)}");
+        else if (!report.Passes)
+            output.WriteLine("With '--results DIR' each fault comes with its scenario and its timeline.");
+    }
+
+    private void Write(RehearsedService service)
+    {
+        var (heading, rows) = ($"{service.Id} is down when", report.Rows[service]);
+        var width = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
+        terminal.Output.WriteLine($"\n{heading.PadRight(width)} {Columns("median", "worst", "times")}");
+        foreach (var row in rows) terminal.Output.WriteLine($"  {row.Title.PadRight(width - 2)} {Figures(row)}");
+    }
+
+    private void Write(ReportSection section)
+    {
+        if (section.Items.Length > 0) terminal.Output.WriteLine($"\n{section.Title}");
+        foreach (var item in section.Items) Write(item, isBad: false);
+    }
+
+    private void Write(ReportItem item, bool isBad)
+    {
+        terminal.Output.WriteLine($"- {(isBad ? terminal.Bad(item.Head) : item.Head)}");
+        foreach (var line in item.Lines) terminal.Output.WriteLine($"  {line}");
+        if (item.Whose is { } whose) terminal.Output.WriteLine($"  {whose.Sentence}");
+        if (item.Commands.Count > 0) terminal.Output.WriteLine($"  {ReportItem.CommandsTitle}");
+        foreach (var command in item.Commands) terminal.Output.WriteLine($"    {command}");
+    }
+
+    private string Figures(RehearsalRow row) => report.Fails(row) ? terminal.Bad(row.Trouble)
+        : row.IsGood ? Columns(Rehearsal.Time(row.Median), Rehearsal.Time(row.Worst), Rehearsal.Word(row.Basis))
+        : terminal.Dim(report.ResultOf(row));
+
+    private string Columns(string median, string worst, string basis) =>
+        $"{median.PadLeft(_timeWidth)} {worst.PadLeft(_timeWidth)}  {basis}";
+}

@@ -1,0 +1,53 @@
+using System.CommandLine;
+using Ocf.Configuration;
+
+namespace Ocf.Cli;
+
+/// <summary>The options of <c>ocf rehearse</c> that say how its result is judged and where it goes.</summary>
+internal sealed class ReportOptions(Terminal terminal)
+{
+    /// <summary>A page with every event costs as much as dozens of runs.</summary>
+    private const int UsualTimelines = 3;
+
+    private readonly Option<string?> _accept = new("--accept")
+    {
+        Description = "Fail only on failures that this file does not list ('-o failures' prints such a file)",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string?> _folder = new("--results")
+    {
+        Description = "Leave the report here as a page, with a scenario and a timeline for each fault",
+        HelpName = "DIR",
+    };
+
+    private readonly Option<int?> _timelines = NumberOption.Optional(
+        "--timelines", "N", $"With --results: write every event of the N worst rows (default: {UsualTimelines})", 0);
+
+    private readonly Option<string> _format = FormatOption.Create("text", "json", "html", "failures");
+
+    public void AddTo(Command command)
+    {
+        foreach (var option in (Option[])[_accept, _folder, _timelines, _format]) command.Add(option);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(_timelines) is not null && result.GetResult(_folder) is null)
+                result.AddError("--timelines needs --results DIR");
+        });
+    }
+
+    public AcceptedFailures ReadAccepted(ParseResult parsed, ClusterConfiguration cluster) =>
+        parsed.GetValue(_accept) is { } path ? AcceptedFailures.Read(path, cluster) : new([]);
+
+    public void Write(ParseResult parsed, RehearsalReport report, RehearsalRunner runner, CancellationToken stop)
+    {
+        var (folder, format) = (parsed.GetValue(_folder), parsed.GetValue(_format));
+        var charts = folder is not null || format == "html" ? OutageChart.AllOf(report, runner) : [];
+        var timelines = parsed.GetValue(_timelines) ?? UsualTimelines;
+        if (folder is not null) new RehearsalFolder(folder, report, runner).Save(charts, timelines, stop);
+        if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(report, stream));
+        else if (format == "html") new RehearsalPage(report, charts, [], terminal.Output).Write();
+        else if (format == "text") new RehearsalText(report, terminal).Write(folder);
+        else foreach (var line in report.Unaccepted) terminal.Output.WriteLine(line);
+    }
+}

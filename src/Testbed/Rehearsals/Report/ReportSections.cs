@@ -1,0 +1,107 @@
+using Ocf.Pacemaker;
+
+namespace Ocf.Cli;
+
+/// <summary>A heading of a report, and its items.</summary>
+internal sealed record ReportSection(string Title, ReportItem[] Items);
+
+/// <summary>A finding or a note. Its lines follow the head, and the commands follow them.</summary>
+internal sealed record ReportItem(string Head, params string[] Lines)
+{
+    /// <summary>A remedy has the words of a cluster.yaml, and its commands those of the input.</summary>
+    public const string CommandsTitle = "In Pacemaker:";
+
+    public Attribution? Whose { get; init; }
+
+    public IReadOnlyList<string> Commands { get; init; } = [];
+}
+
+/// <summary>The sentences that the text and the page share.</summary>
+internal sealed class ReportSections(RehearsalReport report)
+{
+    private readonly Rehearsal _rehearsal = report.Rehearsal;
+
+    public ReportSection Import => new(
+        "What the import left out or changed",
+        [
+            .. from same in _rehearsal.Source.Remarks.GroupBy(each => each.Impact)
+               from line in same.Key == ImportImpact.Cosmetic
+                   ? [$"{Words.Count(same.Count(), "setting")}, which 'ocf import' lists"]
+                   : same.Select(each => $"{each.What} ({PlaceOf(each.File, each.Line)})").ToArray()
+               select new ReportItem($"{Rehearsal.Word(same.Key)}: {line}"),
+        ]);
+
+    public ReportSection[] Findings =>
+    [
+        SectionOf("What to fix", report.Fails),
+        SectionOf("What to make faster", row => row.IsGood),
+        new("What 'ocf doctor' finds", [.. _rehearsal.Doctor.Select(ItemOf)]),
+        new("What is accepted", [.. report.Accepted.All.Except(report.Unused).Select(ItemOf)]),
+        new("What is accepted, but did not occur", [.. report.Unused.Select(ItemOf)]),
+    ];
+
+    public ReportSection[] Notes =>
+    [
+        new("Where the times come from (a row is marked by the least reliable one)",
+        [
+            .. from same in _rehearsal.Times.GroupBy(each => each.Basis)
+               orderby same.Key descending
+               let alike = same.GroupBy(each => each.Times, each => each.Subject)
+               select new ReportItem(Explain(same.Key), [.. alike.Select(all => $"{Rehearsal.List(all)}: {all.Key}")]),
+        ]),
+        new("What is assumed", [.. _rehearsal.Assumed.Select(each => new ReportItem(each))]),
+    ];
+
+    public ReportItem ItemOf(SwarmFailure failure) => report.IsAccepted(failure)
+        ? new($"{failure.What} ({failure.Share}; accepted)")
+        : new($"{failure.What} ({failure.Share})", failure.Remedy)
+        {
+            Whose = failure.Whose, Commands = failure.Commands,
+        };
+
+    private static ReportItem ItemOf(Acceptance accepted) => new(
+        $"{accepted.Line}{(accepted.Reason == "" ? "" : ": ")}{accepted.Reason} ({Path.GetFileName(accepted.Place)})");
+
+    private static ReportItem ItemOf(DoctorFinding found)
+    {
+        var (file, line, _, _, isError, problem, remedy) = found.Finding;
+        return new($"{(isError ? "error" : "warning")}: {problem} ({PlaceOf(file, line)})", $"Fix: {remedy}")
+        {
+            Whose = found.Whose, Commands = found.Commands,
+        };
+    }
+
+    private static string PlaceOf(string file, int line) => Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
+
+    private static string Explain(TimeBasis basis) => Rehearsal.Word(basis) + basis switch
+    {
+        TimeBasis.Measured => ", in your cluster:",
+        TimeBasis.Lab => ", with Debian's agents, no data and emulated devices; yours may be much slower:",
+        _ => "; --agent-times and --device-times take your measurements:",
+    };
+
+    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> concerns) => new(title,
+    [
+        .. from advice in _rehearsal.Advice
+           where concerns(advice.Before)
+           orderby report.Auxiliary.Contains(advice.Before.Service), advice.Before.Service.Index
+           group advice by (advice.Before.Why, advice.Remedy, advice.Whose) into same
+           let effects = same.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
+           select new ReportItem(
+               $"{Rehearsal.List(same.Select(each => each.Before.Service.Id))}: {same.Key.Why}",
+               [same.Key.Remedy, .. effects.Select(Effect)])
+           {
+               Whose = same.Key.Whose,
+               Commands = [.. same.Select(each => each.Commands).Distinct().SelectMany(all => all).Distinct()],
+           },
+    ]);
+
+    /// <summary>Of the service that fares worst.</summary>
+    private static string Effect(IGrouping<string, Advice> same)
+    {
+        var worst = same.OrderBy(each => (each.Before.Shown?.Severity, each.After?.Worst)).Last();
+        return worst.After is { } after
+            ? $"Tried when {worst.Before.Title}: {worst.Before.Result} before, {after.Result} after (at worst)."
+            : $"When {worst.Before.Title}: {worst.Before.Result}.";
+    }
+}
