@@ -89,6 +89,9 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Whether a fault of its agent is in force on some node.</summary>
     bool IsAgentBroken(int resource) => false;
 
+    /// <summary>The same of any resource. This is asked after each change, so a world should not search them.</summary>
+    internal bool IsAnyAgentBroken() => Enumerable.Range(0, ResourceCount).Any(IsAgentBroken);
+
     /// <summary>Whether a stop has ever failed there.</summary>
     bool HasFailedStop(NodeId node) => HasFailedAction(node);
 

@@ -67,9 +67,7 @@ internal sealed class Settling
         _memory = Memory * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         if (_fencingSeen != truth.Fencing.Count) (_fencingSeen, _busyUntil) = (truth.Fencing.Count, Now);
         if (IsAgentBroken) AgentBrokenAt = Now;
-        IsAgentBroken = false;
-        for (var i = 0; i < truth.ResourceCount && truth is IExactTruth exact; i++)
-            IsAgentBroken |= exact.IsAgentBroken(i);
+        IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
         var up = nodes.Those(truth.IsUp);
         var isCalm = !IsAgentBroken && !commands.IsAnyUnmanaged && IsCalm(truth, up, nodes - up);

@@ -9,6 +9,8 @@ internal sealed class AgentFaultList
     private readonly List<AgentFault> _faults = [];
     private readonly List<AgentFault> _stuck = [];
 
+    public bool IsAnyBroken => _stuck.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
+
     public void Add(AgentFault fault) => _faults.Add(fault);
 
     public void Remove(AgentFault fault)

@@ -384,11 +384,15 @@ internal sealed class PhysicalTruth
     public void Observed()
     {
         Beliefs.Observed();
+        foreach (var resource in Touched)
+        {
+            _resources[resource].Observed();
+            _promotions[resource].Observed();
+        }
+
         Touched.Clear();
         NewlyBegun.Clear();
         NewlyPromoted.Clear();
-        foreach (var resource in _resources) resource.Observed();
-        foreach (var promotion in _promotions) promotion.Observed();
     }
 
     /// <summary>A plan may wait for any action but a recurring monitor.</summary>

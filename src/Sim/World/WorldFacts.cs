@@ -176,6 +176,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource));
 
+    bool IExactTruth.IsAnyAgentBroken() => world.Nodes.Any(node => node.Agents.Faults.IsAnyBroken);
+
     public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
 
     public bool IsWantedInDoubt(int group) =>
