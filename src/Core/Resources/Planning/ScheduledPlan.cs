@@ -12,6 +12,9 @@ internal sealed class ScheduledPlan
     /// <summary>With fewer steps, a plan costs too little to be worth saving.</summary>
     private const int ManySteps = 500;
 
+    /// <summary>With more groups, even a short schedule has far more steps due than a node takes.</summary>
+    private const int ManyGroups = 100;
+
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
     private readonly StepRules _rules;
@@ -57,7 +60,7 @@ internal sealed class ScheduledPlan
         // Most reports change nothing that a schedule depends on: under faults, two thirds of the plans keep theirs.
         var input = new PlanningInput(_model, situation, _plan.Losses);
         if (_schedule?.Input.IsSameAs(input) != true) _steps.Take((_schedule = ClusterSchedule.Of(input)).Steps);
-        _steps.Reopen(QueueOf);
+        _steps.Reopen(UsesQueues() ? QueueOf : static _ => 0);
         FindOvertaken();
         Array.Clear(_unprobed);
         for (var i = 0; i < _unprobed.Length; i++)
@@ -193,11 +196,15 @@ internal sealed class ScheduledPlan
         }
     }
 
+    /// <summary>A backlog can delay a promotion. Only a long schedule is worth that.</summary>
+    private bool UsesQueues() => Schedule.Steps.Length > ManySteps || (_model.Groups.Length > ManyGroups
+        && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote));
+
     /// <summary>Zero for a step that has its own limit or urgency, or that another one has to know of.</summary>
     private int QueueOf(PlannedAction step)
     {
         var (group, isStop) = (_model.GroupOf(step.Resource), step.Action == AgentAction.Stop);
-        if (Schedule.Steps.Length <= ManySteps || group.CloneOptions is not null) return 0;
+        if (group.CloneOptions is not null) return 0;
         if (isStop ? _model.Restarts.Concerns(group) : step.Action != AgentAction.Start) return 0;
         foreach (var member in group.Members)
             if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
