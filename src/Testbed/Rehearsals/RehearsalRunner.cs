@@ -32,6 +32,19 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         return [.. byService.Select(all => new RehearsalRow(cluster, all.Key, fault, [.. all]))];
     }
 
+    /// <summary>The rows of all faults with one seed. Fault by fault, that would keep one processor busy.</summary>
+    public List<RehearsalRow> Survey(RehearsedCluster cluster, ulong seed)
+    {
+        var rows = new List<RehearsalRow>();
+        var batches = RehearsedFault.For(cluster.Given)
+            .SelectMany(fault => fault.Batches(cluster.Running), (fault, all) => new Batch(cluster, fault, all))
+            .ToList();
+        Each(
+            "checking a change against all faults", batches.Count, batches,
+            batch => RowsOf(cluster, batch.Fault, Measure(batch, seed)), rows.AddRange);
+        return rows;
+    }
+
     public void Run(RehearsalSwarm swarm, IEnumerable<ulong> some, long total, string phase)
     {
         var scenario = swarm.Scenario;

@@ -10,6 +10,9 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
 
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
 
+    private readonly Dictionary<RehearsalRow, Attribution?> _whose =
+        report.Rehearsal.Advice.ToDictionary(each => each.Before, each => each.Whose);
+
     public string ToHtml()
     {
         var faults = services.Select(each => report.Rows[each]).OrderByDescending(rows => rows.Count())
@@ -40,6 +43,16 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
         var (style, text) = !row.IsGood ? (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row))
             : row.Worst == TimeSpan.Zero ? ("quiet", "none")
             : (row.Worst < Long ? "time" : "time long", (row.Basis == TimeBasis.Guessed ? "≈ " : "") + row.Result);
-        return $"<td class=\"{style}\"><a href=\"#{Text(row.Name)}\">{text}</a>";
+        var owner = report.Fails(row) && _whose.GetValueOrDefault(row) is { } whose
+            ? $"<small class=\"whose {whose.Key}\">{WordsOf(whose.Owner)}</small>"
+            : "";
+        return $"<td class=\"{style}\"><a href=\"#{Text(row.Name)}\">{text}</a>{owner}";
     }
+
+    private static string WordsOf(FindingOwner owner) => owner switch
+    {
+        FindingOwner.Both => "also with Pacemaker",
+        FindingOwner.OnlyOcf => "only with Ocf",
+        _ => "perhaps also with Pacemaker",
+    };
 }

@@ -18,6 +18,8 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     public void Save(IReadOnlyDictionary<RehearsalRow, string> charts, int timelines, CancellationToken stop)
     {
         var (swarm, ranked) = (_rehearsal.Swarm, report.Ranked.ToList());
+        // Rows that share their worst run have the same events, so one row of each run comes first.
+        ranked = [.. ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines).Union(ranked)];
         var scenarios = Math.Max(timelines, MostWritten / _rehearsal.Source.Cluster.Resources.Count);
         foreach (var (row, worst) in ranked.Take(scenarios))
             SaveScenario(row.Name, worst.Cell.Write(row.Service, _rehearsal.Seeds));

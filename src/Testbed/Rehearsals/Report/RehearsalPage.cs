@@ -28,12 +28,12 @@ internal sealed class RehearsalPage(
             <style>{BandChart.StyleSheet}{EmbeddedScenario.Text("Rehearsals.rehearsal.css")}</style>
             <h1>Rehearsal of {name}</h1>
             <p><strong class="{(report.Passes ? "good" : "bad")}">{Text(report.Verdict)}</strong>
-            <span class="quiet">{_rehearsal.Size}</span></p>
+            <span class="quiet">{_rehearsal.Size}</span><br>{Rehearsal.Caveat}</p>
             {new DowntimeTable(report, report.Leading).ToHtml()}
             """);
         Fold(all => page.WriteLine(new DowntimeTable(report, all).ToHtml()));
         page.WriteLine($"""
-            <p class="note">{Rehearsal.Caveat} A time with ≈ rests on a guess, and a shaded one is a minute or more.
+            <p class="note">A time with ≈ rests on a guess, and a shaded one is a minute or more.
             Each cell leads to its worst run.</p>
             """);
         foreach (var section in _sections.Findings) Write(section, "findings");

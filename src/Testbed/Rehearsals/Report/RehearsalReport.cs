@@ -73,6 +73,7 @@ internal sealed class RehearsalReport
 
     public string ResultOf(RehearsalRow row) => row.Result + (IsAccepted(row) ? " (accepted)" : "");
 
-    private IEnumerable<(string Fault, string Outcome)> PatternOf(RehearsedService service) =>
-        Rows[service].Where(Fails).SelectMany(FailureLine.Of).Select(line => (line.Fault, line.Outcome));
+    private IEnumerable<(string Fault, bool IsUnsafe)> PatternOf(RehearsedService service) =>
+        from line in Rows[service].Where(Fails).SelectMany(FailureLine.Of)
+        select (line.Fault, line.Outcome == FailureLine.Unsafe);
 }

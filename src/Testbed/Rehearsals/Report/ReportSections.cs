@@ -92,7 +92,7 @@ internal sealed class ReportSections(RehearsalReport report)
                [same.Key.Remedy, .. effects.Select(Effect)])
            {
                Whose = same.Key.Whose,
-               Commands = [.. same.Select(each => each.Commands).Distinct().SelectMany(all => all).Distinct()],
+               Commands = [.. same.Select(each => each.Commands).Distinct().SelectMany(all => all)],
            },
     ]);
 
