@@ -20,29 +20,26 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
 
     /// <summary>One row for each service that runs where the fault can strike.</summary>
     /// <param name="phase">What the progress shows; empty for a short probe.</param>
-    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase = "")
-    {
-        var outages = new List<Outage>();
-        var batches = fault.Batches(cluster.Running).Select(services => new Batch(cluster, fault, services)).ToList();
-        Each(
-            phase, batches.Count * (long)some.Count,
-            batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
-            job => Measure(job.batch, job.seed), outages.AddRange);
-        var byService = outages.GroupBy(each => each.Service);
-        return [.. byService.Select(all => new RehearsalRow(cluster, all.Key, fault, [.. all]))];
-    }
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase) =>
+        Run(cluster, [fault], some, phase);
 
-    /// <summary>The rows of all faults with one seed. Fault by fault, that would keep one processor busy.</summary>
-    public List<RehearsalRow> Survey(RehearsedCluster cluster, ulong seed)
+    /// <summary>The same for several faults. One by one, a single seed would keep only one processor busy.</summary>
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault[] faults, SeedSet some, string phase)
     {
-        var rows = new List<RehearsalRow>();
-        var batches = RehearsedFault.For(cluster.Given)
-            .SelectMany(fault => fault.Batches(cluster.Running), (fault, all) => new Batch(cluster, fault, all))
-            .ToList();
+        var outages = faults.ToDictionary(fault => fault, _ => new List<Outage>());
+        Batch[] batches =
+            [.. from fault in faults from all in fault.Batches(cluster.Running) select new Batch(cluster, fault, all)];
         Each(
-            "checking a change against all faults", batches.Count, batches,
-            batch => RowsOf(cluster, batch.Fault, Measure(batch, seed)), rows.AddRange);
-        return rows;
+            phase, batches.Length * (long)some.Count,
+            batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
+            job => (job.batch.Fault, Found: Measure(job.batch, job.seed)),
+            done => outages[done.Fault].AddRange(done.Found));
+        return
+        [
+            .. from fault in faults
+               from all in Outage.Accounted(outages[fault]).GroupBy(each => each.Service)
+               select new RehearsalRow(cluster, all.Key, fault, [.. all]),
+        ];
     }
 
     public void Run(RehearsalSwarm swarm, IEnumerable<ulong> some, long total, string phase)
