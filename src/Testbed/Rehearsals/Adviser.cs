@@ -152,8 +152,9 @@ internal sealed class Adviser(
         var good = rows.Where(row => row.IsGood).Select(row => row.Name).ToHashSet();
         var safe = rows.Where(row => row.Shown?.Broken is null).Select(row => row.Name).ToHashSet();
         return _isHarmless[remedy.Key] = changed.Running.Count >= cluster.Running.Count
-            && RehearsedFault.For(changed.Given)
-                .SelectMany(fault => runner.Run(changed, fault, Only(runner.Seeds.All().First())))
+            && runner.Run(
+                    changed, [.. RehearsedFault.For(changed.Given)], Only(runner.Seeds.All().First()),
+                    $"checking the other faults: {remedy.Text}")
                 .All(row => row.IsGood || !(row.Shown?.Broken is null ? good : safe).Contains(row.Name));
     }
 
