@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
@@ -28,6 +29,9 @@ internal sealed class RehearsalCell(
         cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Victims.First().FailureTimeout);
 
     private TimeSpan Limit => 4 * cluster.AtRest + Window + 3 * Timeout;
+
+    private bool NeedsQuorum =>
+        cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
     /// <summary>The cell as a scenario file that claims the recovery of one service.</summary>
     public string Write(RehearsedService service, SeedSet seeds)
@@ -94,7 +98,7 @@ internal sealed class RehearsalCell(
             && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
         var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
             : meter.Reachable.IsEmpty ? OutageCause.NoNode
-            : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
+            : meter.Quorate.IsEmpty && NeedsQuorum ? OutageCause.NoQuorum
             : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
             : isInVain ? OutageCause.Unfenced
             : OutageCause.NotStarted;

@@ -28,7 +28,7 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         { Broken: { } broken } => OfUnsafe(broken.Promise),
         { Cause: OutageCause.None } => OfSlow(row, remedy),
         { Cause: OutageCause.Unfenced } => OfUnfenced(row),
-        { Cause: OutageCause.NoQuorum } when !_given.Quorum.TwoNode => OfQuorum(row),
+        { Cause: OutageCause.NoQuorum } when !_given.Quorum.TwoNode => OfQuorum(row, remedy),
         { Cause: OutageCause.NoQuorum or OutageCause.NoNode or OutageCause.LostRace } => OfRace(row),
         { Cause: OutageCause.Recurs } => Undecided(Timing),
         { Cause: OutageCause.Confined } outage => OfPlacement(outage),
@@ -74,11 +74,18 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
             ? OnlyOcf("Pacemaker falls back on SBD's watchdog, which the import has left out")
         : ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
 
-    private Attribution OfQuorum(RehearsalRow row) =>
-        origin.Option("no-quorum-policy") == "ignore"
-            ? OnlyOcf("with no-quorum-policy=ignore Pacemaker goes on without quorum")
-        : Requires(row.Service, "nothing") ? OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum")
-        : ChangedQuorum() ?? Both("Corosync counts the same votes");
+    /// <summary>A cluster that needs no quorum may still lack a device that confirms the loss of a node.</summary>
+    private Attribution OfQuorum(RehearsalRow row, Remedy? remedy)
+    {
+        const string Ignores = "with no-quorum-policy=ignore Pacemaker fences and recovers without quorum";
+        if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
+        if (origin.Option("no-quorum-policy") != "ignore")
+            return ChangedQuorum() ?? Both("Corosync counts the same votes");
+        return row.Fault.Name is "network" or "split"
+            || remedy?.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs) == false
+            ? OnlyOcf(Ignores)
+            : Undecided($"{Ignores}, but only if a device confirms the fencing");
+    }
 
     private Attribution OfRace(RehearsalRow row)
     {

@@ -23,7 +23,7 @@ internal sealed class PacemakerOrigin
             corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());
         _byLine = Files.Whole.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
         // XML does not name its tool. These agents and ids come with SUSE's clusters and with crmsh's own setup.
-        UsesCrm = cib.Dialect == CibDialect.Crm || (cib.Dialect == CibDialect.Xml && Files.Whole.Descendants().Any(
+        UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Whole.Descendants().Any(
             each => IdOf(each) is "rsc-options" or "op-options" || Text(each, "provider") == "suse"
                 || Text(each, "type").StartsWith("external/", StringComparison.Ordinal)));
     }
@@ -35,6 +35,9 @@ internal sealed class PacemakerOrigin
     public ImportedCluster Imported { get; }
 
     public ClusterConfiguration Cluster => Imported.Cluster;
+
+    /// <summary>Only XML is certain to have the ids of the operations.</summary>
+    public bool IsXml => _cib.Dialect == CibDialect.Xml;
 
     /// <summary>Otherwise its administrator uses pcs.</summary>
     public bool UsesCrm { get; }

@@ -88,16 +88,21 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var isOwn = same.Contains(operation);
         if (origin.UsesCrm)
         {
-            // The path of 'set' has no escape for a dot.
+            // The path of 'set' has no escape for a dot, and finds one of several only under crmsh's own id.
             var path = same.Count > 1 ? $"{id}.{action}.{Text(operation, "interval")}" : $"{id}.{action}";
-            if (isOwn && !id.Contains('.')) Add($"crm configure set {path}.{name} {value}");
+            if (isOwn && !id.Contains('.')
+                && (same.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-')))
+                Add($"crm configure set {path}.{name} {value}");
             else Add($"crm configure edit {id}  # and write: op {action} {settings}");
         }
         else if (isOwn && same.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
         else
         {
-            if (isOwn) Add($"pcs resource op remove {id} {action} interval={Text(operation, "interval")}");
-            Add($"pcs resource op add {id} {action} {settings}");
+            var old = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"));
+            if (isOwn) Add($"pcs resource op remove {id} {action} {old.Select(each => $"{each.Name}={each.Value}")}");
+            if (same.Exists(each => each != operation && Text(each, "role") == Text(operation, "role")))
+                Add($"pcs resource op add {id} {action} {settings} --force");
+            else Add($"pcs resource op add {id} {action} {settings}");
         }
     }
 

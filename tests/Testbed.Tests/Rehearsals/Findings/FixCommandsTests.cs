@@ -27,7 +27,7 @@ public sealed class FixCommandsTests
     [Fact]
     public void The_monitor_of_a_primary_gets_an_interval_of_its_own() => Check(
         "", new Fix.Monitor("db"),
-        "pcs resource op remove db monitor interval=60\n"
+        "pcs resource op remove db monitor interval=60 role=Promoted timeout=30\n"
         + "pcs resource op add db monitor interval=11s role=Promoted timeout=30",
         "crm configure set db.monitor.60.interval 11s");
 
