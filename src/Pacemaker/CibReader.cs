@@ -14,7 +14,9 @@ public static class CibReader
     public static Cib Read(string text, long now)
     {
         var (input, tree) = ReadTree(text, now);
-        var remarks = new List<CibRemark>();
+        CibStructure.Check(tree.Root);
+        input = input with { Options = PacemakerVersions.ForScheduler(input.Options, tree.Root) };
+        var remarks = PacemakerVersions.Unsupported(tree.Root).ToList();
         tree.Root.Report(remarks);
         return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]);
     }
@@ -31,7 +33,7 @@ public static class CibReader
         if (now == 0) now = long.TryParse(recorded, CultureInfo.InvariantCulture, out var date) ? date : Today();
         var configuration = root.Child("configuration");
         var sets = new AttributeReader();
-        var resources = new ResourceReader(sets, configuration);
+        var resources = new ResourceReader(sets, configuration, PacemakerVersions.IsAtLeast3(root));
         var definitions = resources.Read();
         var constraints = new ConstraintReader(sets, configuration, definitions);
         var status = new StatusReader(sets, root.Child("status"));

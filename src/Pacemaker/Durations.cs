@@ -31,7 +31,14 @@ public static class Durations
     internal static DateTimeOffset Add(DateTimeOffset date, CibElement duration)
     {
         int Part(string name) => int.TryParse(duration[name], CultureInfo.InvariantCulture, out var part) ? part : 0;
-        return date.AddYears(Part("years")).AddMonths(Part("months")).AddDays(7 * Part("weeks") + Part("days"))
-            .AddHours(Part("hours")).AddMinutes(Part("minutes")).AddSeconds(Part("seconds"));
+        try
+        {
+            return date.AddYears(Part("years")).AddMonths(Part("months")).AddDays(7L * Part("weeks") + Part("days"))
+                .AddHours(Part("hours")).AddMinutes(Part("minutes")).AddSeconds(Part("seconds"));
+        }
+        catch (ArgumentOutOfRangeException)
+        {
+            throw duration.Fault("this duration ends outside the years 1 to 9999; shorten it");
+        }
     }
 }

@@ -3,7 +3,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads resources, and fills templates into those that are made from them.</summary>
-internal sealed class ResourceReader(AttributeReader sets, CibElement? configuration)
+internal sealed class ResourceReader(AttributeReader sets, CibElement? configuration, bool isOfPacemaker3)
 {
     private readonly Dictionary<string, CibElement> _templates = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<string>> _made = new(StringComparer.Ordinal);
@@ -36,12 +36,21 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     {
         var meta = sets.Blocks(element, "meta_attributes");
         if (element.Name == "master") meta = [.. meta, Single("promotable", "true")];
+        if (kind == ResourceKind.Clone && isOfPacemaker3 && IsUniqueByDefault(meta))
+            meta = [.. meta, Single("globally-unique", "true")];
         return new ResourceDefinition(kind, element.Id)
         {
             Meta = meta,
             Parameters = sets.Blocks(element, "instance_attributes"),
             Children = [.. element.Children("primitive", "group").Select(Resource)],
         };
+    }
+
+    private bool IsUniqueByDefault(IReadOnlyList<AttributeBlock> meta)
+    {
+        var values = meta.Concat(sets.Blocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
+            .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
+        return !values.Contains("globally-unique") && Written.Score(values["clone-node-max"].FirstOrDefault("1")) > 1;
     }
 
     private static AttributeBlock Single(string name, string value) =>

@@ -30,8 +30,9 @@ internal sealed class StatusReader
         return new NodeRecord(
             element.Id,
             element.Text("uname", element.Id),
-            element["in_ccm"] is { } member ? IsTrue(member) || member is not ("false" or "0") : null,
-            element["crmd"] == "online",
+            // Since Pacemaker 2.1.7 these two are the time since which they hold, or zero.
+            element["in_ccm"] is { } member ? CibValue.Flag(member) != false : null,
+            element["crmd"] == "online" || element.Number("crmd") > 0,
             element.Text("join", "down"),
             element.Text("expected"),
             IsTrue(element["remote_node"]),

@@ -1,4 +1,6 @@
+using Ocf.Changes;
 using Ocf.Configuration;
+using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Scenarios;
 
@@ -14,7 +16,9 @@ internal static class FileCheck
         {
             var bytes = InputFiles.ReadBytes(path);
             var size = ClusterFileReader.IsMeant(bytes) || TestbedProgram.IfInstalled(terminal) is not { } testbed
-                ? SizeOf(ClusterFileReader.Read(bytes, path), file => Size(file, path, terminal), terminal)
+                ? SizeOf(
+                    ClusterFileReader.Read(bytes, path),
+                    file => FitsLimits(file, bytes, path, terminal) ? Size(file, path, terminal) : null, terminal)
                 : testbed.CheckScenario(bytes, path, terminal);
             if (size is null) bad++;
             else terminal.Output.WriteLine($"{path}: {terminal.Good("good")}, {size}");
@@ -25,7 +29,7 @@ internal static class FileCheck
     }
 
     /// <summary>Null if the file has errors.</summary>
-    public static string? SizeOf<T>(ReadResult<T> result, Func<T, string> size, Terminal terminal)
+    public static string? SizeOf<T>(ReadResult<T> result, Func<T, string?> size, Terminal terminal)
         where T : class
     {
         // A node loads such a file, but no change may bring it in.
@@ -36,6 +40,17 @@ internal static class FileCheck
         ];
         InputFiles.Show(found, terminal);
         return result.Value is null || found.Any(each => each.Severity == Severity.Error) ? null : size(result.Value);
+    }
+
+    /// <summary>The author of a change counts towards its size, so this assumes the longest one.</summary>
+    private static bool FitsLimits(ClusterFile file, byte[] bytes, string path, Terminal terminal)
+    {
+        const int longestAuthor = 255;
+        var packed = new ConfigurationChange(DateTimeOffset.UnixEpoch, new string('x', longestAuthor), bytes);
+        var objections = ChangeRules.JudgeSize(file.Cluster, $"{packed}", ProtocolLevel.Newest, running: 0).ToList();
+        foreach (var each in objections)
+            terminal.Error.WriteLine($"{path}: error: {each.Why}; 'ocf config apply' would refuse it, so shorten it");
+        return objections.Count == 0;
     }
 
     /// <summary>Warns of a key that a node would refuse, for the file may be checked on another machine.</summary>
@@ -64,6 +79,11 @@ internal static class FileCheck
             terminal.Error.WriteLine(
                 $"{path}: warning: the arbiter's vote is missing while 'fingerprint' is a placeholder; write the one "
                 + $"that 'ocf arbiter status' prints on {arbiter.Host}");
+        foreach (var each in file.Cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Distinct())
+            if (each.Fingerprint.SkipLast(1).All(digit => digit == '0'))
+                terminal.Error.WriteLine(
+                    $"{path}: warning: {each.Host} leases no ticket while its 'fingerprint' is a placeholder; write "
+                    + "the one that 'ocf arbiter status' prints there");
         return Size(file.Cluster);
     }
 

@@ -1,52 +1,68 @@
+using System.Text.RegularExpressions;
+using System.Xml;
 using Ocf.Pacemaker;
 
 namespace Ocf.Cli;
 
-/// <summary>A Pacemaker configuration as XML, whether its file has that or the text of the crm shell.</summary>
-internal sealed class CibFile
+/// <summary>A Pacemaker configuration as XML, whether its file has that or a text of crmsh or pcs.</summary>
+internal sealed partial class CibFile
 {
-    private readonly CrmText? _crm;
+    private readonly IReadOnlyList<(string Path, string Text)> _files;
+    private readonly CibText? _text;
 
-    private CibFile(string path, string text)
+    private CibFile(string path, string text, IReadOnlyList<(string Path, string Text)> files)
     {
+        var kind = InputFormat.Of(text);
+        var corosync = InputFormat.Find(files, InputKind.Corosync) is var (name, content)
+            ? new CorosyncFile(name, content)
+            : null;
         try
         {
-            _crm = InputFormat.Of(text) == InputKind.Crm ? new CrmText(text) : null;
-            (Path, Xml) = (path, _crm?.Xml ?? text);
+            (Dialect, _text) = kind switch
+            {
+                InputKind.Crm => (CibDialect.Crm, CrmText.Read(text)),
+                InputKind.PcsConfig => (CibDialect.Pcs, PcsConfig.Read(text, corosync)),
+                InputKind.PcsScript => (CibDialect.Pcs, PcsScript.Read(text, corosync)),
+                _ => (CibDialect.Xml, default(CibText)),
+            };
         }
-        catch (CrmFault fault)
+        catch (CibFault fault)
         {
             throw new CommandFailure(ExitCode.Usage, $"{path}:{fault.Message}");
         }
+
+        (_files, Path, Xml) = (files, path, _text?.Xml ?? Paste.Xml(text));
+        var bare = BeforeBareConfiguration().Match(Xml);
+        if (bare.Success) Xml = Xml.Insert(bare.Length, "<cib>") + "</cib>";
+        HasStatus = _text is null && !bare.Success;
     }
 
     public string Path { get; }
 
     public string Xml { get; }
 
-    public bool IsCrm => _crm is not null;
+    public CibDialect Dialect { get; }
 
-    public CibDialect Dialect => IsCrm ? CibDialect.Crm : CibDialect.Xml;
+    /// <summary>Whether its format can tell which nodes are online, and what they run.</summary>
+    public bool HasStatus { get; }
 
-    public IEnumerable<ImportRemark> Remarks =>
-        from word in _crm?.Valueless ?? []
-        select new ImportRemark(Path, word.Line, $"{word.Shown} has no value, so it has no effect")
-        {
-            Impact = ImportImpact.Operation,
-        };
+    /// <summary>What the XML lacks of the file, and what was assumed.</summary>
+    public IEnumerable<ImportRemark> Remarks => (_text?.Remarks ?? []).Select(each => each with { File = Path });
 
     /// <summary>The files of a cluster are one configuration, and at most one file of each other kind.</summary>
-    /// <exception cref="CommandFailure">They are not, or the text of the crm shell has a mistake.</exception>
+    /// <exception cref="CommandFailure">They are not, or a text has a mistake.</exception>
     public static CibFile Among(IReadOnlyList<(string Path, string Text)> files)
     {
         var byKind = files.ToLookup(
-            file => InputFormat.Of(file.Text) is var kind and not InputKind.Crm ? kind : InputKind.Xml);
+            file => InputFormat.Of(file.Text) is var kind
+                and not (InputKind.Crm or InputKind.PcsConfig or InputKind.PcsScript) ? kind : InputKind.Xml);
         foreach (var same in byKind)
         {
             var wrong = same.Key switch
             {
                 InputKind.Yaml => "is a file of Ocf, not of Pacemaker",
-                InputKind.Unknown => "is not a CIB, the text of 'crm configure show' or a corosync.conf",
+                InputKind.Unknown => "is not a CIB, a text of crmsh or pcs, or a corosync.conf",
+                InputKind.Booth when byKind.Count == 1 => "is a booth.conf, and needs the CIB of a site beside it",
                 InputKind.Corosync when byKind.Count == 1 => "is a corosync.conf, and needs the CIB beside it",
                 _ => null,
             };
@@ -56,33 +72,59 @@ internal sealed class CibFile
         }
 
         return byKind[InputKind.Xml].ToList() is [var (path, text)]
-            ? new CibFile(path, text)
+            ? new CibFile(path, text, files)
             : throw Refusal($"none of these files is a CIB; {InputFormat.Query}");
 
         static CommandFailure Refusal(string message) => new(ExitCode.Usage, message);
     }
 
     /// <summary>The line of the file for one of the XML.</summary>
-    public int LineOf(int line) => _crm?.WordAt(line)?.Line ?? line;
+    public int LineOf(int line) => _text?.WordAt(line)?.Line ?? line;
 
-    public ImportedCluster Locate(ImportedCluster imported) => imported with
+    /// <summary>Imports it with the files beside it. One of those replaces what pcs would have written.</summary>
+    /// <exception cref="XmlException">See <see cref="Failure"/>.</exception>
+    public ImportedCluster Import()
     {
-        Remarks =
-        [
-            .. imported.Remarks.Select(each => each.File == Path ? each with { Line = LineOf(each.Line) } : each)
-                .Concat(Remarks).Distinct().OrderBy(each => each.Impact),
-        ],
-    };
+        var lines = new Dictionary<string, Func<int, int>> { [Path] = LineOf };
+        var remarks = Remarks.ToList();
+        var imported = ImportedCluster.Read(
+            (Path, Xml), Beside(InputKind.Corosync, _text?.Corosync), Beside(InputKind.Sbd, _text?.Sbd));
+        if (Beside(InputKind.Booth, _text?.Booth) is var (path, booth))
+            imported = BoothImport.Into(imported, path, booth);
+        var located = imported.Remarks.Select(each =>
+            lines.TryGetValue(each.File, out var lineOf) ? each with { File = Path, Line = lineOf(each.Line) } : each);
+        return imported with { Remarks = [.. located.Concat(remarks).Distinct().OrderBy(each => each.Impact)] };
 
-    public Finding Locate(Finding finding) => finding.File == Path && _crm?.WordAt(finding.Line) is { } word
+        (string, string)? Beside(InputKind kind, ImpliedFile? implied)
+        {
+            var given = InputFormat.Find(_files, kind);
+            if (implied is not { IsEmpty: false }) return given;
+            lines[$"{Path} ({kind})"] = implied.LineOf;
+            if (given is var (other, _))
+                remarks.Add(new ImportRemark(Path, implied.LineOf(1), $"{other} takes the place of these settings")
+                {
+                    Impact = ImportImpact.Cosmetic,
+                });
+            return given ?? ($"{Path} ({kind})", implied.Text);
+        }
+    }
+
+    /// <summary>False for a finding, not yet located, that the operations which pcs adds would remove.</summary>
+    public bool Supports(Finding finding) =>
+        _text?.WordAt(finding.Line) is not { } word || !_text.Unjudged.Contains((word, finding.Kind));
+
+    public Finding Locate(Finding finding) => finding.File == Path && _text?.WordAt(finding.Line) is { } word
         ? finding with { Line = word.Line, Column = word.Column }
         : finding;
 
-    public CommandFailure Failure(System.Xml.XmlException fault) => new(
+    public CommandFailure Failure(XmlException fault) => new(
         ExitCode.Usage,
-        _crm?.WordAt(fault.LineNumber) is { } word
+        _text?.WordAt(fault.LineNumber) is { } word
             ? $"{Path}:{word.Line}:{word.Column}: {fault.Message.Split($" Line {fault.LineNumber},")[0]}"
             : $"{Path}: {fault.Message}");
+
+    [GeneratedRegex(@"\A(?>\s+|<\?.*?\?>|<!--.*?-->)*(?=<configuration[\s/>])", RegexOptions.Singleline)]
+    private static partial Regex BeforeBareConfiguration();
 }
 
 /// <summary>The tool in whose words a configuration is written.</summary>

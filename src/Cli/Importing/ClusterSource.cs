@@ -11,7 +11,7 @@ namespace Ocf.Cli;
 internal static class ClusterSource
 {
     public const string Description =
-        "A cluster.yaml; or a CIB or the text of 'crm configure show', and its corosync.conf";
+        "A cluster.yaml; or a CIB or a text of crmsh or pcs, and its corosync.conf; or a crm_report folder";
 
     /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
     public static ImportedCluster Read(IReadOnlyList<string> paths, Terminal terminal)
@@ -24,7 +24,11 @@ internal static class ClusterSource
 
     /// <summary>Each file is read once, because one may be the standard input.</summary>
     public static (string Path, string Text)[] Texts(IEnumerable<string> paths, Terminal terminal) =>
-        [.. paths.Select(path => (path, ClusterText.Read(path, terminal)))];
+    [
+        .. paths.SelectMany(path => Directory.Exists(path)
+            ? ReportFolder.Read(path, terminal)
+            : [(path, ClusterText.Read(path, terminal))]),
+    ];
 
     /// <summary>The cluster of a <c>cluster.yaml</c>, or that of a scenario.</summary>
     public static ClusterConfiguration ReadYaml(string path, string text, Terminal terminal)
@@ -42,9 +46,7 @@ internal static class ClusterSource
         var cib = CibFile.Among(files);
         try
         {
-            var imported = cib.Locate(ImportedCluster.Read(
-                (cib.Path, cib.Xml), InputFormat.Find(files, InputKind.Corosync),
-                InputFormat.Find(files, InputKind.Sbd)));
+            var imported = cib.Import();
             foreach (var remark in imported.Remarks)
                 terminal.Error.WriteLine(
                     $"{remark.File}:{remark.Line}: {(remark.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: "

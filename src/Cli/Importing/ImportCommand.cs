@@ -10,8 +10,8 @@ internal static class ImportCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "A CIB or the text of 'crm configure show', its corosync.conf and /etc/sysconfig/sbd; "
-                + "- reads the standard input",
+            Description = "A CIB or a text of crmsh or pcs, with corosync.conf, /etc/sysconfig/sbd and booth.conf; "
+                + "or a crm_report folder; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
         var keep = new Option<bool>("--keep-pacemaker")

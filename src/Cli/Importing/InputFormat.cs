@@ -11,7 +11,7 @@ internal static partial class InputFormat
     public const string Query = "'cibadmin --query > cib.xml' on a node saves the CIB";
     private const string Pcs = $"{Query}, as does 'pcs cluster cib cib.xml'";
     private const string NoCib = "that software has no CIB, so write a cluster.yaml; if Pacemaker runs too, " + Query;
-    private const string Unpack = $"unpack it, and name the cib.xml or pe-input file in it; or {Query}";
+    private const string Unpack = $"unpack it, and name its folder, or a cib.xml or pe-input file; or {Query}";
 
     /// <summary>The first that fits counts. Bytes that are not UTF-8 have become U+FFFD.</summary>
     private static readonly (string Pattern, string Name, string Remedy)[] Binary =
@@ -31,24 +31,21 @@ internal static partial class InputFormat
         (@"<(crm_mon|pacemaker-result)\b", "the XML status of crm_mon or pcs", Query),
         (@"<cluster[\s>]", "a cluster.conf of CMAN", NoCib),
         (@"(?i)<html\b", "a web page", Query),
-        (@"<(configuration|resources|constraints|crm_config|nodes|status|primitive)[\s>]", "a part of a CIB", Query),
+        (@"<(resources|constraints|crm_config|nodes|status|primitive)[\s>]", "a part of a CIB", Query),
     ];
 
     private static readonly (string Pattern, string Name, string Remedy)[] Texts =
     [
         (@"^[ \t]*<cib[\s>]", "a CIB with other text before it", $"remove that text; {Query}"),
-        (@"^[ \t]*((Corosync|Pacemaker) Nodes:|Resource: \S+ \(class=|Location Constraints:)",
-            "the output of 'pcs config'", Pcs),
         (@"^[ \t*]*(Current DC:|Cluster Summary:|Online: \[)|\((ocf|stonith):\S+\):\s",
             "the status that crm_mon, 'crm status' or 'pcs status' prints", Query),
         (@"^[ \t]*(\S.*[#$] )?(sudo )?pcs (-f \S+ )?(resource|stonith|constraint|property|cluster) ",
-            "a list of pcs commands", Pcs),
+            "a list of pcs commands that create nothing", Pcs),
         (@"""(primitives|cluster_name)""\s*:", "the JSON output of pcs", Pcs),
         (@"^[ \t]*(vrrp_instance|global_defs|virtual_server)\b", "a keepalived.conf", NoCib),
         (@"^[ \t]*(auto_failback|deadtime|keepalive|ucast|bcast)[ \t]+\w", "an ha.cf of Heartbeat", NoCib),
         (@"^[\w.-]+[ \t]+(\d+(\.\d+){3}|([\w.\\-]+\s+)*\w+::)", "a haresources file of Heartbeat", NoCib),
         (@"^[ \t]*resource \S+\s*\{", "a configuration of DRBD", Query),
-        (@"^[ \t]*(arbitrator|ticket)[ \t]*=", "a booth.conf", Query),
         (@"(pacemaker-\w+|pengine|crmd|corosync) ?\[\d+\]", "a log", Query),
         (@"\A\s*\z", "empty", Query),
     ];
@@ -56,11 +53,17 @@ internal static partial class InputFormat
     public static InputKind Of(string text)
     {
         var head = text[..Math.Min(text.Length, HeadLength)];
-        return head.AsSpan().TrimStart() is ['<', ..] ? InputKind.Xml
+        var output = Paste.WithoutPrompts(head);
+        return Paste.Xml(head).AsSpan().TrimStart() is ['<', ..] ? InputKind.Xml
             : YamlKey().IsMatch(head) ? InputKind.Yaml
+            : PcsConfig.IsWhole(output) ? InputKind.PcsConfig
+            : PcsScript.IsMeant(head, orCommented: false) ? InputKind.PcsScript
             : CrmText.IsMeant(head) && (Primitive().IsMatch(head) || Describe(Texts, head) is null) ? InputKind.Crm
-            : CorosyncSection().IsMatch(head) ? InputKind.Corosync
-            : SbdVariable().IsMatch(head) ? InputKind.Sbd
+            : CorosyncSection().IsMatch(output) ? InputKind.Corosync
+            : SbdVariable().IsMatch(output) ? InputKind.Sbd
+            : BoothKey().IsMatch(output) && !PcsConfig.IsPart(output) ? InputKind.Booth
+            : PcsScript.IsMeant(head, orCommented: true) ? InputKind.PcsScript
+            : PcsConfig.IsPart(output) ? InputKind.PcsConfig
             : InputKind.Unknown;
     }
 
@@ -72,7 +75,7 @@ internal static partial class InputFormat
     {
         var found = Describe(Binary, head) ?? Of(head) switch
         {
-            InputKind.Xml when !head.Contains("<cib", StringComparison.Ordinal) => Describe(Xml, head),
+            InputKind.Xml when !CibRoot().IsMatch(head) => Describe(Xml, head),
             InputKind.Unknown => Describe(Texts, head),
             _ => null,
         };
@@ -80,7 +83,9 @@ internal static partial class InputFormat
     }
 
     public static (string Path, string Text)? Find(IEnumerable<(string Path, string Text)> files, InputKind kind) =>
-        files.FirstOrDefault(file => Of(file.Text) == kind) is { Path: not null } found ? found : null;
+        files.FirstOrDefault(file => Of(file.Text) == kind) is { Path: not null } found
+            ? (found.Path, Paste.WithoutPrompts(found.Text))
+            : null;
 
     private static string? Describe((string Pattern, string Name, string Remedy)[] formats, string head) => formats
         .Where(format => Regex.IsMatch(head, format.Pattern, RegexOptions.Multiline))
@@ -97,6 +102,12 @@ internal static partial class InputFormat
 
     [GeneratedRegex(@"^[ \t]*(export )?SBD_\w+=", RegexOptions.Multiline)]
     private static partial Regex SbdVariable();
+
+    [GeneratedRegex(@"^[ \t]*(site|arbitrator)[ \t]*=", RegexOptions.Multiline)]
+    private static partial Regex BoothKey();
+
+    [GeneratedRegex(@"<(cib|configuration)\b")]
+    private static partial Regex CibRoot();
 }
 
 internal enum InputKind
@@ -105,6 +116,9 @@ internal enum InputKind
     Yaml,
     Xml,
     Crm,
+    PcsConfig,
+    PcsScript,
     Corosync,
     Sbd,
+    Booth,
 }

@@ -12,7 +12,7 @@ internal static class DoctorCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "A cluster.yaml, or Pacemaker's CIB and its corosync.conf; - reads the standard input",
+            Description = $"{ClusterSource.Description}; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
         var format = new Option<string>("--output-as", "-o")
@@ -42,7 +42,14 @@ internal static class DoctorCommand
         var (cib, corosync) = (CibFile.Among(files), InputFormat.Find(files, InputKind.Corosync));
         try
         {
-            return [.. ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents()).Select(cib.Locate)];
+            var found = ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new InstalledAgents());
+            return
+            [
+                .. from remark in cib.Remarks
+                   where remark.Impact != ImportImpact.Cosmetic
+                   select new Finding(remark.File, remark.Line, 1, "incomplete-input", false, remark.What, ""),
+                .. found.Where(cib.Supports).Select(cib.Locate),
+            ];
         }
         catch (XmlException fault)
         {

@@ -18,6 +18,8 @@ internal sealed class InstalledAgents : IDoctorTools
 
     public XElement? MetadataOf(string provider, string type)
     {
+        // The names come from a file that a stranger may have sent. A path in them would run any program.
+        if (provider is "" or ['.', ..] || $"{provider}{type}".AsSpan().ContainsAny('/', '\\')) return null;
         var path = Path.Combine(Root, "resource.d", provider, type);
         if (_known.TryGetValue(path, out var metadata)) return metadata;
         return _known[path] = new AgentName(provider, type).IsBuiltIn

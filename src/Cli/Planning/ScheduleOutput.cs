@@ -8,6 +8,7 @@ internal static class ScheduleOutput
 {
     public static void WriteText(Schedule schedule, TextWriter output)
     {
+        TransitionSummary.Write(schedule, output);
         output.WriteLine("Executing Cluster Transition:");
         foreach (var action in schedule.Actions) output.WriteLine($"  * {Sentence(action)}");
         output.WriteLine();

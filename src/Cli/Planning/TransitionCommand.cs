@@ -12,7 +12,8 @@ internal static class TransitionCommand
     {
         var argument = new Argument<string?>("FILE")
         {
-            Description = "A cluster.yaml, a CIB, or the text of 'crm configure show'; - reads the standard input",
+            Description = "A cluster.yaml, a CIB, a text of crmsh or pcs, or a crm_report folder; "
+                + "- reads the standard input",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var file = new Option<string>("--xml-file", "-x")
@@ -90,7 +91,7 @@ internal static class TransitionCommand
     {
         const string name = "the running cluster";
         // The node describes itself as a CIB, and makes the choices of Ocf all the same.
-        var input = ReadCib(name, AskForCib(), time, terminal) with { IsOfPacemaker = false };
+        var input = ReadCib([(name, AskForCib())], time, terminal) with { IsOfPacemaker = false };
         var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
         return (input, () => SupposedCluster.Of(
             ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, name).Cluster,
@@ -126,8 +127,9 @@ internal static class TransitionCommand
     private static (SchedulerInput, Func<SupposedCluster>) Read(
         string path, string? corosync, long time, Terminal terminal)
     {
-        var text = ClusterText.Read(path, terminal);
-        if (!InputFormat.MayBeYaml(text)) return (ReadCib(path, text, time, terminal), Import);
+        var files = ClusterSource.Texts(corosync is null ? [path] : [path, corosync], terminal);
+        var text = files[0].Text;
+        if (!InputFormat.MayBeYaml(text)) return (ReadCib(files, time, terminal), Import);
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
@@ -135,8 +137,7 @@ internal static class TransitionCommand
 
         SupposedCluster Import()
         {
-            var beside = ClusterSource.Texts(corosync is null ? [] : [corosync], terminal);
-            var imported = ClusterSource.Import([(path, text), .. beside], terminal);
+            var imported = ClusterSource.Import(files, terminal);
             return new SupposedCluster(imported.Cluster, imported.Names, imported.History);
         }
     }
@@ -147,18 +148,27 @@ internal static class TransitionCommand
             throw new CommandFailure(ExitCode.Usage, "--corosync-conf is for a CIB: this cluster has its own timing");
     }
 
-    private static SchedulerInput ReadCib(string path, string text, long time, Terminal terminal)
+    private static SchedulerInput ReadCib((string Path, string Text)[] files, long time, Terminal terminal)
     {
-        var file = CibFile.Among([(path, text)]);
-        if (file.IsCrm)
+        var file = CibFile.Among(files);
+        var path = file.Path;
+        if (!file.HasStatus)
             terminal.Error.WriteLine($"{path}: note: this text has no status, so its nodes are online and run nothing");
-        foreach (var (_, line, what) in file.Remarks) terminal.Error.WriteLine($"{path}:{line}: warning: {what}");
+        foreach (var each in file.Remarks)
+            terminal.Error.WriteLine(
+                $"{path}:{each.Line}: {(each.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: {each.What}");
         try
         {
             var cib = CibReader.Read(file.Xml, time);
             foreach (var (line, what) in cib.Unsupported)
                 terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {what}");
-            return cib.Input;
+            if (file.HasStatus && cib.Input.Status.Count == 0)
+                terminal.Error.WriteLine($"{path}: note: its status is empty, so only a node of --node-up is online");
+            var online =
+                from node in cib.Input.Nodes
+                where node.Kind == NodeKind.Member
+                select new NodeRecord(node.Id, node.Name, true, true, "member", "member", false, false, false, [], []);
+            return file.HasStatus ? cib.Input : cib.Input with { Status = [.. online] };
         }
         catch (XmlException fault)
         {

@@ -131,9 +131,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
             Error(given, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
-        // A resource stops no sooner than its dependents, so of a chain only the head is measured.
-        var slowest = Unreached(Unreached(bindings).Reverse()).Reverse().MaxBy(StopTime);
-        var least = ticket.RestartGrace(cluster.Timing) + (slowest is null ? TimeSpan.Zero : StopTime(slowest));
+        var (least, slowest) = LeastAcquireAfter(ticket, cluster);
         if (ticket.AcquireAfter < least)
             Error(given.Find("acquire-after") ?? given, Codes.Contradiction,
                 $"another site could start before {(slowest is null ? "this one" : $"'{slowest.Resource.Id}'")} has "
@@ -141,8 +139,21 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
                 + "timeouts of the resources");
     }
 
+    /// <summary>The time that a site needs to stop the resources of a ticket, and the one that takes longest.</summary>
+    public static (TimeSpan Time, TicketBinding? Slowest) LeastAcquireAfter(
+        ArbitratedTicket ticket, ClusterConfiguration cluster)
+    {
+        var bindings = TicketBinding.Of(cluster with { ArbitratedTickets = [ticket] });
+        // A resource stops no sooner than its dependents, so of a chain only the head is measured.
+        var slowest = Unreached(Unreached(bindings, cluster).Reverse(), cluster).Reverse()
+            .MaxBy(each => StopTime(each, cluster));
+        var stop = slowest is null ? TimeSpan.Zero : StopTime(slowest, cluster);
+        return (ticket.RestartGrace(cluster.Timing) + stop, slowest);
+    }
+
     /// <summary>Those that are no dependents of an earlier one.</summary>
-    private IEnumerable<TicketBinding> Unreached(IEnumerable<TicketBinding> bindings)
+    private static IEnumerable<TicketBinding> Unreached(
+        IEnumerable<TicketBinding> bindings, ClusterConfiguration cluster)
     {
         var (reached, open) = (new HashSet<string>(), new Stack<Resource>());
         foreach (var binding in bindings)
@@ -158,8 +169,9 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     private void Error(YamlNode node, string code, string text) => values.Diagnostics.Error(node.Place, code, text);
 
     /// <summary>The most that a node needs to stop it, if no stop fails. Each stop may wait for one action.</summary>
-    private TimeSpan StopTime(TicketBinding binding) => new(TicketBinding.WithDependents(binding.Resource, cluster)
-        .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
+    private static TimeSpan StopTime(TicketBinding binding, ClusterConfiguration cluster) =>
+        new(TicketBinding.WithDependents(binding.Resource, cluster)
+            .Sum(each => LongestAction(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
 
     private static TimeSpan LongestAction(Resource resource) => resource.Watch.Monitors.Select(each => each.Timeout)
         .Append(resource.StartTimeout).Append(resource.MonitorTimeout)

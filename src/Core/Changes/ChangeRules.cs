@@ -49,15 +49,20 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 "wait until that change is in force, or roll it back first");
     }
 
-    public IEnumerable<Objection> JudgeSize(string packed)
+    public IEnumerable<Objection> JudgeSize(string packed) =>
+        JudgeSize(next, packed, context.Level, _now.Resources.Count);
+
+    /// <summary>The limits of a file, which a check without a cluster applies too.</summary>
+    /// <param name="running">A cluster that has more resources than the limit may keep that many.</param>
+    public static IEnumerable<Objection> JudgeSize(ClusterConfiguration file, string packed, int level, int running)
     {
-        if (next.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, _now.Resources.Count))
+        if (file.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, running))
             yield return new Objection(
-                $"the file has {next.Resources.Count} resources, and {ChangeConfiguration.MaxResources} is the most");
-        if (RevisionEntries.MaxTextAt(context.Level) is var most && packed.Length > most)
+                $"the file has {file.Resources.Count} resources, and {ChangeConfiguration.MaxResources} is the most");
+        if (RevisionEntries.MaxTextAt(level) is var most && packed.Length > most)
             yield return new Objection(
                 $"the cluster file is too long: {packed.Length} bytes packed, and {most} is the most"
-                + (context.Level < FeatureLevel.RevisionParts ? " until all nodes are upgraded" : ""));
+                + (level < FeatureLevel.RevisionParts ? " until all nodes are upgraded" : ""));
     }
 
     /// <summary>Any two nodes must have a key in common at every moment.</summary>

@@ -13,7 +13,7 @@ internal static class CrmAttributes
     ];
 
     /// <summary>Takes a description, or a list that begins with one of the keywords. False if there is none.</summary>
-    public static bool TakeList(this CrmStatement words, XElement parent, params string[] keywords)
+    public static bool TakeList(this CibStatement words, XElement parent, params string[] keywords)
     {
         if (words.TakePair("description") is { } description) description.SetOn(parent);
         else if (words.TakeKeyword(keywords) is not { } keyword) return false;
@@ -27,14 +27,14 @@ internal static class CrmAttributes
         return true;
     }
 
-    public static XElement TakeLists(this CrmStatement words, XElement parent, params string[] keywords)
+    public static XElement TakeLists(this CibStatement words, XElement parent, params string[] keywords)
     {
         while (words.TakeList(parent, keywords)) continue;
         return parent;
     }
 
     /// <summary>Takes the content of a list, and returns the set.</summary>
-    public static XElement Fill(this CrmStatement words, XElement set)
+    public static XElement Fill(this CibStatement words, XElement set)
     {
         if (words.TakeOptions(set, "$id", "$id-ref").Attribute("id-ref") is not null) return set;
         set.SetAttributeValue("score", words.TakeScore());
@@ -45,7 +45,7 @@ internal static class CrmAttributes
     }
 
     /// <summary>Also <c>$ID:NAME=VALUE</c>, and <c>@ID:NAME</c>, which refers to that.</summary>
-    public static XElement Pair(CrmWord word)
+    public static XElement Pair(CibWord word)
     {
         var value = word.IsPair ? word.Value : null;
         var parts = word.Name.TrimStart('$', '@').Split(':', 2);

@@ -13,7 +13,7 @@ internal static partial class CrmConstraints
     private static readonly string[] Roles = ["Started", "Stopped", "Master", "Slave", "Promoted", "Unpromoted"];
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
-    public static XElement Location(CrmStatement words)
+    public static XElement Location(CibStatement words)
     {
         var location = words.Begin("rsc_location");
         if (words.TakeKeyword("{") is not null)
@@ -33,14 +33,14 @@ internal static partial class CrmConstraints
         return words.TakeOptions(location, "role", "resource-discovery");
     }
 
-    public static XElement Colocation(CrmStatement words)
+    public static XElement Colocation(CibStatement words)
     {
         var colocation = words.Begin("rsc_colocation");
         colocation.SetAttributeValue("score", words.TakeScore() ?? throw words.Expected("a score such as inf:"));
         return WithResources(words, colocation, "role", "rsc", "with-rsc");
     }
 
-    public static XElement Order(CrmStatement words)
+    public static XElement Order(CibStatement words)
     {
         var order = words.Begin("rsc_order");
         if (words.TakeLabel() is { } label)
@@ -59,7 +59,7 @@ internal static partial class CrmConstraints
         return WithResources(words, order, "action", "first", "then");
     }
 
-    public static XElement Ticket(CrmStatement words)
+    public static XElement Ticket(CibStatement words)
     {
         var ticket = words.Begin("rsc_ticket");
         ticket.SetAttributeValue("ticket", words.TakeLabel()?.Name ?? throw words.Expected("a ticket and a colon"));
@@ -69,7 +69,7 @@ internal static partial class CrmConstraints
     /// <param name="qualifier">What may follow a resource behind a colon.</param>
     /// <param name="sides">The attributes of the form without sets.</param>
     private static XElement WithResources(
-        CrmStatement words, XElement constraint, string qualifier, params string[] sides)
+        CibStatement words, XElement constraint, string qualifier, params string[] sides)
     {
         var named = TakeResources(words, constraint);
         if (named.Count < sides.Length) throw words.Expected("a resource");
@@ -87,21 +87,21 @@ internal static partial class CrmConstraints
     }
 
     /// <summary>Resources, brackets and the options of sets. Any other pair is an option of the constraint.</summary>
-    private static List<CrmWord> TakeResources(CrmStatement words, XElement constraint)
+    private static List<CibWord> TakeResources(CibStatement words, XElement constraint)
     {
-        var named = new List<CrmWord>();
+        var named = new List<CibWord>();
         while (words.TakeIf(word => !word.Is("}")) is { } word)
             if (word is { IsPair: true, Name: not ("sequential" or "require-all") }) word.SetOn(constraint);
             else
                 named.AddRange(Parts().Matches(word.Text)
-                    .Select(part => new CrmWord(part.Value, word.Line, word.Column + part.Index, int.MaxValue)));
+                    .Select(part => new CibWord(part.Value, word.Line, word.Column + part.Index, int.MaxValue)));
         return named;
     }
 
     /// <summary>A bracket begins or ends a set, and so does a change of the role or action.</summary>
-    private static void AddSets(XElement constraint, List<CrmWord> named, string qualifier)
+    private static void AddSets(XElement constraint, List<CibWord> named, string qualifier)
     {
-        var (open, set) = (default(CrmWord), default(XElement));
+        var (open, set) = (default(CibWord), default(XElement));
         foreach (var word in named.Where(each => !each.Is(SetMark)))
         {
             if (word.Is("(", "[") && open is null) (open, set) = (word, null);
@@ -124,12 +124,12 @@ internal static partial class CrmConstraints
         if (open is not null) throw open.Fault("this bracket is not closed");
     }
 
-    private static (string Id, string? Qualifier) Split(CrmWord word, string qualifier) =>
+    private static (string Id, string? Qualifier) Split(CibWord word, string qualifier) =>
         word.Text.Split(':', 2) is [var id, var value]
             ? (id, OneOf(qualifier == "role" ? Roles : Actions, value, word))
             : (word.Text, null);
 
-    private static string OneOf(string[] known, string text, CrmWord word) =>
+    private static string OneOf(string[] known, string text, CibWord word) =>
         known.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
         ?? throw word.Fault($"expected one of {string.Join(", ", known)} in {word.Shown}");
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using System.Xml;
 
 namespace Ocf.Pacemaker;
 
@@ -10,7 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed partial class CrmLexer(string text)
 {
-    private readonly string[] _lines = Colour().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
+    private readonly string[] _lines = Paste.Lines(text);
     private int _line;
     private int _at;
 
@@ -21,17 +20,16 @@ internal sealed partial class CrmLexer(string text)
 
     private bool IsAtContinuation => Rest is ['\\', .. var blanks] && blanks.IsWhiteSpace();
 
-    public IEnumerable<CrmStatement> Read()
+    public IEnumerable<CibStatement> Read()
     {
-        CheckCharacters();
-        var (words, continues) = (new List<CrmWord>(), false);
+        var (words, continues) = (new List<CibWord>(), false);
         for (_line = 0; _line < _lines.Length; _line++)
         {
             _at = continues ? 0 : Prompt().Match(_lines[_line]).Length;
             if (Rest.IsWhiteSpace() || (!continues && Noise().IsMatch(Rest))) continue;
             if (!continues && words.Count > 0 && !Clause().IsMatch(Rest))
             {
-                yield return new CrmStatement(words);
+                yield return new CibStatement(words);
                 words = [];
             }
 
@@ -40,20 +38,11 @@ internal sealed partial class CrmLexer(string text)
 
         if (words.Count == 0) yield break;
         if (continues) throw words[^1].Fault("the text ends with a backslash, so its end is missing");
-        yield return new CrmStatement(words);
-    }
-
-    private void CheckCharacters()
-    {
-        foreach (var (index, line) in _lines.Index())
-            for (var at = 0; at < line.Length; at++)
-                if (char.IsSurrogatePair(line, at)) at++;
-                else if (!XmlConvert.IsXmlChar(line[at]) || line[at] == '\uFFFD')
-                    throw new CrmFault(index + 1, at + 1, "this is a control character, or not UTF-8; remove it");
+        yield return new CibStatement(words);
     }
 
     /// <summary>Returns whether the line ends with a backslash.</summary>
-    private bool ReadLine(List<CrmWord> words)
+    private bool ReadLine(List<CibWord> words)
     {
         while (true)
         {
@@ -64,21 +53,21 @@ internal sealed partial class CrmLexer(string text)
         }
     }
 
-    private CrmWord ReadRaw()
+    private CibWord ReadRaw()
     {
-        var word = new CrmWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + 1, _at + 1, 0);
+        var word = new CibWord(Rest.TrimEnd().TrimEnd('\\').ToString(), _line + 1, _at + 1, 0);
         _at += Math.Max(1, word.Text.Length);
         return word;
     }
 
-    private CrmWord ReadWord()
+    private CibWord ReadWord()
     {
         var (word, line, column, unquoted) = (new StringBuilder(), _line + 1, _at + 1, int.MaxValue);
         while (Rest is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
         {
             _at++;
-            if (next is '\u201C' or '\u201D' or '\u2018' or '\u2019' or '\u2033' or '\u2013')
-                throw new CrmFault(_line + 1, _at, "this is a typographic quote or dash; write a plain one");
+            if (Paste.IsTypographic(next))
+                throw new CibFault(_line + 1, _at, "this is a typographic quote or dash; write a plain one");
             if (next is '"' or '\'')
             {
                 unquoted = Math.Min(unquoted, word.Length);
@@ -87,7 +76,7 @@ internal sealed partial class CrmLexer(string text)
             else word.Append(next == '\\' && Rest is [' ' or '"' or '\'', ..] ? _lines[_line][_at++] : next);
         }
 
-        return new CrmWord(word.ToString(), line, column, unquoted);
+        return new CibWord(word.ToString(), line, column, unquoted);
     }
 
     private void ReadQuoted(StringBuilder word, char quote)
@@ -106,15 +95,12 @@ internal sealed partial class CrmLexer(string text)
             word.Append(quote == '"' && next == '\\' && Rest is ['"' or '\\', ..] ? _lines[_line][_at++] : next);
         }
 
-        throw new CrmFault(line, column, "this quote is not closed in its line");
+        throw new CibFault(line, column, "this quote is not closed in its line");
     }
-
-    [GeneratedRegex(@"\e(\[[0-9;?]*[A-Za-z]|\(B)|\x0f|\uFEFF")]
-    private static partial Regex Colour();
 
     /// <summary>Such as <c>[root@ash ~]# crm configure</c>, <c>ash:~ #</c> or <c>crm(live)configure#</c>.</summary>
     [GeneratedRegex(
-        @"^\s*((crm\([^)]*\)\w*#|(\[[\w.-]+@[^\]]*\]|[\w.@-]+:[~/]\S* ?)[#$>]|\$)(\s+|$))?"
+        @"^\s*((crm\([^)]*\)\w*#|" + Paste.Prompt + @")(\s+|$))?"
         + @"((sudo\s+)?crm(\s+conf\w*)?(\s+|$))?")]
     private static partial Regex Prompt();
 

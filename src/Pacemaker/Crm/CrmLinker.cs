@@ -12,7 +12,7 @@ internal static class CrmLinker
     [
         "cluster_property_set", "instance_attributes", "meta_attributes", "utilization", "nvpair", "op", "rule",
         "expression", "date_expression", "date_spec", "duration", "resource_set", "fencing-level", "port-mapping",
-        "storage-mapping", "recipient", "attribute",
+        "storage-mapping", "recipient", "attribute", "rsc_expression", "op_expression",
     ];
 
     public static void Link(XElement configuration)
@@ -35,7 +35,7 @@ internal static class CrmLinker
         resources.RemoveNodes();
         foreach (var reference in references)
         {
-            var (word, id, outer) = (CrmWord.Of(reference), IdOf(reference), reference.Parent?.Name.LocalName);
+            var (word, id, outer) = (CibWord.Of(reference), IdOf(reference), reference.Parent?.Name.LocalName);
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
             if (member.Parent is { } other) throw word.Fault($"'{id}' is part of '{IdOf(other)}' already");
             if ((outer, $"{member.Name}") is not ((not "primitive", "primitive") or ("clone" or "master", "group")))
@@ -61,14 +61,14 @@ internal static class CrmLinker
         levels[0].AddBeforeSelf(
             from node in nodes
             from level in levels
-            select CrmWord.Of(level).Element(
+            select CibWord.Of(level).Element(
                 "fencing-level", ("target", node.Value), ("index", level.Attribute("index")?.Value),
                 ("devices", level.Attribute("devices")?.Value)));
         levels.Remove();
     }
 
     /// <summary>Sets and pairs get the ids that the shell gives them, because a reference may name those.</summary>
-    private static void AddIds(XElement configuration)
+    public static void AddIds(XElement configuration)
     {
         var (used, count) = (configuration.Descendants().Select(IdOf).ToHashSet(), 0);
         foreach (var element in configuration.Descendants().Where(each => NeedIds.Contains(each.Name.LocalName)))
@@ -92,7 +92,7 @@ internal static class CrmLinker
         foreach (var element in configuration.Descendants())
         {
             if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
-            var word = CrmWord.Of(element);
+            var word = CibWord.Of(element);
             if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
             var found = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : [])
                     .FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
@@ -103,7 +103,7 @@ internal static class CrmLinker
             // Under another name only the value is shared.
             reference.Remove();
             element.SetAttributeValue("value", found.Attribute("value")?.Value);
-            if ((copied += found.Attribute("value")?.Value.Length ?? 0) > CrmText.MaxLength)
+            if ((copied += found.Attribute("value")?.Value.Length ?? 0) > CibText.MaxLength)
                 throw word.Fault("the references of the text expand to more than 4 MiB");
         }
     }

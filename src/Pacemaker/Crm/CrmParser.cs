@@ -8,13 +8,11 @@ internal sealed class CrmParser
 {
     private const int MaxXmlDepth = 40;
 
-    private readonly XElement _configuration = new(
-        "configuration", new XElement("crm_config"), new XElement("nodes"), new XElement("resources"),
-        new XElement("constraints"));
+    private readonly XElement _configuration = CibText.NewConfiguration();
 
     private readonly Dictionary<(string Section, string Id), XElement> _defined = [];
 
-    /// <exception cref="CrmFault">The text has a mistake.</exception>
+    /// <exception cref="CibFault">The text has a mistake.</exception>
     public static XElement Read(string text)
     {
         var parser = new CrmParser();
@@ -28,7 +26,7 @@ internal sealed class CrmParser
         return parser._configuration;
     }
 
-    private void Read(CrmStatement words)
+    private void Read(CibStatement words)
     {
         switch (words.Keyword.Text)
         {
@@ -56,7 +54,7 @@ internal sealed class CrmParser
         }
     }
 
-    private static XElement ElementOf(CrmStatement words) => words.Keyword.Text switch
+    private static XElement ElementOf(CibStatement words) => words.Keyword.Text switch
     {
         "node" => CrmSettings.Node(words),
         "primitive" => CrmResources.Primitive(words, "primitive"),
@@ -91,14 +89,14 @@ internal sealed class CrmParser
         "alert" => "alerts",
         "acl_role" or "acl_target" or "acl_group" or "acl_user" => "acls",
         "fencing-topology" or "rsc_defaults" or "op_defaults" => null,
-        var other => throw CrmWord.Of(element).Fault(
+        var other => throw CibWord.Of(element).Fault(
             $"the text does not say where <{other}> belongs; use the output of 'cibadmin --query' instead"),
     };
 
     /// <summary>The shell prints as XML what its syntax cannot express.</summary>
-    private static XElement Xml(CrmStatement words)
+    private static XElement Xml(CibStatement words)
     {
-        var lines = new List<CrmWord> { words.Take("an XML element") };
+        var lines = new List<CibWord> { words.Take("an XML element") };
         while (words.TakeIf(_ => true) is { } line) lines.Add(line);
         var text = string.Join('\n', lines.Select(line => line.Text));
         try
@@ -126,13 +124,13 @@ internal sealed class CrmParser
 
     private void Add(string name, XElement element)
     {
-        var word = CrmWord.Of(element);
+        var word = CibWord.Of(element);
         if (_configuration.Element(name) is not { } section) _configuration.Add(section = word.Element(name));
         if (element.Attribute("id")?.Value is not { } id || _defined.TryAdd((name, id), element)) section.Add(element);
         else if (name is "crm_config" or "rsc_defaults" or "op_defaults" && element.Attribute("score") is null
             && element.Element("rule") is null)
             Update(_defined[(name, id)], element);
-        else throw word.Fault($"'{id}' is defined twice, first in line {CrmWord.Of(_defined[(name, id)]).Line}");
+        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.Of(_defined[(name, id)]).Line}");
     }
 
     /// <summary>A script sets properties one by one, and the last value counts.</summary>

@@ -9,13 +9,13 @@ internal static class CrmResources
     public const string Reference = "crmsh-ref";
 
     /// <summary>Any other pair of an operation is a parameter, such as <c>OCF_CHECK_LEVEL</c>.</summary>
-    private static readonly string[] OperationOptions =
+    public static readonly string[] OperationOptions =
     [
         "$id", "id", "interval", "timeout", "role", "on-fail", "start-delay", "interval-origin", "enabled",
         "record-pending", "requires", "description",
     ];
 
-    public static XElement Primitive(CrmStatement words, string kind)
+    public static XElement Primitive(CibStatement words, string kind)
     {
         var primitive = words.Begin(kind);
         if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
@@ -32,7 +32,7 @@ internal static class CrmResources
     }
 
     /// <summary>A group, a clone or an <c>ms</c>.</summary>
-    public static XElement Container(CrmStatement words, string kind)
+    public static XElement Container(CibStatement words, string kind)
     {
         var container = words.Begin(kind);
         do container.Add(Member(words));
@@ -40,7 +40,7 @@ internal static class CrmResources
         return words.TakeLists(container, "meta", "params", "utilization");
     }
 
-    public static XElement Bundle(CrmStatement words)
+    public static XElement Bundle(CibStatement words)
     {
         var bundle = words.Begin("bundle");
         while (true)
@@ -59,7 +59,7 @@ internal static class CrmResources
     }
 
     /// <summary><c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
-    public static void Monitor(CrmStatement words, Func<string, XElement?> find)
+    public static void Monitor(CibStatement words, Func<string, XElement?> find)
     {
         var word = words.TakeName("a resource");
         var (named, times) = (word.Text.Split(':', 2), words.TakeName("an interval").Text.Split(':', 2));
@@ -70,14 +70,14 @@ internal static class CrmResources
             ("timeout", times.ElementAtOrDefault(1))));
     }
 
-    private static XElement Member(CrmStatement words)
+    private static XElement Member(CibStatement words)
     {
         var word = words.TakeName("a resource");
         return word.Element(Reference, ("id", word.Text));
     }
 
     /// <summary>The shell prints the agents of <c>ocf:heartbeat</c> by their type alone.</summary>
-    private static void SetAgent(XElement primitive, CrmWord agent)
+    public static void SetAgent(XElement primitive, CibWord agent)
     {
         (string, string?)[] attributes = agent.Text.Split(':', StringSplitOptions.RemoveEmptyEntries) switch
         {
@@ -90,14 +90,14 @@ internal static class CrmResources
         foreach (var (name, value) in attributes) primitive.SetAttributeValue(name, value);
     }
 
-    private static XElement OperationsOf(XElement primitive, CrmWord word)
+    private static XElement OperationsOf(XElement primitive, CibWord word)
     {
         if (primitive.Element("operations") is not { } operations)
             primitive.Add(operations = word.Element("operations"));
         return operations;
     }
 
-    private static XElement Operation(CrmWord keyword, CrmStatement words)
+    private static XElement Operation(CibWord keyword, CibStatement words)
     {
         var operation = keyword.Element("op", ("name", words.TakeName("an action, such as monitor").Text));
         var parameters = keyword.Element("instance_attributes");

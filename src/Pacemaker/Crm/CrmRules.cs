@@ -13,7 +13,7 @@ internal static class CrmRules
     ];
 
     /// <summary>Null if the label is no score.</summary>
-    public static string? ScoreOf(CrmWord label) => label.Name.ToLowerInvariant() switch
+    public static string? ScoreOf(CibWord label) => label.Name.ToLowerInvariant() switch
     {
         "inf" or "+inf" or "infinity" or "+infinity" or "mandatory" => "INFINITY",
         "-inf" or "-infinity" => "-INFINITY",
@@ -21,10 +21,10 @@ internal static class CrmRules
         var text => long.TryParse(text, CultureInfo.InvariantCulture, out _) ? text : null,
     };
 
-    public static string? TakeScore(this CrmStatement words) =>
+    public static string? TakeScore(this CibStatement words) =>
         words.TakeIf(word => word.IsLabel && ScoreOf(word) is not null) is { } label ? ScoreOf(label) : null;
 
-    public static void TakeRules(this CrmStatement words, XElement parent)
+    public static void TakeRules(this CibStatement words, XElement parent)
     {
         while (words.TakeKeyword("rule") is { } keyword)
         {
@@ -45,7 +45,7 @@ internal static class CrmRules
         }
     }
 
-    private static XElement Expression(CrmStatement words)
+    private static XElement Expression(CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
         if (first.Is("date")) return Date(first, words);
@@ -62,11 +62,11 @@ internal static class CrmRules
             ("value", source is null ? value : value[(source.Length + 1)..^1]));
     }
 
-    private static bool IsComparison(CrmWord word) => word.Text.Split(':')
+    private static bool IsComparison(CibWord word) => word.Text.Split(':')
         is ([_] or ["string" or "number" or "integer" or "version", _])
         and [.., "lt" or "gt" or "lte" or "gte" or "eq" or "ne"];
 
-    private static XElement Date(CrmWord keyword, CrmStatement words)
+    private static XElement Date(CibWord keyword, CibStatement words)
     {
         var kind = words.TakeKeyword("lt", "gt", "in", "in_range", "spec", "date_spec")
             ?? throw words.Expected("lt, gt, in or spec");

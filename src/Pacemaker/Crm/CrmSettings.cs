@@ -5,7 +5,7 @@ namespace Ocf.Pacemaker;
 /// <summary>The crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights.</summary>
 internal static class CrmSettings
 {
-    public static XElement Node(CrmStatement words)
+    public static XElement Node(CibStatement words)
     {
         var id = words.TakePair("$id")?.Value ?? words.TakeLabel()?.Name;
         var word = words.TakeName("the name of a node");
@@ -19,7 +19,7 @@ internal static class CrmSettings
     }
 
     /// <summary>Properties or defaults. Some guides leave out the colon behind the id.</summary>
-    public static XElement Options(CrmStatement words, string kind, string usualId)
+    public static XElement Options(CibStatement words, string kind, string usualId)
     {
         var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ScoreOf(word) is null);
         var set = words.Fill(words.Keyword.Element(kind, ("id", id?.Name)));
@@ -30,7 +30,7 @@ internal static class CrmSettings
     }
 
     /// <summary>Levels before the first target are for all nodes, and get no target here.</summary>
-    public static IEnumerable<XElement> Levels(CrmStatement words)
+    public static IEnumerable<XElement> Levels(CibStatement words)
     {
         do
         {
@@ -45,14 +45,14 @@ internal static class CrmSettings
         while (words.Next is not null);
     }
 
-    public static XElement Tag(CrmStatement words)
+    public static XElement Tag(CibStatement words)
     {
         var tag = words.Keyword.Element("tag", ("id", (words.TakeLabel() ?? words.TakeName("an id")).Name));
         while (words.TakeIf(word => !word.IsPair) is { } word) tag.Add(word.Element("obj_ref", ("id", word.Text)));
         return tag;
     }
 
-    public static XElement Alert(CrmStatement words)
+    public static XElement Alert(CibStatement words)
     {
         var alert = words.Begin("alert");
         alert.SetAttributeValue("path", words.TakeName("the path of an alert agent").Text);
@@ -65,7 +65,7 @@ internal static class CrmSettings
     }
 
     /// <summary>Ocf has no ACLs, so their rules stay text, in an element that is reported as not supported.</summary>
-    public static XElement Access(CrmStatement words, string kind)
+    public static XElement Access(CibStatement words, string kind)
     {
         var (element, rules) = (words.Begin(kind), new List<string>());
         while (words.TakeIf(_ => true) is { } word) rules.Add(word.Text);
@@ -73,7 +73,7 @@ internal static class CrmSettings
         return element;
     }
 
-    private static (string, string?)[] TargetOf(CrmWord word) => word.Text.Split(':', 2) switch
+    private static (string, string?)[] TargetOf(CibWord word) => word.Text.Split(':', 2) switch
     {
         [var node, ""] => [("target", node)],
         ["pattern", var pattern] => [("target-pattern", pattern)],
@@ -83,7 +83,7 @@ internal static class CrmSettings
         _ => throw word.Fault("write a target as 'NODE: ', 'attr:NAME=VALUE' or 'pattern:REGEX'"),
     };
 
-    private static XElement Recipient(CrmWord keyword, CrmStatement words)
+    private static XElement Recipient(CibWord keyword, CibStatement words)
     {
         var hasBraces = words.TakeKeyword("{") is not null;
         var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
@@ -91,7 +91,7 @@ internal static class CrmSettings
         return hasBraces && words.TakeKeyword("}") is null ? throw words.Expected("'}'") : recipient;
     }
 
-    private static XElement Selection(CrmWord keyword, CrmStatement words)
+    private static XElement Selection(CibWord keyword, CibStatement words)
     {
         var selection = keyword.Element("select");
         while (words.TakeKeyword("nodes", "fencing", "resources", "attributes") is { } kind)

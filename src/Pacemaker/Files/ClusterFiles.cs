@@ -75,7 +75,13 @@ internal sealed class ClusterFiles
     /// <summary>The options of the whole cluster.</summary>
     public IEnumerable<XElement> Options => _configuration?.Element("crm_config")?.Descendants("nvpair") ?? [];
 
-    public XElement? Option(string name) => Options.FirstOrDefault(each => Text(each, "name") == name);
+    /// <param name="name">That of Pacemaker 2. The option may have that of Pacemaker 3.</param>
+    public XElement? Option(string name) =>
+        Options.FirstOrDefault(each => Text(each, "name") == PacemakerVersions.NewName(name))
+        ?? Options.FirstOrDefault(each => Text(each, "name") == name);
+
+    /// <summary>A remedy has to use the file's name of an option, because the newer one beats the older.</summary>
+    public string Spelt(string option) => Option(option) is { } pair ? Text(pair, "name") : option;
 
     public bool IsOn(string option, bool otherwise) =>
         Option(option) is { } pair ? Written.IsTrue(Text(pair, "value")) : otherwise;

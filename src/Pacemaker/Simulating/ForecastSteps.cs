@@ -76,7 +76,34 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     }
 
     public Schedule ToSchedule(Situation end) =>
-        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, _scores ?? []);
+        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, _scores ?? [])
+        {
+            Changes = Changes(end),
+        };
+
+    /// <summary>A step names no instance. A node has at most one of each resource, so the node identifies it.</summary>
+    private IEnumerable<InstanceChange> Changes(Situation end)
+    {
+        var steps = _steps.ToLookup(step => step.Resource);
+        foreach (var resource in _configuration.Resources)
+        {
+            var failed = initial.Table.In(resource.Index, ResourceState.Failed).Select(_configuration.NameOf);
+            var (before, after) = (Places(resource, initial).ToList(), Places(resource, end).ToList());
+            // An instance that stays on its node is matched first. The others move, start or stop.
+            var arrivals = new Queue<PlacedResource>(
+                after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => Share(each, other))));
+            foreach (var old in before)
+            {
+                var next = after.Find(each => Share(each, old))
+                    ?? (arrivals.Count > 0 ? arrivals.Dequeue() : old with { Role = Role.Stopped, Nodes = [] });
+                yield return new InstanceChange(
+                    old, next, old.Nodes.Intersect(failed).Any(),
+                    [.. steps[resource.Id].Where(step => old.Nodes.Concat(next.Nodes).Contains(step.Node))]);
+            }
+        }
+
+        static bool Share(PlacedResource one, PlacedResource other) => one.Nodes.Intersect(other.Nodes).Any();
+    }
 
     private IEnumerable<PlacedResource> Places(Resource resource, Situation end)
     {

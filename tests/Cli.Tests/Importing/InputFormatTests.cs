@@ -6,13 +6,13 @@ namespace Ocf.Tests;
 public sealed class InputFormatTests
 {
     [Theory]
-    [InlineData("Cluster Name: web\nCorosync Nodes:\n ash elm\n", "the output of 'pcs config'")]
+    [InlineData("site = 192.0.2.9\nticket = geo\n", "a booth.conf")]
     [InlineData("Cluster Summary:\n  * Stack: corosync\n", "the status that crm_mon")]
-    [InlineData("[root@ash ~]# pcs resource create vip IPaddr2\n", "a list of pcs commands")]
+    [InlineData("[root@ash ~]# pcs resource cleanup vip\n", "a list of pcs commands")]
     [InlineData("<?xml version='1.0'?>\n<pacemaker-result><nodes/></pacemaker-result>", "the XML status")]
     [InlineData("<cluster name='web'><rm><resources></resources></rm></cluster>", "a cluster.conf")]
-    [InlineData("<configuration></configuration>", "a part of a CIB")]
-    [InlineData("# cibadmin -Q\n<cib epoch='1'/>", "a CIB with other text before it")]
+    [InlineData("<resources></resources>", "a part of a CIB")]
+    [InlineData("Here it is:\n<cib epoch='1'/>", "a CIB with other text before it")]
     [InlineData("ash drbddisk IPaddr::10.0.0.9/24 httpd\n", "a haresources file")]
     [InlineData("keepalive 2\nnode ash\nnode elm\n", "an ha.cf")]
     [InlineData("vrrp_instance VI_1 {\n}\n", "a keepalived.conf")]

@@ -22,6 +22,18 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         return placed;
     }
 
+    /// <param name="listed">The same steps as <paramref name="ordered"/>.</param>
+    public IEnumerable<InstanceChange> Changes(ClusterAction[] ordered, PlannedAction[] listed)
+    {
+        var steps = ordered.ToLookup(each => each.Instance, each => listed[each.Place]);
+        foreach (var each in state.Primitives.Where(steps.Contains))
+        {
+            var after = After(each);
+            var before = after with { Role = each.Role, Nodes = Array.ConvertAll(each.RunningOn, node => node.Name) };
+            yield return new InstanceChange(before, after, each.IsFailed, [.. steps[each]]);
+        }
+    }
+
     private bool IsUnlisted(Instance resource) => state.Has(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
         && Array.Exists(resource.Primitives, IsLeftBehind)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);

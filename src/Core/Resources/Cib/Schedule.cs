@@ -5,7 +5,15 @@ namespace Ocf.Resources.Scheduling;
 public sealed record Schedule(
     IReadOnlyList<PlacedResource> Resources,
     IReadOnlyList<PlannedAction> Actions,
-    IReadOnlyList<PlacementScore> Scores);
+    IReadOnlyList<PlacementScore> Scores)
+{
+    /// <summary>The plan by instance. It is worked out only when it is read.</summary>
+    internal IEnumerable<InstanceChange> Changes { get; init; } = [];
+}
+
+/// <summary>What a plan does to a primitive, or to an instance of one.</summary>
+internal sealed record InstanceChange(
+    PlacedResource Before, PlacedResource After, bool HasFailed, IReadOnlyList<PlannedAction> Steps);
 
 /// <summary>A primitive, or an instance of one in a clone, after the plan was carried out.</summary>
 /// <param name="CloneId">The clone or bundle around it; null if it stands alone.</param>

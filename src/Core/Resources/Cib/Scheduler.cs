@@ -27,10 +27,14 @@ public static class Scheduler
             if (each.Target is { } node && each.RunningOn.Contains(node))
                 each.Change = changes.Of(each, node);
         var transition = TransitionOf(state);
-        var actions = Array.ConvertAll(ExecutionOrder.Of(transition.Graph), action => new PlannedAction(
+        var (ordered, outcome) = (ExecutionOrder.Of(transition.Graph), new Outcome(state, transition));
+        var actions = Array.ConvertAll(ordered, action => new PlannedAction(
             action.Task, action.RecordId ?? action.Instance?.ActionId(action.Node), action.Node?.Name,
             action.IntervalMs, action.IsPseudo, action.Reason, action.PlacesBefore()));
-        return new Schedule(new Outcome(state, transition).Resources(), actions, new ScoreTable(state));
+        return new Schedule(outcome.Resources(), actions, new ScoreTable(state))
+        {
+            Changes = outcome.Changes(ordered, actions),
+        };
     }
 
     private static int? PromotionScoreOf(Instance instance, Node node)

@@ -31,12 +31,13 @@ internal static class InvalidValue
         from pair in files.Options
             .Concat(files.Whole.Element("rsc_defaults")?.Descendants("nvpair") ?? [])
             .Concat(files.Resources.Elements("meta_attributes").Elements("nvpair"))
+        let name = ClusterFiles.Text(pair, "name")
         from known in Known
-        where known.Name == ClusterFiles.Text(pair, "name")
+        where known.Name == PacemakerVersions.OldName(name)
         let value = ClusterFiles.Text(pair, "value")
         where !known.Values.Split(' ').Contains(value, StringComparer.OrdinalIgnoreCase)
         select Finding.Error(
             pair.Attribute("value") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
-            $"{known.Name} cannot be '{value}', so it keeps its default",
+            $"{name} cannot be '{value}', so it keeps its default",
             files.Meant(value, known.Values.Split(' ')) ?? $"use one of {known.Values.Replace(" ", ", ")}");
 }

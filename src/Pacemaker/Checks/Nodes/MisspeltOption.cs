@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class MisspeltOption
 {
-    private static readonly string[] Cluster = Words("""
+    private static readonly string[] Cluster = Words($"""
         batch-limit cluster-delay cluster-infrastructure cluster-ipc-limit cluster-name cluster-recheck-interval
         concurrent-fencing dc-deadtime dc-version default-action-timeout default-resource-stickiness election-timeout
         enable-acl enable-startup-probes fence-reaction have-watchdog is-managed-default join-finalization-timeout
@@ -18,7 +18,7 @@ internal static class MisspeltOption
         priority-fencing-delay remove-after-stop shutdown-escalation shutdown-lock shutdown-lock-limit
         start-failure-is-fatal startup-fencing stonith-action stonith-enabled stonith-max-attempts stonith-timeout
         stonith-watchdog-timeout stop-all-resources stop-orphan-actions stop-orphan-resources symmetric-cluster
-        transition-delay
+        transition-delay fence-remote-without-quorum {string.Join(' ', PacemakerVersions.NewNames)}
         """);
 
     private static readonly string[] Resource = Words("""

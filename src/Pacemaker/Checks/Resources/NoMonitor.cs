@@ -9,6 +9,8 @@ internal static class NoMonitor
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from resource in files.Primitives
+        // Its vendor forbids a monitor: the agent SAPInstance watches that process.
+        where files.TypeOf(resource) != "SAPStartSrv"
         where !files.Operations(resource).Any(operation => ClusterFiles.Text(operation, "name") == "monitor"
             && Written.Milliseconds(ClusterFiles.Text(operation, "interval")) > 0)
         select Finding.Warning(

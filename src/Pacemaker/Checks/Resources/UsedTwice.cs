@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+
 namespace Ocf.Pacemaker;
 
 /// <summary>Two resources that hold the same address or device can be active on two nodes at once.</summary>
@@ -17,9 +19,15 @@ internal static class UsedTwice
             .Where(each => files.TypeOf(each) == kind.Agent && files.Parameter(each, kind.Parameter) is not null)
             .GroupBy(each => files.Parameter(each, kind.Parameter))
         from second in same.Skip(1)
+        from first in same.TakeWhile(each => each != second).Where(each => Overlap(files, each, second)).Take(1)
         select Finding.Error(
             second,
             $"'{ClusterFiles.IdOf(second)}' has the same {kind.Parameter} as '{
-                ClusterFiles.IdOf(same.First())}': {same.Key}",
+                ClusterFiles.IdOf(first)}': {same.Key}",
             "use it in one resource, and bind others to that one with a colocation and an order");
+
+    /// <summary>Different logical volumes of one volume group are different devices.</summary>
+    private static bool Overlap(ClusterFiles files, XElement one, XElement other) =>
+        (files.Parameter(one, "lvname"), files.Parameter(other, "lvname")) is not ({ } first, { } second)
+        || first == second;
 }

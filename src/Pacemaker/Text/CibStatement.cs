@@ -3,27 +3,36 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>The words of one statement behind its keyword, which a parser takes from left to right.</summary>
-internal sealed class CrmStatement(IReadOnlyList<CrmWord> words)
+internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 {
     private int _next = 1;
 
-    public CrmWord Keyword => words[0];
+    public CibWord Keyword => words[0];
 
-    public CrmWord? Next => _next < words.Count ? words[_next] : null;
+    public CibWord? Next => _next < words.Count ? words[_next] : null;
 
-    public CrmWord? TakeIf(Func<CrmWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
+    public CibWord? TakeIf(Func<CibWord, bool> fits) => Next is { } word && fits(word) ? words[_next++] : null;
 
-    public CrmWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));
+    public CibWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));
+
+    /// <summary>Takes all of its keywords or none. '|' separates the spellings of one.</summary>
+    public bool TakePhrase(string phrase)
+    {
+        var start = _next;
+        if (phrase.Split(' ').All(keyword => TakeKeyword(keyword.Split('|')) is not null)) return true;
+        _next = start;
+        return false;
+    }
 
     /// <param name="names">None for a pair of any name.</param>
-    public CrmWord? TakePair(params string[] names) =>
+    public CibWord? TakePair(params string[] names) =>
         TakeIf(word => word.IsPair && (names.Length == 0 || names.Contains(word.Name)));
 
-    public CrmWord? TakeLabel() => TakeIf(word => word.IsLabel);
+    public CibWord? TakeLabel() => TakeIf(word => word.IsLabel);
 
-    public CrmWord Take(string what) => TakeIf(_ => true) ?? throw Expected(what);
+    public CibWord Take(string what) => TakeIf(_ => true) ?? throw Expected(what);
 
-    public CrmWord TakeName(string what) =>
+    public CibWord TakeName(string what) =>
         TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(what);
 
     /// <summary>Starts the element of a statement whose second word is its id.</summary>
@@ -36,7 +45,7 @@ internal sealed class CrmStatement(IReadOnlyList<CrmWord> words)
         return element;
     }
 
-    public CrmFault Expected(string what) => Next is { } word
+    public CibFault Expected(string what) => Next is { } word
         ? word.Fault($"expected {what}, not {word.Shown}")
         : words[^1].Fault($"expected {what} after {words[^1].Shown}");
 }

@@ -3,9 +3,9 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>A word of the crm shell without its quotes, and its place.</summary>
+/// <summary>A word of crmsh or pcs without its quotes, and its place.</summary>
 /// <param name="Unquoted">The number of characters before its first quote.</param>
-internal sealed record CrmWord(string Text, int Line, int Column, int Unquoted)
+internal sealed record CibWord(string Text, int Line, int Column, int Unquoted)
 {
     /// <summary>Whether it is NAME=VALUE. A plain name may be in quotes too.</summary>
     public bool IsPair => Text.IndexOf('=') is > 0 and var sign
@@ -22,9 +22,14 @@ internal sealed record CrmWord(string Text, int Line, int Column, int Unquoted)
     public string Shown => Name.Length > 60 ? $"'{Name[..57]}...'" : IsPair ? $"'{Name}=...'" : $"'{Text}'";
 
     /// <summary>The word that an element, or the nearest one around it, was made of.</summary>
-    public static CrmWord Of(XElement element) =>
-        element.AncestorsAndSelf().Select(each => each.Annotation<CrmWord>()).FirstOrDefault(word => word is not null)
-        ?? new CrmWord("", 1, 1, 0);
+    public static CibWord Of(XElement element) =>
+        element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
+        ?? new CibWord("", 1, 1, 0);
+
+    /// <summary>Another text at the same place.</summary>
+    public CibWord With(string text) => new(text, Line, Column, int.MaxValue);
+
+    public CibWord From(int start) => new(Text[start..], Line, Column + start, int.MaxValue);
 
     public bool Is(params ReadOnlySpan<string> keywords) => Unquoted >= Text.Length && keywords.Contains(Text);
 
@@ -48,8 +53,11 @@ internal sealed record CrmWord(string Text, int Line, int Column, int Unquoted)
         element.SetAttributeValue(name, Value);
     }
 
-    public CrmFault Fault(string message) => new(Line, Column, message);
+    public CibFault Fault(string message) => new(Line, Column, message);
 }
 
-/// <summary>A mistake in the text of the crm shell.</summary>
-internal sealed class CrmFault(int line, int column, string message) : Exception($"{line}:{column}: {message}");
+/// <summary>A mistake in a text of crmsh or pcs.</summary>
+internal sealed class CibFault(int line, int column, string message) : Exception($"{line}:{column}: {message}")
+{
+    public string Problem { get; } = message;
+}

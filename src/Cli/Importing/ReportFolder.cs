@@ -1,0 +1,90 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Picks the files of a cluster from an unpacked <c>crm_report</c>, <c>crm report</c> or sos report. Such a folder has
+/// a copy of each file for each node, or one at its top that the nodes' folders link to.
+/// </summary>
+internal static partial class ReportFolder
+{
+    private const int MaxDepth = 6;
+    private const int MaxEntries = 500_000;
+    private const int MaxCopies = 256;
+
+    private static readonly (string Name, InputKind Kind)[] Companions =
+        [("corosync.conf", InputKind.Corosync), ("sbd", InputKind.Sbd), ("booth.conf", InputKind.Booth)];
+
+    /// <summary>Says on standard error which files it has taken.</summary>
+    public static List<(string Path, string Text)> Read(string folder, Terminal terminal)
+    {
+        var found = Search(folder);
+        var cib = NewestCib(folder, Texts("cib.xml"));
+        var files = new List<(string Path, string Text)> { (cib, ClusterText.Read(cib, terminal)) };
+        foreach (var (name, kind) in Companions)
+        {
+            var copies = Texts(name).Where(each => InputFormat.Of(each.Text) == kind)
+                .OrderByDescending(each => each.Path.AsSpan().CommonPrefixLength(cib)).ToList();
+            files.AddRange(copies.Take(1));
+            foreach (var (other, _) in copies.Where(each => each.Text != copies[0].Text))
+                terminal.Error.WriteLine($"{other}: warning: this file differs from {copies[0].Path}, and is left out");
+        }
+
+        terminal.Error.WriteLine($"{folder}: note: reading {string.Join(", ", files.Select(each => each.Path))}");
+        return files;
+
+        IEnumerable<(string Path, string Text)> Texts(string name) => found[name].Count() > MaxCopies
+            ? throw Refusal($"{folder} has more than {MaxCopies} of {name}; name the folder of one report")
+            : found[name].Select(path => (path, ClusterText.Read(path, terminal, isCluster: false)));
+    }
+
+    /// <summary>A node that was down has an outdated CIB, or an error message in its place.</summary>
+    private static string NewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
+    {
+        var cibs = (
+            from copy in copies
+            where InputFormat.Of(copy.Text) == InputKind.Xml
+            let root = Root().Match(copy.Text).Value
+            select (copy.Path, Cluster: ValueIn(ClusterName().Match(copy.Text).Value, "value"), Rank: (
+                Number(root, "admin_epoch"), Number(root, "epoch"), Number(root, "num_updates"),
+                File.Exists(Path.Join(Path.GetDirectoryName(copy.Path), "DC"))))).ToList();
+        if (cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList() is [var a, var b, ..])
+            throw Refusal($"{a.Path} and {b.Path} are of different clusters; name the folder of one");
+        return cibs is []
+            ? throw Refusal($"{folder} is a directory without a cib.xml; name the files in it, or {InputFormat.Query}")
+            : cibs.MaxBy(each => each.Rank).Path;
+
+        static long Number(string tag, string name) => Pacemaker.CibElement.NumberIn(ValueIn(tag, name));
+
+        static string ValueIn(string tag, string name) => Regex.Match(tag, $"\\s{name}=[\"']([^\"']*)").Groups[1].Value;
+    }
+
+    /// <summary>
+    /// A link in a stranger's archive could name any file of this machine, so the only one followed is a report's own,
+    /// to the same name one folder up. A pipe or a device has no length, and would block.
+    /// </summary>
+    private static ILookup<string, string> Search(string folder)
+    {
+        var options = new EnumerationOptions
+        {
+            RecurseSubdirectories = true, MaxRecursionDepth = MaxDepth, AttributesToSkip = FileAttributes.ReparsePoint,
+        };
+        var all = Directory.EnumerateFiles(folder, "*", options).Take(MaxEntries + 1).ToList();
+        if (all.Count > MaxEntries) throw Refusal($"{folder} has more than {MaxEntries} files; name those to be read");
+        string[] names = ["cib.xml", .. Companions.Select(each => each.Name)];
+        var shared = names.Where(name => new FileInfo(Path.Join(folder, name)).LinkTarget == $"../{name}")
+            .Select(name => Path.Join(folder, "..", name));
+        return all.Concat(shared)
+            .Where(path => names.Contains(Path.GetFileName(path))
+                && new FileInfo(path) is { Exists: true, LinkTarget: null, Length: > 0 })
+            .Order(StringComparer.Ordinal).ToLookup(path => Path.GetFileName(path));
+    }
+
+    private static CommandFailure Refusal(string message) => new(ExitCode.Usage, message);
+
+    [GeneratedRegex(@"<cib\s[^>]*")]
+    private static partial Regex Root();
+
+    [GeneratedRegex(@"<nvpair\s[^<>]*name=.cluster-name[""'][^>]*")]
+    private static partial Regex ClusterName();
+}

@@ -1,0 +1,61 @@
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Cli;
+
+/// <summary>One line for each node and instance that a plan changes, in the form of <c>crm_simulate</c>.</summary>
+internal static class TransitionSummary
+{
+    public static void Write(Schedule schedule, TextWriter output)
+    {
+        output.WriteLine("Transition Summary:");
+        foreach (var step in schedule.Actions.Where(each => each.Resource is null))
+            if (step.Task == "do_shutdown") output.WriteLine($"  * Shutdown {step.Node}");
+            else if (step.Task is "reboot" or "off" or "on")
+                output.WriteLine($"  * Fence ({step.Task}) {step.Node} '{step.Reason}'");
+        var lines = schedule.Changes
+            .SelectMany(each => Describe(each).Select(line => (line.Verb, each.After.Id, line.Where))).ToList();
+        var width = lines.Select(line => line.Id.Length).DefaultIfEmpty().Max();
+        foreach (var (verb, id, where) in lines) output.WriteLine($"  * {verb,-10} {id.PadRight(width)}  ( {where} )");
+        output.WriteLine();
+    }
+
+    private static IEnumerable<(string Verb, string Where)> Describe(InstanceChange change)
+    {
+        var (before, after) = (change.Before, change.After);
+        var (from, to) = (string.Join(' ', before.Nodes), string.Join(' ', after.Nodes));
+        var role = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
+        if (from == "")
+            return to == "" ? []
+                : after.Role == Role.Promoted ? [("Promote", $"Stopped -> Promoted {to}")] : [("Start", to)];
+        var left = before.Nodes.Except(after.Nodes).ToList();
+        if (VerbOf(change) is not { } verb) return left.Select(node => ("Stop", role + node));
+        var where = (before.Role == after.Role, from == to) switch
+        {
+            (true, true) => role + to,
+            (true, false) => $"{from} -> {to} {role}".TrimEnd(),
+            (false, true) => $"{before.Role} -> {after.Role} {to}",
+            (false, false) => $"{before.Role} {from} -> {after.Role} {to}",
+        };
+        return [(verb, where)];
+    }
+
+    /// <summary>Null if an active instance only stops, or stays as it is.</summary>
+    private static string? VerbOf(InstanceChange change)
+    {
+        var (before, after) = (change.Before, change.After);
+        if (after.Nodes.Count == 0) return null;
+        if (Has("migrate_to") || Has("migrate_from")) return "Migrate";
+        if (Has("start") && change.HasFailed) return "Recover";
+        if (after.Nodes.Except(before.Nodes).Any()) return "Move";
+        return (Has("demote"), Has("promote")) switch
+        {
+            (true, false) => "Demote",
+            (false, true) => "Promote",
+            _ when Has("start") => Has("stop") ? "Restart" : "Start",
+            (true, true) => "Re-promote",
+            _ => Has("reload-agent") || Has("reload") ? "Reload" : null,
+        };
+
+        bool Has(string task) => change.Steps.Any(step => step.Task == task);
+    }
+}

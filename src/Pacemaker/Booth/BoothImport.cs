@@ -1,0 +1,153 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+using static Ocf.Pacemaker.ImportImpact;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Makes the tickets of Booth arbitrated ones of an imported cluster.</summary>
+internal sealed class BoothImport(string path, BoothFile file, ClusterConfiguration cluster)
+{
+    private const int MaxArbiters = 5;
+
+    private static readonly TimeSpan DefaultExpire = TimeSpan.FromSeconds(600);
+
+    private readonly List<ImportRemark> _remarks = [];
+    private ClusterConfiguration _cluster = cluster;
+
+    public static ImportedCluster Into(ImportedCluster imported, string path, string text)
+    {
+        var import = new BoothImport(path, new BoothFile(text), imported.Cluster);
+        import.AddTickets();
+        return imported with { Cluster = import._cluster, Remarks = [.. imported.Remarks, .. import._remarks] };
+    }
+
+    private void AddTickets()
+    {
+        file.Others.ForEach(LeaveOut);
+        var members = file.Members.Where(each => AddressText.IsHost(each.Value)).DistinctBy(it => it.Value).ToList();
+        foreach (var each in file.Members.Except(members))
+            Remark(each, Quorum, $"this {each.Key} is left out: it is listed twice, or is no address");
+        var sites = members.FindAll(each => each.Key == "site");
+        if (sites.Count is < 2 or > ArbitratedTicket.MaxSites || file.Tickets.Count == 0)
+        {
+            Remark(null, Quorum, $"Booth is left out: it needs a ticket, and 2 to {ArbitratedTicket.MaxSites} sites");
+            return;
+        }
+
+        var (names, arbiters) = (NamesOf(sites), ArbitersOf(members));
+        foreach (var (name, options) in file.Tickets)
+            Add(new ArbitratedTicket(name.Value, names, arbiters, default, default, default), name, options);
+        foreach (var each in _cluster.Resources.Where(each => each.Agent == "ocf:pacemaker:booth-site"))
+            Remark(sites[0], Setup, $"arbiters take the place of Booth: remove the resource {each.Id} and its address");
+    }
+
+    /// <summary>Booth knows a site by an address, which is a resource of that site's cluster.</summary>
+    private List<string> NamesOf(List<BoothSetting> sites)
+    {
+        var addresses = _cluster.Resources.SelectMany(each => each.Parameters).Where(each => each.Key == "ip")
+            .Select(each => each.Value).Concat(_cluster.Nodes.Select(node => node.Address)).ToHashSet();
+        if (sites.Find(each => addresses.Contains(each.Value)) is not { } own)
+            Remark(own = sites[0], Setup, $"this cluster is taken to be the site {own.Value}: check that");
+        foreach (var each in sites.Except([own]))
+            Remark(each, Setup, $"replace {NameOf(each)} under 'sites' with the name of that site's cluster");
+        return sites.ConvertAll(NameOf);
+
+        string NameOf(BoothSetting site) => site == own ? _cluster.Name : PlainName.Of($"site-{site.Value}");
+    }
+
+    /// <summary>Booth's sites vote too. With only its arbitrator, the loss of that would stop all sites.</summary>
+    private List<ArbiterAddress> ArbitersOf(List<BoothSetting> members)
+    {
+        var odd = Math.Min(MaxArbiters, members.Count - 1 + members.Count % 2);
+        var voters = members.OrderBy(each => each.Key == "site").Take(odd).ToList();
+        foreach (var each in members.Except(voters))
+            Remark(each, Quorum, $"{each.Value} has no vote here: a ticket has 1, 3 or 5 arbiters");
+        foreach (var each in voters)
+            Remark(each, Setup, each.Key == "site"
+                ? $"a site votes through an arbiter here: run 'ocf arbiter run' on a machine at {each.Value}'s site, "
+                    + "and enter its fixed address and its 'fingerprint'"
+                : $"run 'ocf arbiter run' on {each.Value}, let it admit each site, and replace its 'fingerprint'");
+        return [.. voters.Select((each, i) => new ArbiterAddress(each.Value, Fingerprint: $"{i:D64}"))];
+    }
+
+    private void Add(ArbitratedTicket ticket, BoothSetting name, List<BoothSetting> options)
+    {
+        if (options.FindLast(each => each.Key == "mode")?.Value is "manual" or "MANUAL")
+        {
+            Remark(name, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
+            return;
+        }
+
+        options.FindAll(each => each.Key is not ("expire" or "acquire-after" or "renewal-freq")).ForEach(LeaveOut);
+        var next = _cluster with
+        {
+            Tickets = [.. _cluster.Tickets.Select(each => CannotKeep(each) ? each with { LossPolicy = "stop" } : each)],
+        };
+        var (second, handover) = (TimeSpan.FromSeconds(1), 2 * (next.Timing.Token + next.Timing.Consensus));
+        var given = Time("expire", DefaultExpire, default, "");
+        var renewal = Time("renewal-freq", given / 2, second, "that is the least");
+        var expire = Time("expire", DefaultExpire, renewal + handover, "a lease must outlast a change of coordinator");
+        ticket = ticket with { Expire = expire, RenewalFreq = renewal };
+        if (ObstacleTo(ticket) is { } obstacle)
+        {
+            Remark(name, Quorum, $"the arbitration of {ticket.Id} is left out: {obstacle}");
+            return;
+        }
+
+        foreach (var each in _cluster.Tickets.Where(CannotKeep))
+            Remark(name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
+        var wait = Time(
+            "acquire-after", default, TicketsText.LeastAcquireAfter(ticket, next).Time,
+            "a site may need that long to stop the resources; use the longest value at all sites");
+        _cluster = next with { ArbitratedTickets = [.. next.ArbitratedTickets, ticket with { AcquireAfter = wait }] };
+
+        bool CannotKeep(TicketConstraint each) =>
+            each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
+
+        TimeSpan Time(string key, TimeSpan otherwise, TimeSpan least, string why)
+        {
+            var setting = options.FindLast(each => each.Key == key);
+            var time = setting is null ? otherwise : CibValue.Time(setting.Value) ?? TimeSpan.MaxValue;
+            if (time > ArbitratedTicket.MaxTime)
+            {
+                Remark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
+                time = otherwise;
+            }
+
+            if (time >= least) return time;
+            Remark(setting ?? name, Operation, $"{key} of {name.Value} became {TimeText.Write(least)}: {why}");
+            return least;
+        }
+    }
+
+    private string? ObstacleTo(ArbitratedTicket ticket) =>
+        _cluster.FindArbitrated(ticket.Id) is not null ? "an earlier line defines that ticket"
+        : _cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount
+            ? $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets"
+        : TicketBinding.Of(_cluster with { ArbitratedTickets = [ticket] }).Any(each => each.Resource.AllowsMigration)
+            ? "first remove allow-migrate from its resources"
+            : Names.Check(ticket.Id, "ticket's name");
+
+    private void LeaveOut(BoothSetting setting)
+    {
+        var (impact, why) = setting.Key switch
+        {
+            "" => (Quorum, "it is no setting"),
+            "authfile" or "enable-authfile" or "maxtimeskew" => (Cosmetic, "arbiters use TLS"),
+            "transport" or "port" or "timeout" or "retries" => (Cosmetic, "it tunes Booth's own protocol"),
+            "debug" or "name" or "site-user" or "site-group" or "arbitrator-user" or "arbitrator-group" =>
+                (Cosmetic, "it configures Booth's process"),
+            "mode" => (Cosmetic, "a ticket is automatic unless its mode is 'manual'"),
+            "weights" => (ImportImpact.Placement, "the order of 'sites' decides"),
+            "before-acquire-handler" => (ImportImpact.Placement, "no program is asked; a site that cannot run the "
+                + "resources of a ticket hands it over"),
+            _ => (ImportImpact.Placement, "Ocf has none like it"),
+        };
+        Remark(setting, impact, $"{(setting.Key == "" ? "this line" : setting.Key)} is left out: {why}");
+    }
+
+    private void Remark(BoothSetting? setting, ImportImpact impact, string what) =>
+        _remarks.Add(new ImportRemark(path, setting?.Line ?? 1, what) { Impact = impact });
+}

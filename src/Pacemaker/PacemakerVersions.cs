@@ -1,0 +1,60 @@
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>What Pacemaker 3 spells or assumes differently. The scheduler and the checks use the older names.</summary>
+internal static class PacemakerVersions
+{
+    private static readonly Version FeatureSetOf3 = new(3, 20);
+
+    private static readonly (string Old, string New)[] Renamed =
+    [
+        .. from name in (string[])["enabled", "action", "timeout", "watchdog-timeout", "max-attempts"]
+           select ($"stonith-{name}", $"fencing-{name}"),
+        ("fence-reaction", "fencing-reaction"), ("stop-orphan-resources", "stop-removed-resources"),
+        ("stop-orphan-actions", "stop-removed-actions"),
+    ];
+
+    public static IEnumerable<string> NewNames => Renamed.Select(each => each.New);
+
+    public static string OldName(string option) => Array.Find(Renamed, each => each.New == option).Old ?? option;
+
+    public static string NewName(string option) => Array.Find(Renamed, each => each.Old == option).New ?? option;
+
+    /// <summary>The text of a shell has no feature set, and only <c>dc-version</c> tells its version.</summary>
+    public static bool IsAtLeast3(CibElement root) => Version.TryParse(root.Peek("crm_feature_set"), out var features)
+        ? features >= FeatureSetOf3
+        : root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true || OptionsIn(root)
+            .Any(each => each.Peek("name") == "dc-version" && each.Peek("value") is [>= '3' and <= '9', '.', ..]);
+
+    /// <summary>The options as the scheduler reads them. A new name beats its old one, in whichever set.</summary>
+    public static List<AttributeBlock> ForScheduler(IReadOnlyList<AttributeBlock> options, CibElement root)
+    {
+        var replaced = options.Where(block => block.Rule is null).SelectMany(block => block.Values)
+            .Select(pair => pair.Key).Intersect(NewNames).Select(OldName).ToList();
+        var blocks = options.Select(block => block with
+        {
+            Values =
+            [
+                .. from pair in block.Values
+                   where !replaced.Contains(pair.Key)
+                   select KeyValuePair.Create(
+                       OldName(pair.Key), pair is ("no-quorum-policy", "fence") ? "suicide" : pair.Value),
+            ],
+        }).ToList();
+        if (IsAtLeast3(root)) blocks.Add(new("", int.MinValue, null, [new("concurrent-fencing", "true")]));
+        return blocks;
+    }
+
+    /// <summary>The options of later versions that decide about fencing, and that the scheduler lacks.</summary>
+    public static IEnumerable<CibRemark> Unsupported(CibElement root) =>
+        from pair in OptionsIn(root)
+        let name = pair.Peek("name")
+        let value = pair.Peek("value") ?? ""
+        where name == "fence-remote-without-quorum"
+            || (name == "node-pending-timeout" && Written.Milliseconds(value) > 0)
+        select new CibRemark(pair.Line, name);
+
+    private static IEnumerable<CibElement> OptionsIn(CibElement root) => root.Content.SelectMany(each => each.Content)
+        .Where(each => each.Name == "crm_config").SelectMany(each => each.Subtree);
+}

@@ -1,0 +1,60 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Applies one command of pcs(8), version 0.9 to 0.12, to a draft, and reports what it cannot apply.</summary>
+internal static partial class PcsCommands
+{
+    /// <returns>Whether it has changed the draft.</returns>
+    public static bool Apply(List<CibWord> all, PcsDraft draft)
+    {
+        var (plain, flags) = PcsFlags.Split(all);
+        var (words, text) = (new CibStatement(plain), string.Join(' ', plain.Skip(1).Select(each => each.Text)));
+        if (ChangesNothing().IsMatch(text) || (flags.Take("--help") ?? flags.Take("--simulate")) is not null)
+            return false;
+        var subject = words.Take("a command");
+        var impact = subject.Text switch
+        {
+            "stonith" => ImportImpact.Fencing,
+            "cluster" or "quorum" or "booth" => ImportImpact.Quorum,
+            "acl" or "alert" => ImportImpact.Operation,
+            _ => ImportImpact.Placement,
+        };
+        if (all.Find(word => word.Text.Any(Paste.IsTypographic) && word.Name != "description") is { } typeset)
+            throw typeset.Fault("this word has a typographic quote or dash; write a plain one");
+        try
+        {
+            if (!Dispatch(subject.Text, words, flags, draft))
+                throw subject.Fault("Ocf does not read it; use the output of 'pcs cluster cib' instead");
+        }
+        catch (CibFault fault)
+        {
+            draft.Remark(all[0], impact, $"this command is left out: {fault.Problem}");
+            return false;
+        }
+
+        if (words.Next is { } rest)
+            draft.Remark(rest, impact, $"{rest.Shown} and the words behind it are left out: they are not understood");
+        foreach (var flag in flags.Rest) draft.Remark(flag, impact, $"{flag.Shown} is left out: it is not understood");
+        return true;
+    }
+
+    private static bool Dispatch(string subject, CibStatement words, PcsFlags flags, PcsDraft draft) =>
+        new PcsSettingCommands(words, flags, draft).Apply(subject)
+        || new PcsSetupCommands(words, flags, draft).Apply(subject)
+        || (subject == "constraint" && new PcsConstraintCommands(words, draft).Apply())
+        || (subject is "resource" or "stonith"
+            && new PcsResourceCommands(words, flags, draft).Apply(isDevice: subject == "stonith"));
+
+    /// <summary>Commands that show something, or that act on the running cluster and leave its configuration.</summary>
+    [GeneratedRegex(
+        """
+        ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup)\b
+        | \w+(\ (location|order|colocation|ticket|level|sbd|device|group|defaults|op\ defaults|config))?
+            ($|\ (show|list|status|verify|describe|config(?!\ update|\ prefers|\ avoids|\ then))(\ |$))
+        | (resource|stonith)\ (cleanup|refresh|restart|failcount|debug-\w+|agents|standards|providers|fence|history)\b
+        | (cluster|booth)\ (auth|start|stop|enable|disable|sync|pull|cib|cib-push|cib-upgrade|reload)(\ |$) )
+        """,
+        RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex ChangesNothing();
+}

@@ -1,0 +1,189 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using static Ocf.Pacemaker.ImportImpact;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Reads the output of <c>pcs config</c>, in the layouts of pcs 0.9 to 0.12, or some sections.</summary>
+internal sealed partial class PcsConfig
+{
+    private readonly PcsDraft _draft = new();
+    private CibWord? _name;
+
+    public static bool IsWhole(string text) => Heading().IsMatch(text);
+
+    public static bool IsPart(string text) => Sign().IsMatch(text);
+
+    /// <exception cref="CibFault">A line is of a known kind, and has a mistake.</exception>
+    public static CibText Read(string text, CorosyncFile? corosync)
+    {
+        CibText.Check(text);
+        var reader = new PcsConfig();
+        foreach (var section in PcsLine.Parse(text, line => reader.SectionOf(line) is not null))
+            if (reader.SectionOf(section) is var (impact, read))
+            {
+                read(section);
+                reader.ReportUnread(section, impact);
+            }
+
+        var draft = reader._draft;
+        if (reader._name is { Text: not "" } name)
+            draft.UsualSet("crm_config", name).Put(name.With($"cluster-name={name.Text}"));
+        foreach (var (index, _) in Paste.Lines(text).Index().Where(it => PcsScript.IsMeant(it.Item, orCommented: true)))
+            draft.Remark(
+                new CibWord("", index + 1, 1, 0), Placement, "this command is left out: only the output is read");
+        reader.ReportUnprinted();
+        return draft.Finish(corosync);
+    }
+
+    /// <summary>Null if the line is no heading.</summary>
+    private (ImportImpact Impact, Action<PcsLine> Read)? SectionOf(PcsLine line) => line.Label switch
+    {
+        "Cluster Name" => (Placement, each => _name = each.Rest),
+        "Corosync Nodes" or "Pacemaker Nodes" => (Quorum, Nodes),
+        "Resources" when line.Rest.Text == "" => (Placement, Resources),
+        "Stonith Devices" => (Fencing, Resources),
+        "Fencing Levels" => (Fencing, Levels),
+        "Alerts" => (Operation, Alerts),
+        "Resources Defaults" or "Resource Defaults" => (Placement, each => Defaults(each, "rsc_defaults")),
+        "Operations Defaults" or "Operation Defaults" => (Operation, each => Defaults(each, "op_defaults")),
+        "Cluster Properties" => (Placement, Properties),
+        "Node Attributes" => (Placement, each => OfNodes(each, "instance_attributes")),
+        "Node Utilization" => (Placement, each => OfNodes(each, "utilization")),
+        "Tags" => (Placement, Tags),
+        "Quorum" => (Quorum, Votes),
+        _ => PcsConfigConstraints.KindOf(line) is { } kind
+            ? (Placement, new PcsConfigConstraints(_draft, kind).Read)
+            : null,
+    };
+
+    private void ReportUnread(PcsLine parent, ImportImpact impact)
+    {
+        foreach (var line in parent.Children)
+            if (line.IsRead) ReportUnread(line, impact);
+            else
+                _draft.Remark(
+                    line.Whole, impact,
+                    $"this line{(line.Children is [] ? "" : ", with those below it,")} is left out: it is not "
+                    + "understood here; restore its indentation, or use the output of 'pcs cluster cib'");
+    }
+
+    /// <summary>Since 0.10 the output lacks the attributes of nodes, and a rule on one then never holds.</summary>
+    private void ReportUnprinted()
+    {
+        if (_draft.Section("nodes").Elements().Any(node => node.HasElements)) return;
+        var needing = _draft.Section("constraints").Descendants()
+            .Where(each => each.Text("attribute") + each.Text("node-attribute") is [not '#', ..])
+            .Concat(_draft.Section("resources").Descendants("utilization"));
+        foreach (var each in needing.Take(1))
+            _draft.Remark(
+                CibWord.Of(each), Setup,
+                "'pcs config' prints no attributes or capacities of nodes; if they have permanent ones, append the "
+                + "output of 'pcs node attribute' and 'pcs node utilization'");
+    }
+
+    private void Nodes(PcsLine section)
+    {
+        foreach (var name in section.Take("").Prepend(section).SelectMany(line => line.Words().TakeAll(_ => true)))
+        {
+            // Corosync may know the same nodes by other names. Those of Pacemaker follow, and count.
+            if (section.Label == "Pacemaker Nodes" && !section.IsRead) _draft.Section("nodes").RemoveNodes();
+            section.IsRead = true;
+            _draft.Setup.Nodes[name.Text] = [];
+            _draft.Node(name);
+        }
+    }
+
+    private void OfNodes(PcsLine section, string kind)
+    {
+        foreach (var line in section.Take(each => each.Label != "" && each.Rest.IsPair))
+            _draft.Node(line.Whole.With(line.Label)).PutIn(kind, line.Values().Pairs);
+    }
+
+    private void Resources(PcsLine section) =>
+        new PcsConfigResources(_draft).ReadMembers(section, _draft.Section("resources"));
+
+    private void Levels(PcsLine section)
+    {
+        foreach (var target in section.Take("Node", "Target", "Target (node)", "Target (regexp)", "Target (attribute)"))
+        foreach (var level in target.Take(each => Level().IsMatch(each.Whole.Text)))
+        {
+            var (name, parts) = (target.Rest.Text, Level().Match(level.Whole.Text).Groups);
+            // Before 0.11 only its characters tell a pattern from a name.
+            var kind = target.Label == "Target (regexp)" ? "regexp"
+                : target.Rest.IsPair ? "attrib"
+                : name.AsSpan().ContainsAny("*+?[(|^$\\") ? "regexp" : "node";
+            _draft.Section("fencing-topology").Add(PcsElements.Level(
+                level.Whole.With(parts[1].Value), kind, name, parts[2].Value.Split(' ').Select(level.Whole.With)));
+        }
+    }
+
+    private void Alerts(PcsLine section)
+    {
+        foreach (var line in section.Take("Alert"))
+        {
+            var alert = Add(line, "alert", _draft.Section("alerts"));
+            foreach (var each in line.Take("Recipients").SelectMany(list => list.Take("Recipient")))
+                Add(each, "recipient", alert);
+        }
+
+        XElement Add(PcsLine line, string kind, XElement parent)
+        {
+            var parts = line.Rest.Text.Split(" (", 2);
+            var element = line.Rest.Element(kind, ("id", parts[0]));
+            if (parts is [_, [.. var option, ')']]) line.Rest.With(option).SetOn(element);
+            foreach (var each in line.Take("Path", "Value"))
+                element.SetAttributeValue(each.Label.ToLowerInvariant(), each.Rest.Text);
+            PcsConfigResources.ReadSets(line, element);
+            return _draft.Add(parent, element);
+        }
+    }
+
+    private void Defaults(PcsLine section, string name)
+    {
+        foreach (var line in section.Take("Meta Attrs", "Meta Attributes"))
+            _draft.Section(name).Add(PcsConfigResources.Set(line, "meta_attributes"));
+        if (section.TakeSettings() is [_, ..] pairs) _draft.UsualSet(name, section.Whole).Put(pairs);
+    }
+
+    private void Properties(PcsLine section)
+    {
+        if (section.Rest.Text == "") _draft.UsualSet("crm_config", section.Whole).Put(section.TakeSettings());
+        else _draft.Section("crm_config").Add(PcsConfigResources.Set(section, "cluster_property_set"));
+    }
+
+    private void Tags(PcsLine section)
+    {
+        foreach (var line in section.Take(each => each is { Label: "", Children: [_, ..] }))
+            _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)))
+                .Add(line.Take("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
+    }
+
+    private void Votes(PcsLine section)
+    {
+        var setup = _draft.Setup;
+        foreach (var line in section.Take("Options")) setup.Set("quorum", line.TakeSettings());
+        foreach (var device in section.Take("Device"))
+        {
+            setup.Set("device", device.TakeSettings());
+            foreach (var line in device.Take("Heuristics")) setup.Set("heuristics", line.TakeSettings());
+            foreach (var model in device.Take("Model"))
+            {
+                setup.Set("device", model.Rest.With($"model={model.Rest.Text}"));
+                setup.Set(model.Rest.Text, model.TakeSettings());
+            }
+        }
+
+        if (section.Children.Exists(line => line.Children.Count > 0))
+            _draft.Remark(section.Whole, Cosmetic, "the token is Corosync's default, unless corosync.conf is given");
+    }
+
+    [GeneratedRegex(@"^[ \t]*(Corosync|Pacemaker) Nodes:", RegexOptions.Multiline)]
+    private static partial Regex Heading();
+
+    [GeneratedRegex(@"^[ \t]*(Resource: \S+\s+\(class=|Location Constraints:)", RegexOptions.Multiline)]
+    private static partial Regex Sign();
+
+    [GeneratedRegex(@"^Level (\d+)(?: -|:) ([^()]+?)(?: \(id:.*\))?$")]
+    private static partial Regex Level();
+}

@@ -1,0 +1,143 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// One section of constraints in the output of <c>pcs config</c>. The old layout has their options in parentheses. The
+/// new one has sentences such as <c>resource 'a' with resource 'b'</c>, and the options on the line below.
+/// </summary>
+/// <param name="kind">The element of the section's constraints.</param>
+internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
+{
+    /// <summary>Null if the line is no heading of constraints.</summary>
+    public static string? KindOf(PcsLine line) => line.Label.Split(' ') switch
+    {
+        ["Location", .., "Constraints"] => "rsc_location",
+        ["Colocation", .., "Constraints"] => "rsc_colocation",
+        ["Order" or "Ordering", .., "Constraints"] => "rsc_order",
+        ["Ticket", .., "Constraints"] => "rsc_ticket",
+        _ => null,
+    };
+
+    public static XElement Rule(PcsLine line)
+    {
+        var rule = Finish(line, line.Words(), line.Whole.Element("rule"));
+        rule.Add(line.Take("Rule", "Expression").Select(each => each.Label == "Rule" ? Rule(each) : Expression(each)));
+        return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
+    }
+
+    public void Read(PcsLine section)
+    {
+        foreach (var line in section.Take("", "Resource Sets", "Set Constraint", "Resource", "Resource pattern"))
+            if (line.Label == "Resource Sets") Read(line);
+            else if (line.Label == "Set Constraint") ReadSets(line);
+            else if (line.Label != "") ReadLocations(line);
+            else if (line.Words() is var words && Sentence(words, line.Whole.Element(kind)) is { } constraint)
+                Add(line, words, constraint);
+            else line.IsRead = false;
+    }
+
+    private static XElement Expression(PcsLine line)
+    {
+        var words = line.Words();
+        var expression = line.Children.Exists(each => each.Label == "Date Spec")
+            ? line.Whole.Element("date_expression", ("operation", "date_spec"))
+            : words.TakeExpression();
+        // The id behind 'to duration' is that of the expression.
+        expression.Elements().Attributes("id").Remove();
+        foreach (var each in line.Take("Date Spec", "Duration"))
+            Finish(each, each.Words(), expression.Part(each.Label == "Duration" ? "duration" : "date_spec"));
+        return Finish(line, words, expression);
+    }
+
+    private static XElement Finish(PcsLine line, CibStatement words, XElement element)
+    {
+        words.TakeOptions(element).WithOptions(line.TakePairs());
+        return words.Next is null ? element : throw words.Expected("an option, or the end of the line");
+    }
+
+    private void Add(PcsLine line, CibStatement words, XElement constraint)
+    {
+        constraint.Add(line.Take("Rules").Append(line).SelectMany(each => each.Take("Rule")).Select(Rule));
+        draft.AddConstraint(Finish(line, words, constraint));
+    }
+
+    /// <summary>Null if the words do not begin like a constraint of this kind.</summary>
+    private XElement? Sentence(CibStatement words, XElement constraint)
+    {
+        if (words.Next?.Is("set") == true) return words.TakeSets(constraint);
+        if (kind == "rsc_location") return Location(words, constraint);
+        var (first, joint, second) = kind == "rsc_order" ? ("first", "then", "then") : ("rsc", "with", "with-rsc");
+        Side(first);
+        if (kind != "rsc_ticket")
+        {
+            if (words.TakeKeyword(joint) is null) return null;
+            Side(second);
+        }
+        else if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
+            constraint.SetAttributeValue("ticket", words.Take("a ticket").Text);
+        else if (words.Next?.IsPair != true) return null;
+
+        return constraint;
+
+        void Side(string name)
+        {
+            if (kind == "rsc_order") constraint.SetAttributeValue($"{name}-action", words.TakeAction());
+            else if (words.Next?.Text is [>= 'A' and <= 'Z', ..])
+                constraint.SetAttributeValue($"{name}-role", words.TakeRole());
+            words.TakeKeyword("resource");
+            constraint.SetAttributeValue(name, words.Take("a resource").Text);
+        }
+    }
+
+    private static XElement? Location(CibStatement words, XElement location)
+    {
+        location.SetAttributeValue("role", words.TakeRole());
+        if (words.TakeKeyword("resource") is null) return null;
+        var attribute = words.TakeKeyword("pattern") is null ? "rsc" : "rsc-pattern";
+        location.SetAttributeValue(attribute, words.Take("a resource").Text);
+        if (words.TakeKeyword("prefers", "avoids") is not { } verb) return location;
+        words.Require("node");
+        location.SetAttributeValue("node", words.Take("a node").Text);
+        words.Require("with");
+        words.Require("score");
+        var score = words.Take("a score").Text;
+        location.SetAttributeValue("score", verb.Is("avoids") ? PcsElements.Negated(score) : score);
+        return location;
+    }
+
+    /// <summary>The old layout lists the locations of a resource below it.</summary>
+    private void ReadLocations(PcsLine resource)
+    {
+        var named = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);
+        foreach (var list in resource.Take("Enabled on", "Disabled on", "Constraint"))
+        foreach (var line in list.Rest.Text == "" ? list.Take("Node") : [list])
+        {
+            var words = line.Words();
+            var first = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
+            Add(line, words, line.Whole.Element(kind, named, first));
+        }
+    }
+
+    private void ReadSets(PcsLine line)
+    {
+        var words = line.Words();
+        var constraint = line.Whole.Element(kind, ("id", words.TakeIf(word => !word.IsPair)?.Text));
+        foreach (var each in line.Take("Resource Set"))
+        {
+            var set = each.Whole.Element("resource_set").WithOptions(each.TakePairs());
+            var members = each.Take("Resources").SelectMany(list => list.Take("").Prepend(list))
+                .SelectMany(list => list.Words().TakeAll(_ => true)).ToList();
+            set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
+            constraint.Add(set);
+            if (kind is "rsc_order" or "rsc_colocation" && members.Count > 1
+                && CibValue.Flag(set.Text("sequential")) != false
+                && members.SequenceEqual(members.OrderBy(member => member.Text, StringComparer.Ordinal)))
+                draft.Remark(
+                    members[0], ImportImpact.Placement,
+                    "some versions of pcs print a set sorted by name: check this order, or use 'pcs cluster cib'");
+        }
+
+        Add(line, words, constraint);
+    }
+}

@@ -1,0 +1,76 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The resources and fence devices in the output of <c>pcs config</c>.</summary>
+internal sealed class PcsConfigResources(PcsDraft draft)
+{
+    public void ReadMembers(PcsLine parent, XElement outer)
+    {
+        foreach (var line in parent.Take("Resource", "Group", "Clone", "Master", "Bundle"))
+        {
+            var (words, kind) = (line.Words(), line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant());
+            var resource = draft.Add(outer, words.TakeOptions(words.Begin(kind)));
+            if (words.Next is not null) throw words.Expected("the end of the line");
+            ReadSets(line, resource);
+            foreach (var list in line.Take("Operations")) ReadOperations(list, resource.Part("operations"));
+            if (kind == "primitive") continue;
+            if (kind == "bundle") ReadContainer(line, resource);
+            else if (!line.Children.Exists(child => child.Label is "Resource" or "Group"))
+                throw line.Whole.Fault(
+                    $"no resource is indented below this {kind}; restore the indentation, or use 'pcs cluster cib'");
+            ReadMembers(line, resource);
+        }
+    }
+
+    public static void ReadSets(PcsLine parent, XElement owner)
+    {
+        foreach (var line in parent.Take("Description")) owner.SetAttributeValue("description", line.Rest.Text);
+        owner.Add(parent.Take("Attributes", "Options").Select(line => Set(line, "instance_attributes")));
+        owner.Add(
+            parent.Take("Meta Attrs", "Meta Attributes", "Meta options").Select(it => Set(it, "meta_attributes")));
+        owner.Add(parent.Take("Utilization").Select(line => Set(line, "utilization")));
+    }
+
+    /// <summary>The old layout has the pairs behind the label. The new one has the id and the score there.</summary>
+    public static XElement Set(PcsLine line, string kind)
+    {
+        var (id, pairs) = line.Values();
+        var set = line.Whole.Element(kind, ("id", id?.Text));
+        set.Add(line.Take("Rule").Select(PcsConfigConstraints.Rule));
+        if (id is null) set.Put(pairs);
+        else set.WithOptions(pairs);
+        set.Put(line.TakePairs());
+        return set;
+    }
+
+    /// <summary>The old layout has one on each line, from that of the label on. The new one has a block.</summary>
+    private static void ReadOperations(PcsLine list, XElement operations)
+    {
+        var lines = list.Take(_ => true);
+        foreach (var line in list.Rest.Text == "" ? lines : lines.Prepend(list))
+        {
+            var (name, pairs) = line.Values(hasId: true);
+            var isBlock = line != list && line.Label != "";
+            if (isBlock && name is not null) pairs.Add(name.With($"id={name.Text}"));
+            var action = isBlock ? line.Whole.With(line.Label) : name ?? throw line.Rest.Fault("expected an action");
+            var operation = PcsElements.Operation(action, [.. pairs, .. line.TakePairs()]);
+            ReadSets(line, operation);
+            operations.Add(operation);
+        }
+    }
+
+    private static void ReadContainer(PcsLine parent, XElement bundle)
+    {
+        foreach (var line in parent.Take("Docker", "Podman", "Rkt", "Network"))
+            bundle.Add(Element(line, line.Label.ToLowerInvariant()));
+        foreach (var list in parent.Take("Port Mapping"))
+            bundle.Part("network").Add(list.Take("").Select(line => Element(line, "port-mapping")));
+        foreach (var list in parent.Take("Storage Mapping"))
+            bundle.Part("storage").Add(list.Take("").Select(line => Element(line, "storage-mapping")));
+
+        static XElement Element(PcsLine line, string kind) => line.Values(hasId: true) is (null, var pairs)
+            ? line.Whole.Element(kind).WithOptions([.. pairs, .. line.TakePairs()])
+            : throw line.Rest.Fault("expected NAME=VALUE");
+    }
+}

@@ -1,0 +1,113 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The commands of <c>pcs constraint</c>.</summary>
+internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
+{
+    private const string Infinity = "INFINITY";
+
+    private static readonly string[] Kinds = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
+
+    /// <returns>False if it is not known.</returns>
+    public bool Apply()
+    {
+        if (words.TakePhrase("remove|delete") || words.TakePhrase("location remove|delete"))
+            words.TakeAll(_ => true).Select(id => draft.Get(id, Kinds)).Distinct().Remove();
+        else if (words.TakePhrase("order remove|delete"))
+            draft.Section("constraints").Elements("rsc_order").Forget(words.TakeAll(_ => true).Select(it => it.Text));
+        else if (words.TakePhrase("colocation remove|delete")) RemoveColocation(Name(), Name());
+        else if (words.TakePhrase("rule add")) AddRule(draft.Get(words.TakeName("a constraint"), "rsc_location"));
+        else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), TakeTarget());
+        else if (words.TakePhrase("location")) Location(TakeTarget());
+        else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind)
+        {
+            var constraint = words.Next?.Is("set") == true ? words.TakeSets(kind.Element($"rsc_{kind.Text}"))
+                : kind.Is("order") ? Order(kind)
+                : kind.Is("ticket") ? Ticket(words.Require("add")) : Colocation(words.Require("add"));
+            if (kind.Is("colocation") && constraint.Attribute("score") is null)
+                constraint.SetAttributeValue("score", Infinity);
+            draft.AddConstraint(constraint);
+        }
+        else return false;
+
+        return true;
+    }
+
+    private string Name() => words.TakeName("a name").Text;
+
+    private string? TakeScore() => words.TakeIf(word => CibValue.Score(word.Text) is not null)?.Text;
+
+    private (string Attribute, string Name) TakeTarget() => words.Take("a resource").Text.Split('%', 2) switch
+    {
+        ["regexp", var pattern] => ("rsc-pattern", pattern),
+        var parts => ("rsc", parts[^1]),
+    };
+
+    private void AddLocation(CibWord id, (string, string) target) => draft.AddConstraint(words.TakeOptions(
+        id.Element("rsc_location", ("id", id.Text), target, ("node", Name()), ("score", TakeScore()))));
+
+    private void Location((string Attribute, string Name) target)
+    {
+        var verb = words.Require("prefers", "avoids", "rule");
+        if (verb.Is("rule"))
+        {
+            draft.AddConstraint(AddRule(verb.Element("rsc_location", target)));
+            return;
+        }
+
+        if (words.Next is null) throw words.Expected("a node");
+        foreach (var node in words.TakeAll(_ => true))
+        {
+            var score = node.IsPair ? node.Value : Infinity;
+            // A second score for the same node replaces the first.
+            draft.Section("constraints").Elements()
+                .Where(each => each.Text(target.Attribute) == target.Name && each.Text("node") == node.Name).Remove();
+            draft.AddConstraint(node.Element(
+                "rsc_location", target, ("node", node.Name),
+                ("score", verb.Is("avoids") ? PcsElements.Negated(score) : score)));
+        }
+    }
+
+    private XElement AddRule(XElement location)
+    {
+        var options = words.TakeAll(word => word.IsPair && !word.Name.Contains(' '));
+        var rule = words.TakeRule(words.Keyword);
+        foreach (var pair in options)
+            if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
+            // Early guides name an attribute as the score.
+            else if (pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] } && CibValue.Score(pair.Value) is null)
+                rule.SetAttributeValue("score-attribute", pair.Value);
+            else pair.SetOn(pair.Name == "resource-discovery" ? location : rule);
+        if (rule.Text("score") + rule.Text("score-attribute") == "") rule.SetAttributeValue("score", Infinity);
+        location.Attributes().Where(each => each.Name.LocalName is "node" or "score").Remove();
+        location.Add(rule);
+        return location;
+    }
+
+    private XElement Order(CibWord place)
+    {
+        var (action, first, _) = (words.TakeAction(), Name(), words.Require("then"));
+        return words.TakeOptions(place.Element(
+            "rsc_order", ("first-action", action), ("first", first), ("then-action", words.TakeAction()),
+            ("then", Name())));
+    }
+
+    /// <summary>pcs 0.9 needs no 'with'. If only one side has a role, the other one is started.</summary>
+    private XElement Colocation(CibWord place)
+    {
+        var (role, name, _) = (words.TakeRole(), Name(), words.TakeKeyword("with"));
+        var (otherRole, other) = (words.TakeRole(), Name());
+        var usual = (role ?? otherRole) is null ? null : "Started";
+        return words.TakeOptions(place.Element(
+            "rsc_colocation", ("rsc", name), ("rsc-role", role ?? usual), ("with-rsc", other),
+            ("with-rsc-role", otherRole ?? usual), ("score", TakeScore())));
+    }
+
+    private XElement Ticket(CibWord place) => words.TakeOptions(
+        place.Element("rsc_ticket", ("ticket", Name()), ("rsc-role", words.TakeRole()), ("rsc", Name())));
+
+    private void RemoveColocation(string one, string other) => draft.Section("constraints").Elements("rsc_colocation")
+        .Where(each => (each.Text("rsc"), each.Text("with-rsc")) is var sides
+            && (sides == (one, other) || sides == (other, one))).Remove();
+}

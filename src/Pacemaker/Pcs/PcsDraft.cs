@@ -1,0 +1,115 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The configuration that a text of pcs describes, while it is read.</summary>
+internal sealed class PcsDraft
+{
+    private readonly XElement _configuration = CibText.NewConfiguration();
+    private readonly Dictionary<string, XElement> _defined = new(StringComparer.Ordinal);
+    private readonly List<ImportRemark> _remarks = [];
+
+    public PcsSetup Setup { get; } = new();
+
+    /// <summary>See <see cref="CibText.Unjudged"/>.</summary>
+    public HashSet<(CibWord Resource, string Check)> Unjudged { get; } = [];
+
+    public XElement Section(string name) => _configuration.Part(name);
+
+    public void Remark(CibWord place, ImportImpact impact, string what) =>
+        _remarks.Add(new ImportRemark("", place.Line, what) { Impact = impact });
+
+    /// <summary>Null also for what was deleted.</summary>
+    public XElement? Find(string id) =>
+        _defined.GetValueOrDefault(id) is { } found && found.Ancestors().Contains(_configuration) ? found : null;
+
+    /// <param name="kinds">The names that its element may have.</param>
+    public XElement Get(CibWord id, params string[] kinds) =>
+        Find(id.Text) is { } found && kinds.Contains(found.Name.LocalName)
+            ? found
+            : throw id.Fault($"no {string.Join(" or ", kinds)} {id.Shown} is defined before this line");
+
+    /// <param name="stem">For an element without an id. As in pcs, a number makes it unique.</param>
+    public XElement Add(XElement parent, XElement element, string stem = "")
+    {
+        if (element.Attribute("id")?.Value is not { } id)
+        {
+            id = stem = string.Concat(stem.Where(each => char.IsAsciiLetterOrDigit(each) || "-_.".Contains(each)));
+            for (var number = 1; Find(id) is not null; number++) id = $"{stem}-{number}";
+            element.SetAttributeValue("id", id);
+        }
+        else if (Find(id) is { } first)
+            throw CibWord.Of(element).Fault($"'{id}' is defined twice, first in line {CibWord.Of(first).Line}");
+
+        parent.Add(_defined[id] = element);
+        return element;
+    }
+
+    public XElement AddConstraint(XElement constraint)
+    {
+        string[] parts = constraint.Name.LocalName switch
+        {
+            "rsc_location" => ["rsc", "rsc-pattern", "node", "score"],
+            "rsc_colocation" => ["rsc", "with-rsc", "score"],
+            "rsc_order" => ["first", "then", "kind"],
+            _ => ["ticket", "rsc", "rsc-role"],
+        };
+        var values = parts.Select(part => constraint.Attribute(part)?.Value ?? (part == "kind" ? "mandatory" : null));
+        var stem = string.Join('-', values.OfType<string>().Prepend(constraint.Name.LocalName["rsc_".Length..]));
+        return Add(Section("constraints"), constraint, stem);
+    }
+
+    public XElement Node(CibWord name)
+    {
+        var nodes = Section("nodes");
+        if (nodes.Elements().FirstOrDefault(each => each.Text("uname") == name.Text) is not { } node)
+            nodes.Add(node = name.Element("node", ("id", name.Text), ("uname", name.Text)));
+        return node;
+    }
+
+    /// <summary>The set of properties or defaults that pcs changes if a command names none.</summary>
+    public XElement UsualSet(string section, CibWord place) =>
+        Section(section).Elements().FirstOrDefault(each => each.Element("rule") is null) ?? (section == "crm_config"
+            ? Add(Section(section), place.Element("cluster_property_set"), "cib-bootstrap-options")
+            : Add(Section(section), place.Element("meta_attributes"), $"{section}-meta_attributes"));
+
+    /// <param name="corosync">The file that was given beside the text.</param>
+    public CibText Finish(CorosyncFile? corosync)
+    {
+        var remotes = Section("resources").Descendants()
+            .Select(each => each.Text("type") == "remote" ? each.Text("id")
+                : each.Text("name") == "remote-node" ? each.Text("value") : "").ToHashSet();
+        if (Setup.Nodes.Count == 0) AssumeNodes(corosync, remotes);
+        foreach (var node in Section("nodes").Elements().Where(each => remotes.Contains(each.Text("uname"))))
+            node.SetAttributeValue("type", "remote");
+        CrmLinker.AddIds(_configuration);
+        return new CibText(_configuration, _remarks)
+        {
+            Corosync = Setup.Corosync(Section("nodes").Elements().Where(each => each.Text("type") == "")),
+            Sbd = Setup.Sbd, Booth = Setup.Booth, Unjudged = Unjudged,
+        };
+    }
+
+    /// <summary>Most scripts are written for a cluster that exists already, and do not list its nodes.</summary>
+    private void AssumeNodes(CorosyncFile? corosync, HashSet<string> remotes)
+    {
+        var (start, nodes) = (CibWord.Of(_configuration), Section("nodes").Elements());
+        var listed = corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
+        var named =
+            from element in _configuration.Descendants()
+            let hosts = element.Text("name") is "pcmk_host_list" or "pcmk_host_map"
+                || element.Text("attribute") == "#uname"
+                    ? element.Text("value")
+                    : element.Text("node") + element.Text("target")
+            from host in hosts.Split(element.Text("name") == "pcmk_host_map" ? [';', ' '] : [';', ' ', ','])
+            select host.Split(':', '=')[0];
+        foreach (var name in (listed is [_, ..] ? listed : named).Except([.. remotes, ""]).ToList())
+            Node(start.With(name));
+        if (listed is [_, ..]) return;
+        for (var number = 1; nodes.Count() < 2; number++) Node(start.With($"node{number}"));
+        Remark(
+            start, ImportImpact.Quorum,
+            $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.Text("uname")))} are assumed; "
+            + "give corosync.conf too");
+    }
+}

@@ -1,0 +1,112 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The parts of a CIB that the commands of pcs and its output spell alike.</summary>
+internal static class PcsElements
+{
+    public static string Text(this XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
+
+    /// <summary>The child of that name, which is added if it is missing.</summary>
+    public static XElement Part(this XElement parent, string name)
+    {
+        if (parent.Element(name) is not { } part) parent.Add(part = new XElement(name));
+        return part;
+    }
+
+    public static List<CibWord> TakeAll(this CibStatement words, Func<CibWord, bool> fits)
+    {
+        var taken = new List<CibWord>();
+        while (words.TakeIf(fits) is { } word) taken.Add(word);
+        return taken;
+    }
+
+    public static List<CibWord> TakePairs(this CibStatement words) => words.TakeAll(word => word.IsPair);
+
+    public static XElement WithOptions(this XElement element, IEnumerable<CibWord> pairs)
+    {
+        foreach (var pair in pairs) pair.SetOn(element);
+        return element;
+    }
+
+    /// <summary>As in pcs, a pair replaces an earlier one, and an empty value removes that.</summary>
+    public static void Put(this XElement set, params IEnumerable<CibWord> pairs)
+    {
+        foreach (var pair in pairs)
+        {
+            set.Elements("nvpair").Where(each => each.Text("name") == pair.Name).Remove();
+            if (pair.Value != "") set.Add(pair.Element("nvpair", ("name", pair.Name), ("value", pair.Value)));
+        }
+    }
+
+    public static void PutIn(this XElement owner, string kind, params List<CibWord> pairs)
+    {
+        if (pairs.Count > 0) owner.Part(kind).Put(pairs);
+    }
+
+    public static XElement Operation(CibWord action, List<CibWord> pairs)
+    {
+        var operation = action.Element("op", ("name", action.Name));
+        foreach (var pair in pairs)
+            if (CrmResources.OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
+            else operation.PutIn("instance_attributes", pair);
+        if (operation.Attribute("interval") is null)
+            operation.SetAttributeValue("interval", action.Name == "monitor" ? "60s" : "0s");
+        return operation;
+    }
+
+    /// <param name="kind">Of the target: <c>regexp</c>, <c>attrib</c>, or any other word for a node.</param>
+    public static XElement Level(CibWord index, string kind, string target, IEnumerable<CibWord> devices)
+    {
+        (string, string?)[] named = (kind, target.Split('=', 2)) switch
+        {
+            ("regexp", _) => [("target-pattern", target)],
+            ("attrib", [var name, var value]) => [("target-attribute", name), ("target-value", value)],
+            _ => [("target", target)],
+        };
+        return index.Element(
+            "fencing-level",
+            [.. named, ("index", index.Text), ("devices", string.Join(',', devices.Select(each => each.Text)))]);
+    }
+
+    /// <summary>Removes those resources from sets, and the constraints that name one or are left empty.</summary>
+    public static void Forget(this IEnumerable<XElement> constraints, params IEnumerable<string> resources)
+    {
+        var ids = resources.ToHashSet();
+        var references = constraints.SelectMany(ClusterFiles.References).Where(each => ids.Contains(each.Value));
+        foreach (var reference in references.ToList())
+            for (var gone = reference.Parent; gone is { Name.LocalName: not "constraints", Parent: { } outer };)
+            {
+                gone.Remove();
+                gone = outer.HasElements ? null : outer;
+            }
+    }
+
+    public static string Negated(string score) => score is ['-', .. var rest] ? rest : "-" + score.TrimStart('+');
+
+    public static string? TakeRole(this CibStatement words) =>
+        words.TakeIf(word => CibValue.RoleOf(word.Text) is not null) is { Text: var role }
+            ? char.ToUpperInvariant(role[0]) + role[1..].ToLowerInvariant()
+            : null;
+
+    public static string TakeAction(this CibStatement words) =>
+        words.TakeKeyword("start", "stop", "promote", "demote")?.Text ?? "start";
+
+    public static CibWord Require(this CibStatement words, params string[] keywords) =>
+        words.TakeKeyword(keywords) ?? throw words.Expected($"'{string.Join("' or '", keywords)}'");
+
+    /// <summary><c>set RESOURCE... [OPTION...] ... [setoptions OPTION...]</c>.</summary>
+    public static XElement TakeSets(this CibStatement words, XElement constraint)
+    {
+        while (words.TakeKeyword("set") is { } keyword)
+        {
+            var (set, members) = (keyword.Element("resource_set"), words.TakeAll(it => !it.Is("set", "setoptions")));
+            if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
+            set.Add(members.Where(each => !each.IsPair).Select(it => it.Element("resource_ref", ("id", it.Text))));
+            constraint.Add(set.WithOptions(members.Where(each => each.IsPair)));
+        }
+
+        words.TakeKeyword("setoptions");
+        return words.TakeOptions(constraint);
+    }
+}

@@ -1,0 +1,58 @@
+namespace Ocf.Pacemaker;
+
+/// <summary>The flags of a command of pcs, which may stand anywhere among its words.</summary>
+internal sealed class PcsFlags
+{
+    /// <summary>The options of <c>totem</c> that pcs 0.9 takes as flags.</summary>
+    public static readonly string[] Totem = ["--token", "--token_coefficient", "--join", "--consensus", "--transport"];
+
+    /// <summary>The same for <c>quorum</c>.</summary>
+    public static readonly string[] Quorum =
+        ["--wait_for_all", "--auto_tie_breaker", "--last_man_standing", "--last_man_standing_window"];
+
+    private static readonly string[] WithValue =
+    [
+        "-f", "-u", "-p", "--group", "--before", "--after", "--name", "--node", "--request-timeout", "--corosync_conf",
+        "--encryption", "--rrpmode", "--addr0", "--addr1", "--watchdog", "--device", .. Totem, .. Quorum,
+    ];
+
+    /// <summary>They do not change the resulting configuration.</summary>
+    private static readonly string[] Harmless =
+    [
+        "-f", "-u", "-p", "--force", "--yes", "--wait", "--debug", "--start", "--enable", "--local", "--future",
+        "--request-timeout", "--corosync_conf", "--encryption", "--agent-validation", "--skip-offline", "--safe",
+        "--no-watchdog-validation", "--no-cluster-uuid", "--no-keys-sync",
+    ];
+
+    /// <summary>Those that were not taken.</summary>
+    public List<CibWord> Rest { get; } = [];
+
+    public static (List<CibWord> Words, PcsFlags Flags) Split(List<CibWord> all)
+    {
+        var (words, flags) = (new List<CibWord>(), new PcsFlags());
+        for (var i = 0; i < all.Count; i++)
+        {
+            var word = all[i];
+            if (word.Is("--")) return ([.. words, .. all.Skip(i + 1)], flags);
+            if (word.Is(WithValue) && i + 1 < all.Count) word = word.With($"{word.Text}={all[++i].Text}");
+            // In pcs 0.9 these two take the pairs behind them, as the later keywords do.
+            if (word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..]) words.Add(word.From(2));
+            else if (i == 0 || word.Text is not ['-', ..] || CibValue.Score(word.Text) is not null) words.Add(word);
+            else if (!Harmless.Contains(word.Name)) flags.Rest.Add(word);
+        }
+
+        return (words, flags);
+    }
+
+    /// <summary>Its value, or itself if it has none; null if it is not given.</summary>
+    public CibWord? Take(string name) =>
+        Rest.Find(each => each.Name == name) is { } flag && Rest.Remove(flag) ? flag.With(flag.Value) : null;
+
+    /// <summary>As pairs without the dashes.</summary>
+    public List<CibWord> TakePairs(params string[] names)
+    {
+        var taken = Rest.FindAll(each => names.Contains(each.Name));
+        Rest.RemoveAll(taken.Contains);
+        return taken.ConvertAll(each => each.From(2));
+    }
+}

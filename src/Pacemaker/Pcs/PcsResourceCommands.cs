@@ -1,0 +1,237 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>The commands of <c>pcs resource</c> and <c>pcs stonith</c> that make and change resources.</summary>
+internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
+{
+    private const string Meta = "meta_attributes";
+
+    private static readonly string[] Kinds = ["primitive", "group", "clone", "master", "bundle"];
+    private static readonly string[] Keywords = ["op", "meta", "clone", "promotable", "master", "group", "bundle"];
+
+    /// <summary>pcs looks for a bare name among the installed agents. These are in <c>ocf:pacemaker</c> only.</summary>
+    private static readonly string[] OfPacemaker =
+        ["ping", "controld", "remote", "attribute", "HealthCPU", "HealthIOWait", "HealthSMART", "ifspeed"];
+
+    private XElement Resources => draft.Section("resources");
+
+    /// <returns>False if it is none of those.</returns>
+    public bool Apply(bool isDevice)
+    {
+        if (words.TakePhrase("create")) Create(words.TakeName("an id"), words.TakeName("an agent"), isDevice);
+        else if (words.TakePhrase("update")) Update(TakeResource(Kinds));
+        else if (words.TakePhrase("meta")) TakeResource(Kinds).PutIn(Meta, words.TakePairs());
+        else if (words.TakePhrase("utilization")) TakeResource("primitive").PutIn("utilization", words.TakePairs());
+        else if (words.TakePhrase("op add")) TakeResource("primitive").Part("operations").Add(TakeOperations());
+        else if (words.TakePhrase("op remove|delete")) RemoveOperation(TakeResource("primitive"));
+        else if (words.TakePhrase("enable")) SetMeta("target-role=");
+        else if (words.TakePhrase("disable")) SetMeta("target-role=Stopped");
+        else if (words.TakePhrase("manage")) SetMeta("is-managed=");
+        else if (words.TakePhrase("unmanage")) SetMeta("is-managed=false");
+        else if (words.TakePhrase("delete|remove")) TakeResources(Kinds).ForEach(Delete);
+        else if (words.TakePhrase("group add")) Group(words.TakeName("a group"), TakeResources("primitive"));
+        else if (words.TakePhrase("group remove|delete") || words.TakePhrase("ungroup")) Ungroup();
+        else if (words.TakePhrase("bundle create")) Bundle();
+        else if (words.TakePhrase("ban")) Ban(TakeResource(Kinds).Text("id"), words.TakeName("a node"));
+        else if (words.TakePhrase("clear")) Clear(TakeResource(Kinds).Text("id"), words.TakeIf(_ => true));
+        else if (words.TakeKeyword("clone", "promotable", "master") is { } kind)
+        {
+            var (first, second) = (words.TakeName("a resource"), TakeId());
+            var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
+            Wrap(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
+        }
+        else return false;
+
+        return true;
+    }
+
+    public XElement Create(CibWord id, CibWord agent, bool isDevice)
+    {
+        var primitive = id.Element("primitive", ("id", id.Text));
+        var (clone, bundle) = (default(XElement), default(XElement));
+        var prefix = agent.Text.Contains(':') ? ""
+            : isDevice ? "stonith:" : OfPacemaker.Contains(agent.Text) ? "ocf:pacemaker:" : "";
+        CrmResources.SetAgent(primitive, agent.With(prefix + agent.Text));
+        primitive.PutIn("instance_attributes", words.TakePairs());
+        var group = flags.Take("--group");
+        while (words.TakeKeyword(Keywords) is { } keyword)
+            if (keyword.Is("op")) primitive.Part("operations").Add(TakeOperations());
+            else if (keyword.Is("meta")) primitive.PutIn(Meta, words.TakePairs());
+            else if (keyword.Is("group")) group = words.TakeName("a group");
+            else if (keyword.Is("bundle")) bundle = TakeResource("bundle");
+            else clone = TakeClone(keyword, TakeId());
+        if (flags.Take("--disabled") is { } flag) (clone ?? primitive).PutIn(Meta, flag.With("target-role=Stopped"));
+        draft.Add(bundle ?? Resources, primitive);
+        try
+        {
+            if (clone is not null) Wrap(primitive, clone);
+            if (group is not null) Group(group, [primitive]);
+        }
+        catch (CibFault)
+        {
+            Delete(primitive);
+            throw;
+        }
+
+        Complete(primitive, id, hasDefaults: flags.Take("--no-default-ops") is null && !isDevice);
+        return primitive;
+    }
+
+    /// <summary>pcs asks the agent for the operations that a command lacks. No agent is run here.</summary>
+    private void Complete(XElement primitive, CibWord id, bool hasDefaults)
+    {
+        var operations = primitive.Part("operations");
+        var lacksMonitor = operations.Elements().All(each => each.Text("name") != "monitor");
+        if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
+        if (!hasDefaults) return;
+        if (draft.Unjudged.Count == 0)
+            draft.Remark(
+                id, ImportImpact.Operation,
+                "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
+                + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
+        draft.Unjudged.Add((id, ShortTimeout.Check.Kind));
+        if (lacksMonitor) draft.Unjudged.Add((id, UnwatchedRole.Check.Kind));
+    }
+
+    private void Update(XElement resource)
+    {
+        resource.PutIn(resource.Name == "primitive" ? "instance_attributes" : Meta, words.TakePairs());
+        while (words.TakeKeyword("op", "meta") is { } keyword)
+            if (keyword.Is("meta")) resource.PutIn(Meta, words.TakePairs());
+            else
+                foreach (var next in TakeOperations())
+                {
+                    resource.Part("operations").Elements()
+                        .Where(each => each.Text("name") == next.Text("name") && each.Text("role") == next.Text("role"))
+                        .Take(1).Remove();
+                    resource.Part("operations").Add(next);
+                }
+    }
+
+    private void RemoveOperation(XElement primitive)
+    {
+        var (action, pairs) = (words.TakeName("an action"), words.TakePairs());
+        var found = primitive.Part("operations").Elements()
+            .Where(each => each.Text("name") == action.Text && pairs.All(it => each.Text(it.Name) == it.Value));
+        if (!found.Any()) throw action.Fault("the script has not defined that operation");
+        found.Remove();
+    }
+
+    /// <summary>A removal applies to a clone and its resource alike, and 'manage' to all around and inside.</summary>
+    private void SetMeta(string setting)
+    {
+        var pair = words.Keyword.With(setting);
+        foreach (var resource in TakeResources(Kinds))
+        {
+            var related = resource.AncestorsAndSelf().Concat(resource.Descendants()).Where(each =>
+                each == resource || pair.Name == "is-managed" || Wraps(each, resource) || Wraps(resource, each));
+            if (pair.Value != "") resource.PutIn(Meta, pair);
+            else related.Elements(Meta).ToList().ForEach(set => set.Put(pair));
+        }
+
+        static bool Wraps(XElement outer, XElement inner) => inner.Parent == outer && outer.Name != "group";
+    }
+
+    /// <summary>Its constraints go with it, and so does a group or clone that it leaves empty.</summary>
+    private void Delete(XElement resource)
+    {
+        draft.Section("constraints").Elements().Forget(resource.DescendantsAndSelf().Select(each => each.Text("id")));
+        Move(resource, _ => { });
+    }
+
+    private void Move(XElement resource, Action<XElement> put)
+    {
+        if (resource.Parent is not { } outer) return;
+        resource.Remove();
+        put(resource);
+        if (outer.Name.LocalName is "group" or "clone" or "master"
+            && !outer.Elements().Any(each => Kinds.Contains(each.Name.LocalName)))
+            Delete(outer);
+    }
+
+    private void Group(CibWord id, List<XElement> members)
+    {
+        var (before, after) = (Neighbour("before"), Neighbour("after"));
+        if (members is [] || members.Exists(each => each.Parent?.Name.LocalName is not ("resources" or "group")))
+            throw id.Fault("a group needs primitives that are in no clone or bundle");
+        var group = draft.Find(id.Text) is null
+            ? draft.Add(Resources, id.Element("group", ("id", id.Text)))
+            : draft.Get(id, "group");
+        if (before is null && after is not null) members.Reverse();
+        Action<XElement> put = before is not null ? before.AddBeforeSelf
+            : after is not null ? after.AddAfterSelf : group.Add;
+        foreach (var member in members) Move(member, put);
+
+        XElement? Neighbour(string side)
+        {
+            var name = words.TakePhrase(side) ? words.TakeName("a resource") : flags.Take($"--{side}");
+            var found = name is null ? null : draft.Get(name, "primitive");
+            return found is null || (found.Parent?.Text("id") == id.Text && !members.Contains(found))
+                ? found
+                : throw id.Fault($"'{side}' must name another member of this group");
+        }
+    }
+
+    private void Ungroup()
+    {
+        var (group, named) = (TakeResource("group"), TakeResources("primitive"));
+        if (named.Exists(each => each.Parent != group)) throw words.Keyword.Fault("not all of these are its members");
+        foreach (var member in named is [] ? [.. group.Elements("primitive")] : named) Move(member, Resources.Add);
+    }
+
+    private XElement TakeClone(CibWord kind, CibWord? id)
+    {
+        var clone = kind.Element(kind.Is("master") ? "master" : "clone", ("id", id?.Text));
+        do clone.PutIn(Meta, words.TakePairs());
+        while (words.TakePhrase("meta"));
+        if (kind.Is("promotable")) clone.PutIn(Meta, kind.With("promotable=true"));
+        return clone;
+    }
+
+    private void Wrap(XElement inner, XElement clone)
+    {
+        if (inner.Ancestors().Any(each => each.Name.LocalName is "clone" or "master" or "bundle"))
+            throw words.Keyword.Fault($"'{inner.Text("id")}' is part of a clone or bundle already");
+        Move(inner, draft.Add(Resources, clone, $"{inner.Text("id")}-{clone.Name}").AddFirst);
+        // As in pcs, the constraints of the resource become those of its clone.
+        foreach (var named in draft.Section("constraints").Elements().SelectMany(ClusterFiles.References))
+            if (named.Value == inner.Text("id")) named.Value = clone.Text("id");
+    }
+
+    private void Bundle()
+    {
+        var bundle = words.Begin("bundle");
+        while (words.TakeKeyword("container", "network", "port-map", "storage-map", "meta") is { } part)
+            if (part.Is("meta")) bundle.PutIn(Meta, words.TakePairs());
+            else if (part.Is("network")) words.TakeOptions(bundle.Part("network"));
+            else if (part.Is("container"))
+                words.TakeOptions(bundle.Part(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
+            else if (part.Is("port-map")) bundle.Part("network").Add(words.TakeOptions(part.Element("port-mapping")));
+            else bundle.Part("storage").Add(words.TakeOptions(part.Element("storage-mapping")));
+        if (flags.Take("--disabled") is { } flag) bundle.PutIn(Meta, flag.With("target-role=Stopped"));
+        draft.Add(Resources, bundle);
+    }
+
+    private void Ban(string id, CibWord node) => draft.AddConstraint(node.Element(
+        "rsc_location", ("id", $"cli-ban-{id}-on-{node.Text}"), ("rsc", id), ("node", node.Text),
+        ("score", "-INFINITY"),
+        ("role", (flags.Take("--promoted") ?? flags.Take("--master")) is null ? "Started" : "Promoted")));
+
+    private void Clear(string id, CibWord? node) => draft.Section("constraints").Elements()
+        .Where(each => each.Text("id") == $"cli-ban-{id}-on-{node?.Text ?? each.Text("node")}").Remove();
+
+    private CibWord? TakeId() => words.TakeIf(word => !word.IsPair && !word.Is(Keywords));
+
+    private List<XElement> TakeOperations()
+    {
+        var operations = new List<XElement>();
+        while (TakeId() is { } action) operations.Add(PcsElements.Operation(action, words.TakePairs()));
+        return operations is [] ? throw words.Expected("an action, such as monitor") : operations;
+    }
+
+    private XElement TakeResource(params string[] kinds) => draft.Get(words.TakeName("a resource"), kinds);
+
+    private List<XElement> TakeResources(params string[] kinds) =>
+        words.TakeAll(word => !word.IsPair).ConvertAll(word => draft.Get(word, kinds));
+}

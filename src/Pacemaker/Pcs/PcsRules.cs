@@ -1,0 +1,98 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Rules in the syntax of pcs(8).</summary>
+internal static partial class PcsRules
+{
+    private const int MaxDepth = 16;
+
+    /// <summary>Takes all remaining words. Since pcs 0.12 a rule is one quoted word.</summary>
+    public static XElement TakeRule(this CibStatement command, CibWord keyword)
+    {
+        var given = command.TakeAll(_ => true);
+        var words = new CibStatement([keyword, .. given is [var whole] ? Split(whole) : given]);
+        var found = Joined(words, 0);
+        if (words.Next is not null) throw words.Expected("'and' or 'or'");
+        var rule = found.Name == "rule" ? found : keyword.Element("rule");
+        if (rule != found) rule.Add(found);
+        rule.SetAttributeValue("score", null);
+        return rule;
+    }
+
+    public static XElement TakeExpression(this CibStatement words)
+    {
+        var first = words.TakeName("an expression, such as '#uname eq NODE'");
+        if (first.Is("date")) return Date(first, words);
+        if (first.Is("date-spec"))
+        {
+            var date = first.Element("date_expression", ("operation", "date_spec"));
+            words.TakeOptions(date.Part("date_spec"));
+            return date;
+        }
+
+        if (words.TakeKeyword("lt", "gt", "lte", "gte", "eq", "ne") is { } comparison)
+            return first.Element(
+                "expression", ("attribute", first.Text), ("operation", comparison.Text),
+                ("type", words.TakeKeyword("string", "integer", "number", "version")?.Text),
+                ("value", words.Take("a value").Text));
+        if (!first.Is("defined", "not_defined", "op", "resource")) throw words.Expected("lt, gt, lte, gte, eq or ne");
+        var name = words.Take("a name").Text;
+        if (first.Is("op")) return words.TakeOptions(first.Element("op_expression", ("name", name)), "interval");
+        if (!first.Is("resource")) return first.Element("expression", ("operation", first.Text), ("attribute", name));
+        return name.Split(':', 3).Select(part => part == "" ? null : part).ToList() is [var kind, var by, var type]
+            ? first.Element("rsc_expression", ("class", kind), ("provider", by), ("type", type))
+            : throw first.Fault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
+    }
+
+    /// <summary>In pcs 'and' binds no more tightly than 'or'.</summary>
+    private static XElement Joined(CibStatement words, int depth)
+    {
+        var left = Operand(words, depth);
+        while (words.TakeKeyword("and", "or") is { } joint)
+        {
+            if (left.Text("boolean-op") != joint.Text)
+            {
+                var outer = joint.Element("rule", ("boolean-op", joint.Text), ("score", "0"));
+                outer.Add(left);
+                (left, depth) = (outer, depth + 1);
+            }
+
+            left.Add(Operand(words, depth));
+        }
+
+        return left;
+    }
+
+    private static XElement Operand(CibStatement words, int depth)
+    {
+        if (depth > MaxDepth) throw words.Keyword.Fault($"a rule may be nested {MaxDepth} deep");
+        if (words.TakeKeyword("(") is null) return words.TakeExpression();
+        var inner = Joined(words, depth + 1);
+        words.Require(")");
+        return inner;
+    }
+
+    private static XElement Date(CibWord keyword, CibStatement words)
+    {
+        var operation = words.Require("gt", "lt", "in_range").Text;
+        var date = keyword.Element("date_expression", ("operation", operation));
+        if (words.Next?.Is("to") != true)
+            date.SetAttributeValue(operation == "lt" ? "end" : "start", TakeDate(words));
+        if (operation != "in_range" || words.TakeKeyword("to") is null) return date;
+        if (words.TakeKeyword("duration") is null) date.SetAttributeValue("end", TakeDate(words));
+        else words.TakeOptions(date.Part("duration"));
+        return date;
+    }
+
+    /// <summary>pcs prints a date with its time and its offset without quotes.</summary>
+    private static string TakeDate(CibStatement words) => string.Join(
+        ' ', [words.Take("a date").Text, .. words.TakeAll(word => word.Text.Contains(':')).Select(word => word.Text)]);
+
+    private static IEnumerable<CibWord> Split(CibWord whole) =>
+        Token().Matches(whole.Text).Select(each => whole.With(each.Value.Trim('"', '\'')));
+
+    [GeneratedRegex(""" "[^"]*" | '[^']*' | [()] | [^\s()]+ """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Token();
+}

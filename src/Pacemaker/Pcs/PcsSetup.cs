@@ -1,0 +1,57 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>What a text of pcs says about Corosync, SBD and Booth, which have files of their own.</summary>
+internal sealed class PcsSetup
+{
+    private readonly List<(string Section, CibWord Pair)> _settings = [];
+
+    /// <summary>The nodes that the text lists, with the addresses that it gives them.</summary>
+    public Dictionary<string, List<string>> Nodes { get; } = new(StringComparer.Ordinal);
+
+    public ImpliedFile Sbd { get; } = new();
+
+    public ImpliedFile Booth { get; } = new();
+
+    public bool HasDisklessSbd { get; set; }
+
+    /// <param name="section">Of <c>corosync.conf</c>.</param>
+    public void Set(string section, params IEnumerable<CibWord> pairs)
+    {
+        foreach (var pair in pairs)
+        {
+            _settings.RemoveAll(each => each.Section == section && each.Pair.Name == pair.Name);
+            if (pair.Value != "") _settings.Add((section, pair));
+        }
+    }
+
+    /// <summary>Empty if the text has none of its settings.</summary>
+    public ImpliedFile Corosync(IEnumerable<XElement> members)
+    {
+        var (file, nodes) = (new ImpliedFile(), members.Select(CibWord.Of).ToList());
+        if (_settings is not [var (_, first), ..]) return file;
+        // pcs adds these by itself, and does not print two_node.
+        if (!_settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1"))
+            if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.With("auto_tie_breaker=1"));
+            else if (nodes.Count == 2) Set("quorum", first.With("two_node=1"));
+        foreach (var section in _settings.GroupBy(each => each.Section, each => each.Pair))
+            Write(section.Key, [.. section]);
+        foreach (var (index, node) in nodes.Index())
+        {
+            var rings = Nodes.GetValueOrDefault(node.Text, []).Select((address, ring) => $"ring{ring}_addr={address}");
+            // Only a setup tells the ids. A list of nodes is sorted by name.
+            if (rings.Any()) rings = rings.Append($"nodeid={index + 1}");
+            Write("node", [.. rings.Prepend($"name={node.Text}").Select(node.With)]);
+        }
+
+        return file;
+
+        void Write(string section, List<CibWord> pairs)
+        {
+            file.Add(pairs[0], section + " {");
+            foreach (var pair in pairs) file.Add(pair, $"{pair.Name}: {pair.Value}");
+            file.Add(pairs[0], "}");
+        }
+    }
+}

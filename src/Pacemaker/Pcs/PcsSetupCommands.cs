@@ -1,0 +1,107 @@
+namespace Ocf.Pacemaker;
+
+/// <summary>The commands of pcs that add nodes, or configure Corosync, SBD or Booth.</summary>
+internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
+{
+    private static readonly string[] Sections = ["transport", "link", "compression", "crypto", "totem", "quorum"];
+
+    private readonly PcsSetup _setup = draft.Setup;
+
+    /// <returns>False if it is none of those; it has then taken no word.</returns>
+    public bool Apply(string subject)
+    {
+        if (Is("cluster", "setup")) SetUp(flags.Take("--name") ?? words.TakeName("the name of the cluster"));
+        else if (Is("cluster", "config update")) TakeSections();
+        else if (Is("cluster", "node add") && _setup.Nodes.Count > 0) TakeNodes();
+        else if (Is("cluster", "node add-remote")) AddRemote(words.TakeName("a node"));
+        else if (Is("quorum", "update")) _setup.Set("quorum", words.TakePairs());
+        else if (Is("quorum", "device add|update")) Device();
+        else if (Is("stonith", "sbd enable"))
+            EnableSbd([.. flags.TakePairs("--watchdog", "--device"), .. words.TakePairs()]);
+        else if (Is("booth", "setup")) SetUpBooth();
+        else if (Is("booth", "ticket add")) AddTicket(words.TakeName("a ticket"));
+        // Scripts begin so to be repeatable.
+        else if (Is("cluster", "destroy") && _setup.Nodes.Count == 0) flags.Take("--all");
+        else return false;
+
+        return true;
+
+        bool Is(string known, string phrase) => subject == known && words.TakePhrase(phrase);
+    }
+
+    private void SetUp(CibWord name)
+    {
+        if (_setup.Nodes.Count > 0) throw name.Fault("the script has set up a cluster already; give each its own file");
+        _setup.Set("totem", [name.With($"cluster_name={name.Text}"), .. flags.TakePairs(PcsFlags.Totem)]);
+        _setup.Set("quorum", flags.TakePairs(PcsFlags.Quorum));
+        TakeNodes();
+        TakeSections();
+    }
+
+    /// <summary><c>NAME addr=ADDRESS...</c>, or in pcs 0.9 <c>NAME,ADDRESS</c> for a second ring.</summary>
+    private void TakeNodes()
+    {
+        while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
+        {
+            var (names, given) = (node.Text.Split(','), words.TakeAll(word => word is { IsPair: true, Name: "addr" }));
+            _setup.Nodes[names[0]] = given is [] ? [.. names] : given.ConvertAll(each => each.Value);
+            draft.Node(node.With(names[0]));
+        }
+    }
+
+    private void TakeSections()
+    {
+        while (words.TakeKeyword(Sections) is { } section)
+        {
+            if (words.TakeKeyword("knet", "udp", "udpu") is { } kind)
+                _setup.Set("totem", kind.With($"transport={kind.Text}"));
+            var prefix = section.Is("crypto") ? "crypto_" : section.Is("compression") ? "knet_compression_" : "";
+            _setup.Set(
+                section.Is("quorum") ? "quorum" : section.Is("link") ? "interface" : "totem",
+                words.TakePairs().Select(pair => pair.With(prefix + pair.Text)));
+        }
+    }
+
+    private void AddRemote(CibWord name)
+    {
+        var address = words.TakeIf(word => !word.IsPair && !word.Is("op", "meta")) ?? name;
+        new PcsResourceCommands(words, flags, draft).Create(name, name.With("remote"), isDevice: false)
+            .PutIn("instance_attributes", address.With($"server={address.Text}"));
+    }
+
+    private void Device()
+    {
+        _setup.Set("device", words.TakePairs());
+        while (words.TakeKeyword("model", "heuristics") is { } part)
+        {
+            if (words.TakeKeyword("net") is { } model) _setup.Set("device", model.With("model=net"));
+            _setup.Set(part.Is("model") ? "net" : "heuristics", words.TakePairs());
+        }
+    }
+
+    private void EnableSbd(List<CibWord> pairs)
+    {
+        var disks = pairs.FindAll(each => each.Name == "device");
+        _setup.HasDisklessSbd = disks is [];
+        if (disks is [var first, ..])
+            _setup.Sbd.Add(first, $"SBD_DEVICE={string.Join(';', disks.Select(PathOf).Distinct())}");
+        foreach (var pair in pairs.Except(disks))
+            _setup.Sbd.Add(pair, pair.Name == "watchdog" ? $"SBD_WATCHDOG_DEV={PathOf(pair)}" : pair.Text);
+        draft.UsualSet("crm_config", words.Keyword).Put(words.Keyword.With("have-watchdog=true"));
+
+        static string PathOf(CibWord pair) => pair.Value.Split('@')[0];
+    }
+
+    private void SetUpBooth()
+    {
+        while (words.TakeKeyword("sites", "arbitrators") is { } kind)
+            foreach (var address in words.TakeAll(word => !word.Is("sites", "arbitrators")))
+                _setup.Booth.Add(address, $"{kind.Text[..^1]}={address.Text}");
+    }
+
+    private void AddTicket(CibWord name)
+    {
+        foreach (var pair in words.TakePairs().Prepend(name.With($"ticket={name.Text}")))
+            _setup.Booth.Add(pair, pair.Text);
+    }
+}

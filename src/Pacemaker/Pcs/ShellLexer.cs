@@ -1,0 +1,67 @@
+using System.Text.RegularExpressions;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Splits a shell script into commands. Their words keep their quotes, and redirections are dropped.</summary>
+internal static partial class ShellLexer
+{
+    /// <summary>A command substitution, with one level of parentheses inside.</summary>
+    public const string Substitution = @"\$\((?>[^()]+|\([^()]*\))*\)|`[^`]*`";
+
+    /// <summary>Such as <c>&lt;node name&gt;</c> in a guide. A shell would take it for two redirections.</summary>
+    public const string Placeholder = @"<\w[\w\x20.-]*(?<!\x20\d?)>";
+
+    /// <exception cref="CibFault">A quote is not closed.</exception>
+    public static List<ShellCommand> Read(string text)
+    {
+        var (commands, current) = (new List<ShellCommand>(), new ShellCommand([], ""));
+        var (line, lineStart, redirection, document) = (1, 0, "", default(Regex));
+        for (var at = 0; at < text.Length;)
+        {
+            var match = Token().Match(text, at);
+            var word = new CibWord(match.Value, line, at - lineStart + 1, int.MaxValue);
+            if (!match.Success) throw word.Fault("this quote is not closed, or the text ends with a backslash");
+            var end = at + match.Length;
+            if (match.Groups["redirection"].Success) redirection = match.Value;
+            else if (match.Groups["word"].Success)
+            {
+                if (redirection == "") current.Words.Add(word);
+                else if (redirection is "<<" or "<<-")
+                    document = new Regex($@"(?m)^[ \t]*{Regex.Escape(word.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
+                redirection = "";
+            }
+            else if (match.Groups["end"].Success)
+            {
+                if (current.Words.Count > 0) commands.Add(current);
+                if (current.Words.Count > 0 || word.Text != "\n") current = new ShellCommand([], word.Text);
+                if (word.Text == "\n" && document?.Match(text, end) is { } last)
+                {
+                    // As a word of its command, a here-document with commands of pcs gets reported.
+                    commands.LastOrDefault()?.Words.Add(word.With(text[at..last.Index]));
+                    (end, document) = (last.Index + last.Length, null);
+                }
+
+                redirection = "";
+            }
+
+            for (; at < end; at++)
+                if (text[at] == '\n') (line, lineStart) = (line + 1, at + 1);
+        }
+
+        return current.Words.Count > 0 ? [.. commands, current] : commands;
+    }
+
+    [GeneratedRegex(
+        $$"""
+        \G(?: [^\S\n]+ | \\\n | \#.*
+        | (?!{{Placeholder}}) (?<redirection> <<[<-]? | [\d&]?(?:>>|[<>]&?) )
+        | (?<end> && | \|\| | [\n;&|()] )
+        | (?<word> (?> {{Substitution}} | {{Placeholder}} | \$\{[^}\n]*\} | =\([^()]*\) | \\[\s\S] | '[^']*'
+            | "(?> \\[\s\S] | {{Substitution}} | [^"\\] )*" | [^\s;&|<>()'"`\\] )+ ) )
+        """,
+        RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Token();
+}
+
+/// <param name="Joint">The operator before it.</param>
+internal sealed record ShellCommand(List<CibWord> Words, string Joint);

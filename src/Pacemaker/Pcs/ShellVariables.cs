@@ -1,0 +1,86 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Expands words by the variables that a script sets itself. What depends on the environment or on the output of a
+/// command is unknown, and stays as it is written.
+/// </summary>
+internal sealed partial class ShellVariables
+{
+    private const int MaxExpanded = 16 << 20;
+
+    private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
+    private long _expanded;
+
+    /// <summary>The names that were expanded.</summary>
+    public HashSet<string> Used { get; } = new(StringComparer.Ordinal);
+
+    public static bool IsAssignment(CibWord word) => Assignment().IsMatch(word.Text);
+
+    /// <param name="value">Null if it is unknown.</param>
+    public void Set(string name, string? value) => _values[name] = value;
+
+    /// <param name="isCertain">Otherwise the variable may as well keep an earlier value.</param>
+    public void Assign(CibWord word, bool isCertain)
+    {
+        var (name, unknown) = (word.Name.TrimEnd('+'), new List<CibWord>());
+        var value = Expand(word, unknown, splits: false)[0].Value;
+        var isKnown = unknown is [] && name == word.Name && word.Value is not ['(', ..]
+            && (isCertain || _values.GetValueOrDefault(name, value) == value);
+        Set(name, isKnown ? value : null);
+    }
+
+    /// <param name="unknown">Gets the parts that stay as they are written.</param>
+    /// <param name="splits">Whether the value of a variable outside quotes is split at its blanks.</param>
+    public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splits = true)
+    {
+        var (text, isQuoted, hasQuotes) = (new StringBuilder(), false, false);
+        for (var at = 0; at < word.Text.Length;)
+        {
+            var match = Part().Match(word.Text, at);
+            var part = isQuoted && match.Value[0] == '\'' ? "'" : match.Value;
+            at += part.Length;
+            hasQuotes |= part[0] is '"' or '\'';
+            isQuoted ^= part == "\"";
+            var value = part switch
+            {
+                "\"" or "\\\n" => "",
+                ['\'', .. var inner, '\''] => inner,
+                ['\\', var sign] when !isQuoted || "$`\"\\".Contains(sign) => $"{sign}",
+                ['$' or '`' or '<', _, ..] => ValueOf(match),
+                _ => part,
+            };
+            if (value is null) unknown.Add(word.With(part));
+            // No text has a null character, so it can mark where a word is split.
+            else if (part[0] == '$' && splits && !isQuoted) value = string.Join('\0', value.Split());
+            text.Append(value ?? part);
+            if ((_expanded += (value ?? part).Length + 1) > MaxExpanded)
+                throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
+        }
+
+        var words = text.ToString().Split('\0', StringSplitOptions.RemoveEmptyEntries);
+        return words is [] && hasQuotes ? [word.With("")] : [.. words.Select(word.With)];
+    }
+
+    private string? ValueOf(Match match)
+    {
+        var (name, otherwise) = (match.Groups["name"].Value, match.Groups["default"]);
+        Used.Add(name);
+        return otherwise.Success && _values.GetValueOrDefault(name, "") == ""
+            ? otherwise.Value
+            : _values.GetValueOrDefault(name);
+    }
+
+    [GeneratedRegex(@"^[A-Za-z_]\w*\+?=")]
+    private static partial Regex Assignment();
+
+    [GeneratedRegex(
+        $$"""
+        \G(?: '[^']*' | \\. | {{ShellLexer.Substitution}} | {{ShellLexer.Placeholder}} | \$(?<name>\w+|[@*?\#$])
+        | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | [^'"\\$`<]+ | . )
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
+    private static partial Regex Part();
+}

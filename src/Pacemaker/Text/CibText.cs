@@ -1,0 +1,56 @@
+using System.Xml.Linq;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>A text of crmsh or pcs as a CIB, with the place in the text of each line of that.</summary>
+internal sealed class CibText
+{
+    public const int MaxLength = 4 << 20;
+
+    private readonly List<CibWord> _places = [];
+
+    public CibText(XElement configuration, IEnumerable<ImportRemark> remarks)
+    {
+        var cib = new XElement("cib", configuration);
+        (Xml, Remarks) = (cib.ToString(), [.. remarks.Distinct().OrderBy(each => each.Line)]);
+        AddPlaces(cib);
+    }
+
+    public string Xml { get; }
+
+    /// <summary>What the CIB lacks of the text, and what was assumed. They name no file.</summary>
+    public IReadOnlyList<ImportRemark> Remarks { get; }
+
+    public ImpliedFile Corosync { get; init; } = new();
+
+    public ImpliedFile Sbd { get; init; } = new();
+
+    public ImpliedFile Booth { get; init; } = new();
+
+    /// <summary>The checks that cannot judge a resource, because pcs would add operations to it.</summary>
+    public HashSet<(CibWord Resource, string Check)> Unjudged { get; init; } = [];
+
+    /// <summary>The sections that every CIB has.</summary>
+    public static XElement NewConfiguration() => new(
+        "configuration", new XElement("crm_config"), new XElement("nodes"), new XElement("resources"),
+        new XElement("constraints"));
+
+    /// <exception cref="CibFault">The text is too large, or has characters that a CIB cannot have.</exception>
+    public static void Check(string text)
+    {
+        if (text.Length > MaxLength)
+            throw new CibFault(1, 1, "the text is larger than 4 MiB; use the output of 'cibadmin --query' instead");
+        Paste.CheckCharacters(Paste.Lines(text));
+    }
+
+    /// <param name="line">Of the XML, from 1.</param>
+    public CibWord? WordAt(int line) => _places.ElementAtOrDefault(line - 1);
+
+    /// <summary>Indented XML has a line for each start tag, and for each end tag behind children.</summary>
+    private void AddPlaces(XElement element)
+    {
+        _places.Add(CibWord.Of(element));
+        foreach (var child in element.Elements()) AddPlaces(child);
+        if (element.HasElements) _places.Add(CibWord.Of(element));
+    }
+}

@@ -1,0 +1,15 @@
+namespace Ocf.Pacemaker;
+
+/// <summary>A file that pcs would write beside the CIB, with the line of the text for each of its own lines.</summary>
+internal sealed class ImpliedFile
+{
+    private readonly List<(string Text, int Line)> _lines = [];
+
+    public bool IsEmpty => _lines.Count == 0;
+
+    public string Text => string.Join('\n', _lines.Select(each => each.Text));
+
+    public void Add(CibWord source, string line) => _lines.Add((line.ReplaceLineEndings(" "), source.Line));
+
+    public int LineOf(int line) => _lines[Math.Clamp(line, 1, _lines.Count) - 1].Line;
+}
