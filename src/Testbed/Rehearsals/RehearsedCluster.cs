@@ -32,8 +32,7 @@ internal sealed class RehearsedCluster
             """);
         Services = RehearsedService.In(Cluster);
         var meter = new DowntimeMeter(Services);
-        var wait = Timeout + new QuorumSurvey(given).LongestReservation;
-        ScenarioRunner.Run(Baseline, 1, meter.Options(TimeSpan.Zero, Hold, wait));
+        ScenarioRunner.Run(Baseline, 1, meter.Options(TimeSpan.Zero, Hold, Timeout));
         _homes = [.. Services.Select(service => meter.NodesBefore(service, TimeSpan.MaxValue))];
         Running = [.. Services.Where(service => !HomeOf(service).IsEmpty)];
         // Other seeds draw up to twice the times, and a watchdog is armed only by its first lease.
@@ -67,8 +66,9 @@ internal sealed class RehearsedCluster
         + Baseline.Agents.All.SelectMany(each => each.Value.Attributes).Select(one => one.Dampen).DefaultIfEmpty().Max()
         + OverLevels(device => device.IsWatchdog || device.IsKdump ? device.Timeout : OffTakes(device));
 
-    /// <summary>How long a service may be down without any progress.</summary>
-    public TimeSpan Timeout => LeastTimeout + Hold + OverLevels(device => device.Timeout);
+    /// <summary>How long a service may be down without any progress. Arbiters may hold its ticket back.</summary>
+    public TimeSpan Timeout =>
+        LeastTimeout + Hold + OverLevels(device => device.Timeout) + new QuorumSurvey(Given).LongestReservation;
 
     /// <summary>Unmanaged resources run on real nodes, but would never start in the simulator.</summary>
     public static RehearsedCluster Of(ClusterConfiguration given, KnownTimes known)

@@ -10,20 +10,25 @@ namespace Ocf.Cli;
 /// <param name="Commands">See <see cref="Advice.Commands"/>.</param>
 internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands)
 {
+    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(5);
+
     /// <summary>The checks read the CIB as it is, so each finding is Pacemaker's. The import ends some.</summary>
     public static IEnumerable<DoctorFinding> In(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
     {
         var elements = origin.Files.Whole.Descendants()
             .ToLookup(each => (cib.Path, ((IXmlLineInfo)each).LineNumber, ((IXmlLineInfo)each).LinePosition - 1));
         return from finding in ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new NoAgents())
+               where cib.Supports(finding)
                let place = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
                select new DoctorFinding(
-                   cib.Locate(finding), OwnerOf(finding.Kind, place),
+                   cib.Locate(finding), OwnerOf(finding.Kind, place, origin),
                    place is null ? [] : CommandsOf(finding.Kind, place, origin));
     }
 
-    private static Attribution OwnerOf(string kind, XElement? place) => kind switch
+    private static Attribution OwnerOf(string kind, XElement? place, PacemakerOrigin origin) => kind switch
     {
+        "quorum-ignored" when origin.Cluster is { Properties.FencingEnabled: true, Quorum.TwoNode: false } =>
+            new(FindingOwner.OnlyPacemaker, "Ocf fences only with quorum"),
         "unwatched-role" => new(FindingOwner.OnlyPacemaker, "a monitor of Ocf watches all roles"),
         "duplicate-monitor" => new(FindingOwner.OnlyPacemaker, "monitors of Ocf may share an interval"),
         "ignored-stop-failure" => new(FindingOwner.OnlyPacemaker, "Ocf blocks the resource instead"),
@@ -47,7 +52,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
             case "fence-race":
                 return new FixCommands(origin).Of(cluster.LevelsOf(first).SelectMany(level => level.Devices)
                     .Where(each => !each.IsKdump).Take(1)
-                    .Select(each => new Fix.Delay(each.Id, first, TimeSpan.FromSeconds(5))));
+                    .Select(each => new Fix.Delay(each.Id, first, each.IsPoisonPill ? each.Timeout / 3 : UsualDelay)));
             case "leftover-move":
                 script.Clear(Text(place, "rsc"));
                 break;
@@ -55,6 +60,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                 script.Monitor(place, IsDevice(place) ? TimeSpan.FromHours(1) : Remedies.UsualMonitor);
                 break;
             case "ignored-stop-failure":
+                if (!cluster.Properties.FencingEnabled) script.Add($"# as long as fencing is off:");
                 script.Operation(owner, place, "on-fail", cluster.Properties.FencingEnabled ? "fence" : "block");
                 break;
             case "clone-restart":
