@@ -10,6 +10,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
 {
     private readonly PacemakerScript _script = new(origin);
     private readonly ClusterFiles _files = origin.Files;
+    private bool _hasArbiter = origin.Cluster.Quorum.Device is not null;
 
     /// <summary>Pacemaker starts nothing while fencing is on without a device, so the device comes first.</summary>
     public IReadOnlyList<string> Of(IEnumerable<Fix> fixes)
@@ -116,15 +117,21 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         : Text(level, "target-pattern") is [_, ..] pattern ? (origin.UsesCrm ? "pattern:" : "regexp%") + pattern
         : $"{(origin.UsesCrm ? "attr:" : "attrib%")}{Text(level, "target-attribute")}={Text(level, "target-value")}";
 
+    /// <summary>
+    /// SBD must outlast the 30 s for which a quorum device may hold up Corosync (<c>sync_timeout</c>), and Pacemaker
+    /// must wait twice as long as SBD.
+    /// </summary>
     private void AddWatchdogs(TimeSpan timeout)
     {
-        _script.Add($"pcs stonith sbd enable", $"crm cluster init sbd --enable-sbd");
-        _script.Add($"# restart the whole cluster, and go on only when sbd runs on every node:");
-        _script.Property("stonith-watchdog-timeout", Seconds(timeout));
+        var seconds = _hasArbiter ? 35 : 15;
+        _script.Add($"pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT={seconds}", $"crm cluster init sbd --enable-sbd");
+        _script.Add($"# restart the cluster, and go on only if every node runs sbd with a timeout of {seconds} s:");
+        _script.Property("stonith-watchdog-timeout", $"{Math.Max(2 * seconds, (long)timeout.TotalSeconds)}s");
     }
 
     private void AddArbiter()
     {
+        _hasArbiter = true;
         if (origin.Cluster.Quorum.HasRules)
             _script.Add($"# first remove auto_tie_breaker and last_man_standing from corosync.conf");
         _script.Add($"# QNETD_HOST is a machine outside the cluster that runs corosync-qnetd");
