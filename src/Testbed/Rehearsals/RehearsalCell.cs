@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Scenarios;
 using Ocf.Sim;
@@ -28,6 +29,9 @@ internal sealed class RehearsalCell(
         cluster.Timeout + fault.Latency + Monitor + LongestOf(service => service.Victims.First().FailureTimeout);
 
     private TimeSpan Limit => 4 * cluster.AtRest + Window + 3 * Timeout;
+
+    private bool NeedsQuorum =>
+        cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
     /// <summary>The cell as a scenario file that claims the recovery of one service.</summary>
     public string Write(RehearsedService service, SeedSet seeds)
@@ -76,23 +80,25 @@ internal sealed class RehearsalCell(
         return scenario with { Expect = scenario.Expect with { Claims = [] } };
     }
 
-    public TimelineRun Record(ulong seed) => TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)));
+    public TimelineRun Record(ulong seed) =>
+        TimelineRun.Make(Read(), seed, OptionsOf(new DowntimeMeter(services)), withChanges: false);
 
     /// <returns>For each service: where it ran before the fault, and what became of it.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
-        var meter = new DowntimeMeter(services);
-        var run = ScenarioRunner.Run(scenario, seed, OptionsOf(meter) with { KeepsLastStatus = true });
+        var (meter, offenders) = (new DowntimeMeter(services), new Offenders());
+        var run = ScenarioRunner.Run(scenario, seed, offenders.Watch(OptionsOf(meter)) with { KeepsLastStatus = true });
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var at = run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault")?.At ?? TimeSpan.Zero;
-        var broken = run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed);
+        var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
+        var remaining = fault.Name is "stop" or "standby" ? meter.Reachable - node : meter.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the target is still a member.
         var isInVain = wasFenced && fault.Name == "stop"
             && !run.Fencing.Any(each => each.Time > at.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
         var cause = meter.Quorate.IsEmpty && meter.IsUnpluggedQuorate ? OutageCause.LostRace
             : meter.Reachable.IsEmpty ? OutageCause.NoNode
-            : meter.Quorate.IsEmpty ? OutageCause.NoQuorum
+            : meter.Quorate.IsEmpty && NeedsQuorum ? OutageCause.NoQuorum
             : !meter.Unconfirmed.IsEmpty && cluster.Cluster.Properties.FencingEnabled ? OutageCause.Unfenced
             : isInVain ? OutageCause.Unfenced
             : OutageCause.NotStarted;
@@ -106,10 +112,13 @@ internal sealed class RehearsalCell(
                select new Outage(this, service, seed, meter.NodesBefore(service, at), at, spans)
                {
                    Cause = run.VirtualTime >= scenario.Limit && spans.Length > 2 ? OutageCause.Recurs
-                       : end == run.VirtualTime.Ticks ? cause
-                       : OutageCause.None,
+                       : end != run.VirtualTime.Ticks ? OutageCause.None
+                       : remaining.IsEmpty || new Bans(cluster.Cluster).Allowed(service).Overlaps(remaining) ? cause
+                       : OutageCause.Confined,
+                   Remaining = remaining,
                    Obstacle = end == run.VirtualTime.Ticks ? run.Standstills[^1].ObstacleOf(service.Id) : null,
-                   Broken = broken,
+                   BrokenInRun = broken.FirstOrDefault(),
+                   Broken = broken.Find(each => offenders.Blames(service, each.Promise)),
                    WasFenced = wasFenced,
                    AwaitedBoot = boots.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
                },

@@ -20,16 +20,26 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
 
     /// <summary>One row for each service that runs where the fault can strike.</summary>
     /// <param name="phase">What the progress shows; empty for a short probe.</param>
-    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase = "")
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet some, string phase) =>
+        Run(cluster, [fault], some, phase);
+
+    /// <summary>The same for several faults. One by one, a single seed would keep only one processor busy.</summary>
+    public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault[] faults, SeedSet some, string phase)
     {
-        var outages = new List<Outage>();
-        var batches = fault.Batches(cluster.Running).Select(services => new Batch(cluster, fault, services)).ToList();
+        var outages = faults.ToDictionary(fault => fault, _ => new List<Outage>());
+        Batch[] batches =
+            [.. from fault in faults from all in fault.Batches(cluster.Running) select new Batch(cluster, fault, all)];
         Each(
-            phase, batches.Count * (long)some.Count,
+            phase, batches.Length * (long)some.Count,
             batches.SelectMany(_ => some.All(), (batch, seed) => (batch, seed)),
-            job => Measure(job.batch, job.seed), outages.AddRange);
-        var byService = outages.GroupBy(each => each.Service);
-        return [.. byService.Select(all => new RehearsalRow(cluster, all.Key, fault, [.. all]))];
+            job => (job.batch.Fault, Found: Measure(job.batch, job.seed)),
+            done => outages[done.Fault].AddRange(done.Found));
+        return
+        [
+            .. from fault in faults
+               from all in Outage.Accounted(outages[fault]).GroupBy(each => each.Service)
+               select new RehearsalRow(cluster, all.Key, fault, [.. all]),
+        ];
     }
 
     public void Run(RehearsalSwarm swarm, IEnumerable<ulong> some, long total, string phase)
@@ -39,10 +49,19 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         _runs += swarm.Runs;
     }
 
-    private void Each<TJob, TResult>(
-        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take)
+    /// <summary>Does other work that takes runs, in the order of the jobs.</summary>
+    public List<TResult> Map<TJob, TResult>(string phase, TJob[] jobs, Func<TJob, TResult> work)
     {
-        if (phase != "" && !terminal.ErrorIsLive && seeds.Count * (ulong)resources >= LeastLogged)
+        var results = new List<TResult>();
+        if (jobs.Length > 0) Each(phase, jobs.Length, jobs, work, results.Add, isAlwaysLogged: true);
+        return results;
+    }
+
+    private void Each<TJob, TResult>(
+        string phase, long total, IEnumerable<TJob> jobs, Func<TJob, TResult> work, Action<TResult> take,
+        bool isAlwaysLogged = false)
+    {
+        if (phase != "" && !terminal.ErrorIsLive && (isAlwaysLogged || seeds.Count * (ulong)resources >= LeastLogged))
             terminal.Error.WriteLine(phase);
         using var progress = new ProgressLine(terminal, total);
         var done = 0L;

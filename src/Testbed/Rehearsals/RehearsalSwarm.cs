@@ -10,7 +10,19 @@ internal sealed record SwarmFailure(string Name, string What, RehearsedService? 
 {
     public List<ulong> Seeds { get; } = [];
 
+    /// <summary>All that fails in these runs, so that an accepted first failure hides no other.</summary>
+    public List<FailureLine> Lines { get; } = [];
+
+    /// <summary>Null if a service stays down.</summary>
+    public Promise? Broken { get; init; }
+
     public string Remedy { get; init; } = "";
+
+    /// <inheritdoc cref="Advice.Whose"/>
+    public Attribution? Whose { get; init; }
+
+    /// <inheritdoc cref="Advice.Commands"/>
+    public IReadOnlyList<string> Commands { get; init; } = [];
 
     public string Share => $"{Words.Count(Seeds.Count, "run")}, first with seed {Seeds[0]}";
 }
@@ -71,18 +83,30 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
             : failure.Promise is { } broken ? RehearsalRow.Explain(broken, cluster).TrimEnd('.')
             : failure.Explanation;
         if (Failures.Find(each => each.What == what) is not { } known)
-            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service));
+            Failures.Add(known = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", what, service)
+            {
+                Broken = failure.Promise,
+            });
         known.Seeds.Add(run.Seed);
+        known.Lines.AddRange([.. Failure.AllOf(run).Select(LineOf).Except(known.Lines)]);
     }
 
-    /// <summary>The smallest scenario that still fails so.</summary>
-    public string Shrink(SwarmFailure failure, CancellationToken stop)
+    /// <summary>The smallest scenario that still fails so, of those that so many runs can try.</summary>
+    public string Shrink(SwarmFailure failure, int runs, CancellationToken stop)
     {
-        var budget = new ShrinkBudget { KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested };
+        var budget = new ShrinkBudget
+        {
+            Runs = runs, KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested,
+        };
         return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, null)?.Text ?? Text;
     }
 
     private string After(int seconds) => TimeText.Write(begin + TimeSpan.FromSeconds(seconds));
+
+    private FailureLine LineOf(Failure failure) =>
+        cluster.Running.FirstOrDefault(each => IdOf(each) == failure.Id) is { } service
+            ? new(service.Id, Name, FailureLine.Down)
+            : new(failure.Id, Name, FailureLine.Unsafe);
 
     private static string IdOf(RehearsedService service) => $"service-{service.Index + 1}";
 
