@@ -37,6 +37,37 @@ public sealed class LivePageTests(Browser browser)
     }
 
     [Fact]
+    public async Task The_cause_of_a_large_failover_stays_in_sight()
+    {
+        await using var site = new MonitorSite(Healthy);
+        site.Observer.Add(Samples.Change(ChangeKind.NodeLeft) with { Text = "node2 is lost" });
+        foreach (var action in "demote stop migrate_to migrate_from start promote".Split(' '))
+            for (var i = 0; i < 300; i++)
+                site.Observer.Add(Samples.Change(ChangeKind.ActionOrdered, "node3", $"res{i}{Markup}", action));
+        await using var window = await site.OpenAsync(browser);
+        await window.Page.ClickAsync("#events li:has-text('promote') summary:has-text('298 similar events')");
+        site.Observer.Add(Samples.Change(ChangeKind.ActionOrdered, "node3", "last", "promote"));
+        await window.Sees("#events [open] > summary:has-text('299 similar events')");
+        Assert.Contains("node2 is lost", await window.Text("#events"));
+        Assert.Contains($"res290{Markup} promote", await window.Text("#events"));
+    }
+
+    [Fact]
+    public async Task A_row_gives_only_the_reasons_that_set_it_apart()
+    {
+        var placed = Healthy.Ordering(1, "start", "res2", "node2", "no free node has a better score; node1 is locked")
+            .Ordering(1, "start", "res3", "node3", "an operator moved it there");
+        await using var site =
+            new MonitorSite(placed with { Reasons = SnapshotReader.ReasonsOf(placed.Status, [.. placed.Actions]) });
+        await using var window = await site.OpenAsync(browser);
+        Assert.Equal(
+            ["", "when placed on node2: node1 is locked", "when placed on node3: an operator moved it there"],
+            await window.Page.Locator("[data-resource] .why").AllInnerTextsAsync());
+        await window.Page.ClickAsync("[data-resource=res1] summary");
+        await window.Sees("[data-resource=res1] .log:has-text('no free node has a better score')");
+    }
+
+    [Fact]
     public async Task Markup_in_names_and_messages_stays_text()
     {
         await using var site = new MonitorSite(WithMarkup(ResourceState.Started));
@@ -140,7 +171,7 @@ public sealed class LivePageTests(Browser browser)
         await using var site = new MonitorSite(Healthy);
         await using var window = await site.OpenAsync(browser, script: false);
         Assert.Equal("not updating", await window.Text("#live"));
-        Assert.Contains("no free node has a better score", await window.Text("[data-resource=res1]"));
+        Assert.Contains("node1", await window.Text("[data-resource=res1]"));
     }
 
     private static Snapshot WithMarkup(ResourceState state)

@@ -21,6 +21,7 @@ public enum Need
     Strace,
     Fonts,
     Chromium,
+    Mkdocs,
     Databases,
     NewestPostgreSql,
     ResourceAgents,

@@ -58,6 +58,8 @@ internal static class TestMachine
             "strace true && { [ $(id -u) = 0 ] || ! grep -v 0 /proc/sys/kernel/yama/ptrace_scope; }"),
         Need.Fonts => ("a font", "apt-get install fonts-dejavu-core", "find /usr/share/fonts | grep 'ttf$'"),
         Need.Chromium => ("Chromium", "apt-get install chromium", "has /usr/bin/chromium"),
+        Need.Mkdocs => ("MkDocs", "apt-get install mkdocs python3-markdown-it",
+            "has /usr/bin/mkdocs && /usr/bin/python3 -c 'import markdown_it'"),
         Need.Databases => ("PostgreSQL and MariaDB", "apt-get install postgresql mariadb-server",
             "has /usr/lib/postgresql/*/bin/initdb /usr/sbin/mariadbd"),
         Need.NewestPostgreSql => ("conda-forge's PostgreSQL", "install micromamba, and run ./test --release as root",

@@ -36,6 +36,11 @@ public sealed partial class DocumentTests
         "Add these to the README's table:");
 
     [Fact]
+    public void The_changelog_begins_with_this_version() => Assert.Contains(
+        $"<Version>{SourceTree.Read("CHANGELOG.md").Split('\n').First(line => line.StartsWith("## "))[3..]}</Version>",
+        SourceTree.Read("Directory.Build.props"));
+
+    [Fact]
     public void A_code_block_names_its_language() => SourceTree.AssertNone(
         from page in Pages
         from fence in SourceTree.Read(page).Split('\n').Where(line => line.StartsWith("```")).Index()

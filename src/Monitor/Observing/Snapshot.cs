@@ -43,7 +43,7 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>The positive scores of the configuration that name a node.</summary>
     public IReadOnlyList<LocationSummary> Preferences { get; init; } = [];
 
-    /// <summary>By resource: why it is where it is, or why it does not run. Absent if that is unknown.</summary>
+    /// <summary>By resource: why it is where it is, or why it does not run. Absent if unknown or ordinary.</summary>
     public IReadOnlyDictionary<string, string> Reasons { get; init; } = new Dictionary<string, string>();
 
     /// <summary>What the failure of each node of the view would mean.</summary>

@@ -105,7 +105,7 @@ internal static class SnapshotReader
         }
     }
 
-    private static Dictionary<string, string> ReasonsOf(ClusterStatus status, ActionSummary[] actions)
+    public static Dictionary<string, string> ReasonsOf(ClusterStatus status, ActionSummary[] actions)
     {
         var placements = actions.Where(each => each.IsPlacement).ToLookup(each => each.Resource);
         var reasons = new Dictionary<string, string>();
@@ -117,9 +117,14 @@ internal static class SnapshotReader
             if (resource.Obstacle != "") reasons[resource.Id] = resource.Obstacle;
             else if (!resource.IsManaged) reasons[resource.Id] = "the cluster does not manage it";
             else if (resource.IsDisabled) reasons[resource.Id] = "it is disabled";
-            else if (placed is not null) reasons[resource.Id] = $"when placed on {placed.Node}: {placed.Reason}";
+            else if (placed is not null && Particulars(placed.Reason) is { Length: > 0 } why)
+                reasons[resource.Id] = $"when placed on {placed.Node}: {why}";
         }
 
         return reasons;
     }
+
+    /// <summary>Without the clause that holds for nearly every resource. The cluster stores a reason as text.</summary>
+    private static string Particulars(string reason) =>
+        reason.Replace(Resources.Explanations.BestScore, "").TrimStart(';', ' ');
 }

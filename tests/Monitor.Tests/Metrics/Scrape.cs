@@ -13,6 +13,8 @@ internal static class Scrape
 
     public static string Rules => Path.Combine(Root, "packaging/prometheus/ocf-rules.yaml");
 
+    public static string Dashboard => Path.Combine(Root, "packaging/grafana/ocf.json");
+
     public static Deliveries Delivering { get; } = new(true, true, [new("mail", 3, 0, 0, 0)]);
 
     public static string Beside(string name, [CallerFilePath] string file = "") =>

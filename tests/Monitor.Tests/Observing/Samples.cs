@@ -38,7 +38,6 @@ internal static class Samples
                 .. status.Resources.Select(
                     each => new ActionSummary(Earlier + 2000, each.Id, "start", each.RunsOn.First(), Reason)),
             ],
-            Reasons = status.Resources.ToDictionary(each => each.Id, _ => Reason),
             Survival = [.. names.Select(name => new NodeSurvival(name, SurvivalVerdict.Survives, "", []))],
             Counters = new NodeCounters(4096, 8 << 20, 12, 34, 1, 3, 56, 0, 2, 0, 78, 1, 5),
         };

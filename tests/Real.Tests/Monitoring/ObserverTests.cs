@@ -119,7 +119,8 @@ public sealed class ObserverTests : IDisposable
         await using var monitor = new RunningObserver(ServeReaders(node));
         await monitor.NextAsync(ChangeKind.OperationEnded, "monitor succeeded");
         var snapshot = await monitor.UntilAsync(now => now.Actions.Count > 0);
-        Assert.Equal("when placed on n: no free node has a better score", snapshot.Reasons["web"]);
+        Assert.Equal("no free node has a better score", snapshot.Actions[0].Reason);
+        Assert.Empty(snapshot.Reasons);
         Assert.Equal("runs it", (await monitor.Observer.ExplainAsync("web", default)).Single().Text);
         File.Delete(file);
         await monitor.NextAsync(ChangeKind.OperationEnded, "monitor succeeded");

@@ -13,6 +13,9 @@ public readonly record struct PlaceVerdict(NodeId Node, string Text, int? Score)
 /// <param name="table">Has the details of each failure.</param>
 internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table)
 {
+    /// <summary>Begins the reason of every placement that no operator has asked for.</summary>
+    public const string BestScore = "no free node has a better score";
+
     public ClusterSchedule Schedule => schedule;
 
     private Configuration.ClusterConfiguration Cluster => schedule.Input.Model.Cluster;
@@ -57,7 +60,7 @@ internal sealed class Explanations(ClusterSchedule schedule, ResourceTable table
         if (step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom)
             return schedule.Attracts(ReasonKind.Move, group, node)
                 ? "an operator moved it there"
-                : string.Join("; ", BansOn(group, Cluster.AllNodes - node).Prepend("no free node has a better score"));
+                : string.Join("; ", BansOn(group, Cluster.AllNodes - node).Prepend(BestScore));
         var reason = schedule.ReasonToEnd(step.Resource, node);
         return reason.Kind switch
         {

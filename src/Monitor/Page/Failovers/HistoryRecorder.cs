@@ -5,13 +5,11 @@ namespace Ocf.Monitor;
 /// <summary>What has led up to a snapshot, newest first.</summary>
 /// <param name="Since">When the monitor first saw the cluster.</param>
 internal sealed record RecentHistory(
-    DateTimeOffset? Since, IReadOnlyList<Failover> Failovers, NodeHistory Nodes, IReadOnlyList<FeedEntry> Events);
+    DateTimeOffset? Since, IReadOnlyList<Failover> Failovers, NodeHistory Nodes, IReadOnlyList<EventRow> Events);
 
 /// <summary>Watches the cluster while it changes, so that failovers are timed even without a reader.</summary>
 internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider time)
 {
-    private const int MaxEvents = 50;
-
     private static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Bridges the pauses between the actions of one transition.</summary>
@@ -25,7 +23,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
     private NodeHistory _nodes = new([]);
     private Snapshot _last = Snapshot.None;
     private DateTimeOffset? _since;
-    private volatile FeedEntry[] _events = [];
+    private volatile EventLog _events = new([]);
 
     /// <summary>Callers take turns, so that snapshots are recorded in their order.</summary>
     public async Task<(Snapshot Snapshot, RecentHistory History)> ReadAsync(CancellationToken cancellation)
@@ -41,7 +39,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
                 if (snapshot.IsAnswering) _since ??= snapshot.TakenAt;
             }
 
-            return (snapshot, new RecentHistory(_since, _log.Failovers, _nodes, _events));
+            return (snapshot, new RecentHistory(_since, _log.Failovers, _nodes, _events.Rows));
         }
         finally
         {
@@ -56,7 +54,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
             if (entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
                 or { Kind: ChangeKind.OperationEnded, State: "ok" }) continue;
             if (entry.Change.Kind is not (ChangeKind.ResourceChanged or ChangeKind.ViewInstalled))
-                _events = [entry, .. _events.Take(MaxEvents - 1)];
+                _events = _events.After(entry);
             if (_changed.CurrentCount == 0) _changed.Release();
         }
     }

@@ -1,21 +1,36 @@
+using Ocf.Monitoring;
+
 namespace Ocf.Monitor;
 
 /// <summary>The end of the feed, newest first.</summary>
-internal sealed class EventSection(IReadOnlyList<FeedEntry> events, DateTimeOffset now)
+internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset now)
 {
-    private const int Shown = 6;
+    private const int MinShown = 10;
+
+    /// <summary>For so long the list stays open down to the last loss of a node, whatever has followed it.</summary>
+    private static readonly TimeSpan RecentLoss = TimeSpan.FromHours(1);
 
     public Html Render()
     {
-        Html more = $"<details><summary>{events.Count - Shown} earlier</summary>{List(events.Skip(Shown))}</details>";
-        return Html.If(events.Count > 0, $"""
+        var loss = rows.Index().FirstOrDefault(
+            each => each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLoss);
+        var shown = Math.Max(MinShown, loss.Index + 1);
+        Html more = $"<details><summary>{rows.Count - shown} earlier</summary>{List(rows.Skip(shown))}</details>";
+        return Html.If(rows.Count > 0, $"""
             <section id="events"><h2>Events</h2>
-            {List(events.Take(Shown))}{Html.If(events.Count > Shown, more)}</section>
+            {List(rows.Take(shown))}{Html.If(rows.Count > shown, more)}</section>
             """);
     }
 
-    private Html List(IEnumerable<FeedEntry> some) => $"""<ul class="log">{Html.Each(some, Item)}</ul>""";
+    private Html List(IEnumerable<EventRow> some) =>
+        $"""<ul class="log">{Html.Each(some, row => Item(row.Key, row.Entry, Folded(row)))}</ul>""";
 
-    private Html Item(FeedEntry entry) =>
-        $"""<li data-key="{entry.Sequence}">{Wording.Time(entry.Time, now)}<span>{entry.Change.Text}</span></li>""";
+    private Html Folded(EventRow row) => Html.If(row.FoldedCount > 0, $"""
+        <details class="quiet"><summary>and {Wording.Count(row.FoldedCount, "similar event")} before it</summary>
+        <ul>{Html.Each(row.Folded, each => Item(each.Sequence, each, Html.Empty))}</ul>
+        {Html.If(row.FoldedCount > row.Folded.Length, $"<p>These are the last {row.Folded.Length}.</p>")}</details>
+        """);
+
+    private Html Item(long key, FeedEntry entry, Html folded) =>
+        $"""<li data-key="{key}">{Wording.Time(entry.Time, now)}<div>{entry.Change.Text}{folded}</div></li>""";
 }

@@ -1,0 +1,50 @@
+using Ocf.Monitoring;
+
+namespace Ocf.Monitor;
+
+/// <summary>An event on the page, with the similar ones that are folded under it.</summary>
+/// <param name="Key">Stays the same while more are folded, so that a row stays open in a browser.</param>
+/// <param name="IsRepeat">An earlier row has the first event of its burst.</param>
+/// <param name="Folded">The newest of them, newest first.</param>
+internal sealed record EventRow(FeedEntry Entry, long Key, bool IsRepeat, FeedEntry[] Folded, long FoldedCount);
+
+/// <summary>
+/// The events of the page, newest first. Immutable. One lost node can lead to hundreds of actions, which would push
+/// their cause out of a plain list. So a burst of similar events takes two rows, its first and its last. Either may
+/// name the cause: a resource that fails does so before its dependents, and is stopped after them.
+/// </summary>
+internal sealed class EventLog(EventRow[] rows)
+{
+    private const int MaxRows = 50, MaxFolded = 20;
+
+    /// <summary>The actions of slow agents are too far apart to be a burst, and must leave room too.</summary>
+    private const int MaxResourceRows = 25;
+
+    private static readonly TimeSpan BurstGap = TimeSpan.FromMinutes(1);
+
+    public IReadOnlyList<EventRow> Rows => rows;
+
+    public EventLog After(FeedEntry entry)
+    {
+        var kept = rows.ToList();
+        var similar = kept.Find(each => AreOfOneBurst(each.Entry, entry));
+        var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, [], 0);
+        if (similar is { IsRepeat: true })
+        {
+            kept.Remove(similar);
+            FeedEntry[] folded = [similar.Entry, .. similar.Folded.Take(MaxFolded - 1)];
+            row = similar with { Entry = entry, Folded = folded, FoldedCount = similar.FoldedCount + 1 };
+        }
+
+        kept.Insert(0, row);
+        if (kept.Count(IsAboutResource) > MaxResourceRows) kept.RemoveAt(kept.FindLastIndex(IsAboutResource));
+        return new([.. kept.Take(MaxRows)]);
+    }
+
+    private static bool AreOfOneBurst(FeedEntry earlier, FeedEntry later) =>
+        (earlier.Change.Kind, earlier.Change.State) == (later.Change.Kind, later.Change.State)
+        && (later.Time - earlier.Time).Duration() <= BurstGap;
+
+    private static bool IsAboutResource(EventRow row) =>
+        row.Entry.Change.Kind is ChangeKind.ActionOrdered or ChangeKind.OperationEnded;
+}
