@@ -30,8 +30,8 @@ public sealed class ManualSiteTests(Browser browser)
         Assert.Equal(
             Directory.GetFiles($"{Root()}/docs", "*.md", SearchOption.AllDirectories).Length,
             await window.Page.Locator("nav a[href^='docs/']").CountAsync());
-        await window.Page.FillAsync("#query", "Rotate-key --force");
-        await window.Page.ClickAsync("#found a[href$='security.html#replace-the-key']");
+        await window.Page.FillAsync("#site-query", "Rotate-key --force");
+        await window.Page.ClickAsync("#site-found a[href$='security.html#replace-the-key']");
         await window.Sees("article ol pre:has-text('ocf cluster rotate-key')");
         Assert.All(window.Requests, request => Assert.StartsWith(Address, request));
         Assert.Empty(window.Complaints);

@@ -4,8 +4,8 @@ const MAX_RESULTS = 40;
 const CONTEXT = 100;
 
 const root = document.currentScript.src;
-const box = document.querySelector('#query');
-const found = document.querySelector('#found');
+const box = document.querySelector('#site-query');
+const found = document.querySelector('#site-found');
 const [summary, list] = found.children;
 let index;
 
@@ -38,7 +38,8 @@ function element(name, children, properties) {
 }
 
 function result({ location, title, text }, words) {
-  const word = [words.join(' '), ...words].find((each) => text.toLowerCase().includes(each)) ?? '';
+  const longestFirst = [words.join(' '), ...words].sort((a, b) => b.length - a.length);
+  const word = longestFirst.find((each) => text.toLowerCase().includes(each)) ?? '';
   const start = text.toLowerCase().indexOf(word);
   const end = start + word.length;
   return element('li', [

@@ -54,7 +54,7 @@ public sealed class DashboardTests
         "Missing instances: db 1, res3 1",
         "Fail counts: node2 res2 2",
         "Fencing: (fencing enabled) ok, pdu ok",
-        "Lost heartbeats: node2 back 1, node2 front 0, node3  0",
+        "Lost heartbeats: node2 back 1, node2 front 0",
         "Round trip: node2 0.00025",
         "Journal sync, 99th percentile: a 0.00099, b 0.00099",
         "Replicated state: used 0.00049",

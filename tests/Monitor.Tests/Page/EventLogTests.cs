@@ -34,6 +34,16 @@ public sealed class EventLogTests
     }
 
     [Fact]
+    public void The_loss_of_nodes_begins_new_bursts()
+    {
+        for (var i = 0; i < 3; i++) Add(ChangeKind.ActionOrdered, "start", $"{i}");
+        for (var i = 0; i < 30; i++) Add(ChangeKind.NodeLeft, "lost", $"{i}");
+        Add(ChangeKind.ActionOrdered, "start", "web");
+
+        Assert.Equal(["start web +0", "lost 29 +28", "lost 0 +0", "start 2 +1", "start 0 +0"], Rows());
+    }
+
+    [Fact]
     public void A_flapping_link_keeps_its_order()
     {
         for (var i = 0; i < 101; i++) Add(ChangeKind.LinkChanged, i % 2 == 0 ? "down" : "up", $"{i}", seconds: 1);

@@ -27,7 +27,9 @@ internal sealed class EventLog(EventRow[] rows)
     public EventLog After(FeedEntry entry)
     {
         var kept = rows.ToList();
-        var similar = kept.Find(each => AreOfOneBurst(each.Entry, entry));
+        // What came before the loss of a node must not be counted among its consequences.
+        var similar = rows.TakeWhile(each => IsLoss(entry) || !IsLoss(each.Entry))
+            .FirstOrDefault(each => AreOfOneBurst(each.Entry, entry));
         var row = new EventRow(entry, entry.Sequence, IsRepeat: similar is not null, [], 0);
         if (similar is { IsRepeat: true })
         {
@@ -44,6 +46,8 @@ internal sealed class EventLog(EventRow[] rows)
     private static bool AreOfOneBurst(FeedEntry earlier, FeedEntry later) =>
         (earlier.Change.Kind, earlier.Change.State) == (later.Change.Kind, later.Change.State)
         && (later.Time - earlier.Time).Duration() <= BurstGap;
+
+    private static bool IsLoss(FeedEntry entry) => entry.Change.Kind == ChangeKind.NodeLeft;
 
     private static bool IsAboutResource(EventRow row) =>
         row.Entry.Change.Kind is ChangeKind.ActionOrdered or ChangeKind.OperationEnded;
