@@ -11,10 +11,13 @@ public static class CibReader
     public const int MaxLength = 64 << 20;
 
     /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
-    public static Cib Read(string text, long now)
+    public static Cib Read(string text, long now) => Read(text, now, checksStructure: false);
+
+    /// <param name="checksStructure">For a user's file: see <see cref="CibStructure"/>.</param>
+    internal static Cib Read(string text, long now, bool checksStructure)
     {
         var (input, tree) = ReadTree(text, now);
-        CibStructure.Check(tree.Root);
+        if (checksStructure) CibStructure.Check(tree.Root, input);
         input = input with { Options = PacemakerVersions.ForScheduler(input.Options, tree.Root) };
         var remarks = PacemakerVersions.Unsupported(tree.Root).ToList();
         tree.Root.Report(remarks);

@@ -11,22 +11,61 @@ internal static class CibStructure
 {
     private const int MaxInstances = 4096;
 
-    /// <exception cref="XmlException">The configuration breaks one.</exception>
-    public static void Check(CibElement root)
+    private static readonly (string Element, string Attribute)[] Required =
+    [
+        ("nvpair", "name"), ("op", "name"), ("expression", "attribute"), ("expression", "operation"),
+    ];
+
+    /// <exception cref="XmlException">The CIB breaks one.</exception>
+    public static void Check(CibElement root, SchedulerInput input)
     {
-        var all = root.Child("configuration")?.Subtree.Where(each => each.IsAsked).ToList() ?? [];
+        var all = root.Subtree.Where(each => each.IsAsked).ToList();
         var resources = all.FindAll(IsResource);
         CheckNames(resources, each => each.Peek("id"));
         CheckNames(all.Where(each => each.Name == "node"), each => each.Peek("uname") ?? each.Peek("id"));
         resources.ForEach(CheckMembers);
-        foreach (var each in all)
+        all.ForEach(CheckAttributes);
+        CheckOrders(all.FindAll(each => each.Name == "rsc_order"), input);
+    }
+
+    /// <summary>No step can wait for itself, as it would in an order between a group and its member.</summary>
+    private static void CheckOrders(List<CibElement> elements, SchedulerInput input)
+    {
+        var tagged = input.Tags.ToLookup(tag => tag.Key, tag => tag.Value);
+        var groups = input.Resources.Where(each => each.Kind == ResourceKind.Group).ToLookup(each => each.Id);
+        foreach (var (element, order) in elements.Zip(input.Orders))
         {
-            var count = each.Peek("name") == "clone-max"
-                ? each.Target.Peek("value")
-                : each.Peek("replicas") ?? each.Peek("promoted-max") ?? each.Peek("masters");
-            if (count is not null && Written.Score(count) > MaxInstances)
-                throw each.Fault($"a clone or bundle may have {MaxInstances} instances in a plan; lower that number");
+            var steps = order.Sets.SelectMany(set => Steps(set.Resources, set.Action ?? "start"))
+                .Concat(Steps([order.First], order.FirstAction)).Concat(Steps([order.Then], order.ThenAction))
+                .ToHashSet();
+            var inside =
+                from step in steps
+                from member in groups[step.Id].SelectMany(each => each.Children)
+                where steps.Contains((member.Id, step.Action))
+                select member.Id;
+            var repeated = order.Sets.Where(set => set.Sequential)
+                .SelectMany(set => Steps(set.Resources, "").GroupBy(step => step.Id))
+                .Where(same => same.Count() > 1).Select(same => same.Key);
+            if (inside.Concat(repeated).FirstOrDefault() is { } twice)
+                throw element.Fault($"this orders '{twice}' after itself; name it or its group, and only once");
         }
+
+        IEnumerable<(string Id, string Action)> Steps(IEnumerable<string> names, string action) =>
+            names.SelectMany(name => tagged[name].FirstOrDefault() ?? [name]).Select(id => (id, action));
+    }
+
+    private static void CheckAttributes(CibElement element)
+    {
+        foreach (var (kind, name) in Required)
+            if (kind == element.Name && (element.Peek(name) ?? element.Target.Peek(name)) is null or "")
+                throw element.Fault($"this {kind} has no '{name}'; add it");
+        var count = element.Peek("name") == "clone-max"
+            ? element.Target.Peek("value")
+            : element.Peek("replicas") ?? element.Peek("promoted-max") ?? element.Peek("masters");
+        if (count is not null && Written.Score(count) > MaxInstances)
+            throw element.Fault($"a clone or bundle may have {MaxInstances} instances in a plan; lower that number");
+        if (CibValue.Count(element.Peek("replicas") ?? "") == 0)
+            throw element.Fault("a bundle needs a replica in a plan; to stop it, set target-role=Stopped");
     }
 
     private static bool IsResource(CibElement element) =>
@@ -45,7 +84,9 @@ internal static class CibStructure
         var (members, named) = (outer.Content.Where(IsResource).ToList(), $"the {outer.Name} '{outer.Id}'");
         if (members is [] && outer.Name is "clone" or "master" or "group")
             throw outer.Fault($"{named} has no resource; add one, or remove it");
-        if (members is [_, var second, ..] && outer.Name != "group")
+        // Ocf exports unique instances with roles as a clone that lists them.
+        var isList = outer.Name == "group" || outer.Subtree.Any(it => it.Peek("name") == CloneSettings.NamedInstances);
+        if (members is [_, var second, ..] && !isList)
             throw second.Fault($"{named} can have only one resource; move '{second.Id}' out of it");
         if (outer.Name == "group" && members.Find(each => each.Name != "primitive") is { } inner)
             throw inner.Fault($"{named} can have only primitives; move '{inner.Id}' out of it");

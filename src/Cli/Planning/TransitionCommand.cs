@@ -8,6 +8,8 @@ namespace Ocf.Cli;
 /// <summary><c>ocf simulate</c>: what a cluster would do next, and where everything would be after it.</summary>
 internal static class TransitionCommand
 {
+    private const string Running = "the running cluster";
+
     public static Command Create(Terminal terminal, EventSimulator? simulator)
     {
         var argument = new Argument<string?>("FILE")
@@ -89,12 +91,11 @@ internal static class TransitionCommand
 
     private static (SchedulerInput, Func<SupposedCluster>) AskNode(string? socket, long time, Terminal terminal)
     {
-        const string name = "the running cluster";
         // The node describes itself as a CIB, and makes the choices of Ocf all the same.
-        var input = ReadCib([(name, AskForCib())], time, terminal) with { IsOfPacemaker = false };
+        var input = ReadCib([(Running, AskForCib())], time, terminal) with { IsOfPacemaker = false };
         var running = new RunningCluster(socket, LocalNode.Timeout, CancellationToken.None);
         return (input, () => SupposedCluster.Of(
-            ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, name).Cluster,
+            ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, Running).Cluster,
             LocalNode.Status(socket)));
 
         string AskForCib()
@@ -106,7 +107,7 @@ internal static class TransitionCommand
             }
             catch (CommandFailure failure) when (failure.ExitCode != ExitCode.NotConnected)
             {
-                throw new CommandFailure(ExitCode.Unsatisfied, $"{name}: {failure.Message}");
+                throw new CommandFailure(ExitCode.Unsatisfied, $"{Running}:  {failure.Message}");
             }
         }
     }
@@ -159,7 +160,7 @@ internal static class TransitionCommand
                 $"{path}:{each.Line}: {(each.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: {each.What}");
         try
         {
-            var cib = CibReader.Read(file.Xml, time);
+            var cib = CibReader.Read(file.Xml, time, checksStructure: path != Running);
             foreach (var (line, what) in cib.Unsupported)
                 terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {what}");
             if (file.HasStatus && cib.Input.Status.Count == 0)

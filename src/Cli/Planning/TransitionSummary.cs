@@ -2,16 +2,14 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Cli;
 
-/// <summary>One line for each node and instance that a plan changes, in the form of <c>crm_simulate</c>.</summary>
+/// <summary>One line for each fencing, and each instance that a plan changes, as in <c>crm_simulate</c>.</summary>
 internal static class TransitionSummary
 {
     public static void Write(Schedule schedule, TextWriter output)
     {
         output.WriteLine("Transition Summary:");
-        foreach (var step in schedule.Actions.Where(each => each.Resource is null))
-            if (step.Task == "do_shutdown") output.WriteLine($"  * Shutdown {step.Node}");
-            else if (step.Task is "reboot" or "off" or "on")
-                output.WriteLine($"  * Fence ({step.Task}) {step.Node} '{step.Reason}'");
+        foreach (var step in schedule.Actions.Where(it => it is { Resource: null, Task: "reboot" or "off" or "on" }))
+            output.WriteLine($"  * Fence ({step.Task}) {step.Node} '{step.Reason}'");
         var lines = schedule.Changes
             .SelectMany(each => Describe(each).Select(line => (line.Verb, each.After.Id, line.Where))).ToList();
         var width = lines.Select(line => line.Id.Length).DefaultIfEmpty().Max();
@@ -29,6 +27,8 @@ internal static class TransitionSummary
                 : after.Role == Role.Promoted ? [("Promote", $"Stopped -> Promoted {to}")] : [("Start", to)];
         var left = before.Nodes.Except(after.Nodes).ToList();
         if (VerbOf(change) is not { } verb) return left.Select(node => ("Stop", role + node));
+        // What is active twice ends on one of its nodes, or is in the middle of a migration.
+        if (left.Count < before.Nodes.Count) from = verb == "Migrate" && left is [var source] ? source : to;
         var where = (before.Role == after.Role, from == to) switch
         {
             (true, true) => role + to,
@@ -51,7 +51,7 @@ internal static class TransitionSummary
         {
             (true, false) => "Demote",
             (false, true) => "Promote",
-            _ when Has("start") => Has("stop") ? "Restart" : "Start",
+            _ when Has("start") => "Restart",
             (true, true) => "Re-promote",
             _ => Has("reload-agent") || Has("reload") ? "Reload" : null,
         };

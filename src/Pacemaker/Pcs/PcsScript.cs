@@ -110,6 +110,7 @@ internal sealed partial class PcsScript
         if (head is not [_, var name, { Text: "in" }, .. var list]) return at;
         var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(Counted).ToList();
         _variables.Set(name.Text, null);
+        unknown.RemoveAll(each => each.Text[0] == '{');
         if (unknown.Count > 0 || loops == MaxLoops || values.Exists(it => it.AsSpan().ContainsAny("*?{"))) return at;
         for (var open = 1; open > 0; WithoutKeywords(commands[end], ref open))
             if (++end == commands.Count) throw head[0].Fault("this loop has no 'done'");

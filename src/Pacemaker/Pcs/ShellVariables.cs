@@ -50,6 +50,7 @@ internal sealed partial class ShellVariables
                 ['\'', .. var inner, '\''] => inner,
                 ['\\', var sign] when !isQuoted || "$`\"\\".Contains(sign) => $"{sign}",
                 ['$' or '`' or '<', _, ..] => ValueOf(match),
+                ['{', _, ..] when !isQuoted => null,
                 _ => part,
             };
             if (value is null) unknown.Add(word.With(part));
@@ -79,7 +80,8 @@ internal sealed partial class ShellVariables
     [GeneratedRegex(
         $$"""
         \G(?: '[^']*' | \\. | {{ShellLexer.Substitution}} | {{ShellLexer.Placeholder}} | \$(?<name>\w+|[@*?\#$])
-        | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | [^'"\\$`<]+ | . )
+        | \$\{(?<name>\w+)(:-(?<default>[^}$`"']*))?\} | \$\{[^}]*\} | \{[\w.-]*,[\w.,-]*\} | \{\w+\.\.\w+\}
+        | [^'"\\$`<{]+ | . )
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
     private static partial Regex Part();

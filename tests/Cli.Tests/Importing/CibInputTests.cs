@@ -59,12 +59,20 @@ public sealed class CibInputTests
     [InlineData(Db + "<group id='g'><primitive id='x'/></group>", "can have only one resource")]
     [InlineData("", "has no resource")]
     [InlineData("<group id='db'>" + Db + "</group>", "'db' is defined twice")]
+    [InlineData(Db + "<meta_attributes><nvpair value='1'/></meta_attributes>", "has no 'name'")]
     public async Task A_malformed_clone_is_refused_with_its_line(string members, string why)
     {
         var run = await RunAsync("simulate", Switchover.Replace(Db, members));
         Assert.Equal(ExitCode.Usage, run.ExitCode);
         Assert.Matches($"{why}.*Line 5", run.Error);
     }
+
+    [Theory]
+    [InlineData("g a")]
+    [InlineData("a a b")]
+    public async Task An_order_of_a_resource_after_itself_is_refused(string order) => Assert.Contains(
+        "-:5:1: this orders 'a' after itself",
+        (await RunAsync("simulate", $"node n\nprimitive a A\nprimitive b B\ngroup g a\norder o {order}")).Error);
 
     [Theory, Slow]
     [InlineData("tests/Cli.Tests/Importing/Pcs/cib.xml")]
