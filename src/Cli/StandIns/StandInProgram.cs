@@ -32,6 +32,8 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> va
             : new LiveCib(_socket, _caller.Action is "start" or "promote", limit.Token);
         try
         {
+            if (tool == DlmLaunch.Helper)
+                return await new DlmStonith(store.Cluster, terminal.Error, variable).RunAsync(words, Console.In);
             var call = new ToolCall(tool, [.. words.Select(PlainText.Clean)]);
             // Many agents take a failed query for an empty answer, so only the timeout of their action ends a call.
             if (call["timeout"] is { } timeout) limit.CancelAfter(AttributeTools.DurationOf(timeout));

@@ -1,4 +1,5 @@
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -10,6 +11,8 @@ internal static class StandInSurvey
     public static IEnumerable<(string Kind, string Problem, string Remedy)> Of(string agent)
     {
         if (AgentName.TryParse(agent) is not { IsService: false } name) yield break;
+        // Its one unsupported call is for versions of dlm_controld that do not report a merge themselves.
+        if (agent == KernelDlm.Agent) yield break;
         var path = name.PathUnder(AgentHost.UsualRoot);
         if (ProgramFile.WhyNotRunnable(path) is not null) yield break;
         var calls = AgentSource.CallsIn(path);

@@ -13,6 +13,9 @@ internal static class ScopeCheck
     {
         if (file.Find("fencing") is { } fencing && FaultsOf(cluster).FirstOrDefault() is { } fault)
             diagnostics.Error(fencing.Place, Codes.BadCluster, fault);
+        // Only a warning, so that a node still starts with such a file. The DLM does not.
+        if (!diagnostics.HasErrors && KernelDlm.ObjectionTo(cluster) is { } why)
+            diagnostics.Warning((file.Find("fencing") ?? file).Place, Codes.Unsatisfiable, why);
     }
 
     private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)

@@ -38,7 +38,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
             .. JudgeWatchdogs(), .. JudgeElectorate(), .. JudgeLevel(), .. JudgeAlerts(), .. JudgeArming(),
-            .. JudgeConstraints(), .. TicketChangeRules.Judge(_now, next, context.Level)];
+            .. JudgeConstraints(), .. JudgeDlm(), .. TicketChangeRules.Judge(_now, next, context.Level)];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
@@ -208,6 +208,21 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             yield return new Objection(
                 $"'{name}' is away and {(disarms ? "would stay armed" : "would have to be fenced")}; wait until it is "
                 + $"back, or switch it off and run: ocf fence confirm {name}", CanBeForced: true);
+    }
+
+    /// <summary>A deleted DLM runs until it is stopped, but nothing is recovered for it any more.</summary>
+    private IEnumerable<Objection> JudgeDlm()
+    {
+        if (KernelDlm.ObjectionTo(next) is { } why && KernelDlm.ObjectionTo(_now) is null)
+            yield return new Objection(why);
+        if (_now.Resources.FirstOrDefault(KernelDlm.IsController) is not { } dlm) yield break;
+        var harm = context.RestartsFor(next).Count > 0 ? "the restart of all nodes"
+            : next.Properties.IsFencingDisarmed && !_now.Properties.IsFencingDisarmed ? "an outage of the network"
+            : null;
+        if (harm is not null)
+            yield return new Objection(
+                $"after {harm} the kernel's DLM would block until its nodes are fenced; force the change after: "
+                + $"ocf resource disable {dlm.Id}", CanBeForced: true);
     }
 
     private IEnumerable<Objection> JudgeWatchdogs()

@@ -9,6 +9,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
     public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.Do(() =>
     {
         Arguments.Require(handle);
+        DlmDaemon.RequireAgent();
         var created = create();
         try
         {

@@ -31,12 +31,16 @@ internal static partial class PacemakerGuard
         var conflict = status.Details.Devices.Select(device => $"fences with '{device.Id}'")
             .Concat(status.Resources.Select(resource => $"manages '{resource.Id}'")).FirstOrDefault();
         if (conflict is null) return status.Details.Revision;
-        var reason = $"ocf: {Program} must not run here, because Ocf {conflict}; "
-            + "disable Pacemaker, or remove 'fencing' and 'resources' from the cluster file";
-        // Pacemaker would log only an error number, and its unit discards the standard error.
+        throw Refuse($"ocf: {Program} must not run here, because Ocf {conflict}; "
+            + "disable Pacemaker, or remove 'fencing' and 'resources' from the cluster file");
+    }
+
+    /// <summary>A daemon would log only an error number, and its unit discards the standard error.</summary>
+    public static CsException Refuse(string reason)
+    {
         Syslog(DaemonCritical, "%s", reason);
         Print(2, "%s\n", reason);
-        throw new CsException(CsError.Access, reason);
+        return new CsException(CsError.Access, reason);
     }
 
     private static async Task WatchAsync(Cluster cluster, CorosyncHandle handle, ulong revision)

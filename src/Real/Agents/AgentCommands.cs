@@ -22,7 +22,7 @@ internal sealed class AgentCommands
     ];
 
     /// <summary>The names under which <see cref="Program"/> acts as a stand-in.</summary>
-    public static readonly string[] Names = [.. Tools, "pacemakerd", "ha_logger"];
+    public static readonly string[] Names = [.. Tools, "pacemakerd", "ha_logger", DlmLaunch.Helper];
 
     /// <param name="home">A folder of this node alone. Nothing in it is executed, but through links.</param>
     /// <param name="node">The name of this node.</param>

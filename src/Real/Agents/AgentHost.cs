@@ -76,6 +76,7 @@ internal sealed class AgentHost(
         // The data directory may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };
+        if (call.Agent.ToString() == KernelDlm.Agent) spec = DlmLaunch.Before(spec, call.Action);
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;

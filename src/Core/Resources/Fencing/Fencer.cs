@@ -25,7 +25,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
             NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire, WatchdogNotice.Wire,
-            TerminateNode.Wire, ReturnNotice.Wire,
+            TerminateNode.Wire, ReturnNotice.Wire, AskDlmRecovery.Wire, DlmRecoveryTold.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire, WatchdogRecord.Wire],
         Hears =
@@ -42,7 +42,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
             typeof(ReturnedFromReset),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
-        Commands = [typeof(FenceNode), typeof(TerminateNode)],
+        Commands = [typeof(FenceNode), typeof(TerminateNode), typeof(AskDlmRecovery)],
     };
 
     private readonly NodeId _self;
@@ -183,6 +183,9 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 break;
             case TerminateNode request:
                 _orders.OnTerminate(request, effects);
+                break;
+            case AskDlmRecovery request:
+                effects.Answer(request.Call, DlmRecovery.Decide(request, _off, effects));
                 break;
             case FenceDue due:
                 _attempts.OnDue(input.Now, due, effects);

@@ -50,7 +50,7 @@ internal static unsafe class CfgExports
     public static CsError RingStatusGet() => CsError.NotSupported;
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_kill_node")]
-    public static CsError KillNode() => CsError.NotSupported;
+    public static CsError KillNode(long handle, int node) => Calls.Do(handle, open => DlmDaemon.Evict(open, node));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_try_shutdown")]
     public static CsError TryShutdown() => CsError.NotSupported;

@@ -66,6 +66,7 @@ internal sealed class CpgHandle : CorosyncHandle
         Await(() => member.HasJoined || member.IsOver);
         if (!member.HasJoined) throw new CsException(CsError.Access, $"this process may not join '{group}'");
         new Thread(() => StandIn(member)) { IsBackground = true, Name = "libcpg" }.Start();
+        DlmDaemon.OnJoined(this, group);
     }
 
     public void Leave()

@@ -1,6 +1,7 @@
 using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Native;
 
@@ -16,9 +17,13 @@ internal sealed class CpgMember
     private readonly CpgName _name;
     private readonly GroupReader _reader;
     private readonly ulong _call;
-    private IReadOnlyList<GroupMember> _first = [];
+    private IReadOnlyList<GroupMember> _members = [];
     private long _pendingBytes;
     private bool _isLeaveAsked;
+
+    // The nodes that go on into the next view; null unless members of others have yet to be reported gone.
+    private NodeSet? _staying;
+    private bool _hasViewBegun;
 
     public CpgMember(CorosyncHandle handle, CpgCallbacks callbacks, CpgRings rings, string group)
     {
@@ -70,20 +75,40 @@ internal sealed class CpgMember
                     Post(message);
                     break;
                 case GroupMembers part when !HasJoined:
-                    _first = part.Members;
+                    _members = part.Members;
                     break;
                 case GroupView view when !HasJoined && _reader.Own is { } own:
                     HasJoined = true;
-                    Post(new GroupMembers(_first, [own], [], view.View));
+                    Post(new GroupMembers(_members, [own], [], view.View));
                     if (_callbacks.WantsInitialRing) _rings.Post(view.View, view.Nodes);
                     break;
                 case GroupMembers change when change.Joined.Count + change.Gone.Count > 0:
+                    _members = change.Members;
                     Post(change);
                     break;
             }
+
+        OrderRings(told.Answer);
     }
 
-    private void Post(GroupMembers change) => _handle.Post(() => _callbacks.Change(_name, change));
+    /// <summary>
+    /// The node reports a view before the members that it has cost, and Corosync after them. <c>dlm_controld</c> waits
+    /// for a ring after each lost member.
+    /// </summary>
+    private void OrderRings(Message? answer)
+    {
+        if (answer is GroupViewEnds ends) (_staying, _hasViewBegun) = (ends.Together, false);
+        _hasViewBegun |= answer is GroupViewBegins;
+        if (_staying is not { } staying) return;
+        if (IsOver || (_hasViewBegun && _members.All(each => staying.Contains(each.Call.Node)))) _staying = null;
+        _rings.Hold(_staying is not null);
+    }
+
+    private void Post(GroupMembers change) => _handle.Post(() =>
+    {
+        DlmDaemon.OnChange(Group, change, _reader.Own);
+        _callbacks.Change(_name, change);
+    });
 
     private void Post(GroupMessage message)
     {

@@ -7,6 +7,8 @@ namespace Ocf.Native;
 /// <summary>The nodes by their Corosync ids, and the views of the cluster as Totem rings.</summary>
 internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
 {
+    private readonly Queue<Action> _due = [];
+    private bool _isHeld;
     private int _localId;
 
     public int LocalId => _localId != 0
@@ -25,8 +27,18 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
         handle.Await(() => views > 0);
     }
 
-    public void Post(ulong view, IReadOnlyList<string> nodes) =>
-        handle.Post(() => callbacks.ChangeRing(ViewId.FromPacked(view), ReadIds(nodes)));
+    public void Post(ulong view, IReadOnlyList<string> nodes)
+    {
+        _due.Enqueue(() => callbacks.ChangeRing(ViewId.FromPacked(view), ReadIds(nodes)));
+        Hold(_isHeld);
+    }
+
+    /// <summary>Keeps the callbacks back, or posts those that were kept.</summary>
+    public void Hold(bool isHeld)
+    {
+        _isHeld = isHeld;
+        while (!isHeld && _due.TryDequeue(out var callback)) handle.Post(callback);
+    }
 
     /// <summary>The status need not wait for other nodes, since the numbers are those of the configuration.</summary>
     private int[] ReadIds(IReadOnlyList<string> names) =>

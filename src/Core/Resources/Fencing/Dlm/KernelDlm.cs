@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What the kernel's DLM needs of a cluster (paper 4.8.2). A kernel cannot be told that it has lost its locks, so
+/// nothing less than the end of that kernel frees them.
+/// </summary>
+internal static class KernelDlm
+{
+    /// <summary>The agent that starts <c>dlm_controld</c>.</summary>
+    public const string Agent = "ocf:pacemaker:controld";
+
+    public static bool IsController(Resource resource) => resource.Agent == Agent;
+
+    public static bool IsUsedBy(ClusterConfiguration cluster) => cluster.Resources.Any(IsController);
+
+    /// <summary>Why the fencing is too weak for the DLM; null if it will do, or if no resource runs the DLM.</summary>
+    public static string? ObjectionTo(ClusterConfiguration cluster) =>
+        cluster.Resources.FirstOrDefault(IsController) is { } resource && FaultsOf(cluster).FirstOrDefault() is { } why
+            ? $"'{resource.Id}' runs the kernel's DLM, which needs a lost node to be off, but {why}"
+            : null;
+
+    private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
+    {
+        const string remedy = "use a power switch, a watchdog or a poison pill";
+        if (!cluster.Properties.FencingEnabled) yield return "fencing is disabled; remove 'fencing-enabled: false'";
+        if (!cluster.Properties.StartupFencing)
+            yield return "an unseen node is not fenced; remove 'startup-fencing: false'";
+        foreach (var node in cluster.MemberNodes)
+        {
+            var levels = cluster.LevelsOf(node);
+            if (levels.Count == 0) yield return $"no device fences {cluster.NameOf(node)}; {remedy}";
+            foreach (var level in levels.Where(each => each.Switches.All(LeavesRunning)))
+                yield return $"'{level.Id}' leaves {cluster.NameOf(node)} running; {remedy} in each level";
+        }
+    }
+
+    private static bool LeavesRunning(FencingDevice device) =>
+        device.LeavesPower || new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
+}

@@ -1,0 +1,34 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Decides when the kernel's DLM may recover from a node (paper 4.8.2). docs/internals/kernel-dlm.md has the argument.
+/// </summary>
+internal static class DlmRecovery
+{
+    public static DlmRecoveryTold Decide(AskDlmRecovery request, OffKnowledge off, Effects effects)
+    {
+        var cluster = off.Configuration;
+        // Only if the DLM is a resource has a node that left cleanly given up its locks.
+        var refusal = !KernelDlm.IsUsedBy(cluster) ? $"no resource has the agent {KernelDlm.Agent}; add one as a clone"
+            : cluster.RemoteNodes.Contains(off.Self) ? "the kernel's DLM cannot run on a remote node; ban it here"
+            : KernelDlm.ObjectionTo(cluster);
+        if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
+
+        var told = new DlmRecoveryTold("", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
+        // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon.
+        if (request.Incarnation > 0
+            && off.Facts.Any(fact => (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation))
+            return told with { MayRecover = true };
+
+        // The manager fences a lost node, with its delays and limits. It has no reason to fence a member.
+        var members = (view.Nodes - off.Self).Those(node => (ulong)node.Index == request.Number);
+        if (members.IsEmpty) return told;
+        var (target, incarnation) = (members.Lowest, view.IncarnationOf(members.Lowest));
+        if (request.Fence == incarnation && off.IsQuorate && !cluster.Properties.MaintenanceMode
+            && view.Level >= FeatureLevel.FenceCommands)
+            effects.Send(view.Coordinator, new FenceOrdered(view.Id, target, incarnation, "dlm_controld"));
+        return told with { Member = incarnation };
+    }
+}

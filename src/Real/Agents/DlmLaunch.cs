@@ -1,0 +1,48 @@
+namespace Ocf.Real;
+
+/// <summary>
+/// Makes the agent of <c>dlm_controld</c> start it on Ocf's libraries (paper 4.8.2). The daemon inherits the agent's
+/// PATH, and so finds Ocf's <see cref="Helper"/> in place of Pacemaker's.
+/// </summary>
+internal static class DlmLaunch
+{
+    /// <summary>The program that the daemon runs to have a node fenced.</summary>
+    public const string Helper = "dlm_stonith";
+
+    /// <summary>With this argument the helper checks whether the daemon may start.</summary>
+    public const string Check = "--check";
+
+    // Debian starts a daemon on Corosync at boot, and the agent would adopt it.
+    private const string RejectForeign = """
+        for pid in $(pidof dlm_controld); do
+            grep -s /libcpg "/proc/$pid/maps" | grep -qv /ocf/corosync/ || continue
+            echo "${OCF_EXIT_REASON_PREFIX}dlm_controld runs on Corosync; run: systemctl disable --now dlm corosync" >&2
+            exit 1
+        done
+        """;
+
+    // The last options win, also over a dlm.conf that is reloaded later. Ocf does the startup fencing itself, where the
+    // daemon would fence each member in standby.
+    private const string Prepare = $$"""
+        for libraries in "$1" /usr/local/lib /usr/lib /usr/lib64 ''; do
+            [ ! -e "$libraries/ocf/corosync/libcpg.so.4" ] || break
+        done
+        shift
+        if [ -z "$libraries" ]; then
+            echo "${OCF_EXIT_REASON_PREFIX}dlm_controld needs Ocf's C libraries; install libocf1" >&2
+            exit 5
+        fi
+        {{Helper}} {{Check}} || exit
+        export LD_LIBRARY_PATH="$libraries/ocf/corosync" OCF_DLM_PEERS=none
+        export OCF_RESKEY_args="$OCF_RESKEY_args -f 1 -s 0 --enable_quorum_lockspace 1 --repeat_failed_fencing 1"
+        """;
+
+    private static string OwnLibraries => Path.GetFullPath("../../lib", AppContext.BaseDirectory);
+
+    public static ChildSpec Before(ChildSpec spec, string action) => action switch
+    {
+        "start" => Prologue.Before(spec, $"{RejectForeign}\n{Prepare}", OwnLibraries),
+        "monitor" => Prologue.Before(spec, RejectForeign),
+        _ => spec,
+    };
+}

@@ -1,0 +1,146 @@
+"""Emulated machines with a shared disk, a network switch and a power switch. They need a network namespace."""
+
+import os
+import signal
+import socket
+import subprocess
+import threading
+import time
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+TREE = HERE.parents[2]
+TIMEOUT = 900
+NETWORK_PORT, POWER_PORT, SHELL_PORT = 7000, 7100, 7200
+
+
+def until(what, condition):
+    deadline = time.monotonic() + TIMEOUT
+    while not condition():
+        assert time.monotonic() < deadline, f"timed out waiting until {what}"
+        time.sleep(1)
+
+
+def background(work, *arguments):
+    threading.Thread(target=work, args=arguments, daemon=True).start()
+
+
+class Command:
+    """Runs in a machine. Its lines arrive over a network that is never cut."""
+
+    def __init__(self, machine, text):
+        self.text, self.lines, self.code = f"{machine.name}: {text}", [], None
+        self._ended = threading.Event()
+        connection = socket.create_connection(("127.0.0.1", SHELL_PORT + machine.number))
+        connection.sendall(f"(set -e; {text}\n) < /dev/null 2>&1; echo exit code $?; exit\n".encode())
+        background(self._read, connection)
+
+    def _read(self, connection):
+        try:
+            for line in connection.makefile(errors="replace"):
+                if line.startswith("exit code "):
+                    self.code = int(line.split()[2])
+                    break
+                if line.endswith("\n"):
+                    self.lines.append(line.rstrip())
+        except ConnectionResetError:
+            pass
+        connection.close()
+        self._ended.set()
+
+    def finish(self, code=0):
+        self._ended.wait(TIMEOUT)
+        output = "\n".join(self.lines)
+        assert self.code == code, f"{self.text} ended with {self.code}:\n{output}"
+        return output
+
+
+class Machine:
+    def __init__(self, prefix, folder, name, number):
+        self.name, self.number, self.home = name, number, folder / name
+        self.is_on, self.is_cut, self.boots = False, False, 0
+        self._prefix, self._folder, self._process = prefix, folder, None
+        self.home.mkdir()
+        subprocess.run(["mkfs.ext4", "-q", self.home / "disk", "512M"], check=True, stdout=subprocess.DEVNULL)
+
+    @property
+    def console(self):
+        return (self.home / "console").read_text(errors="replace")
+
+    def boot(self):
+        if self.boots:
+            (self.home / "console").rename(self.home / f"console.{self.boots}")
+        (self.home / "console").touch()
+        self.is_on, self.is_cut, self.boots = True, False, self.boots + 1
+        # The host never fails, so its page cache is as good as a disk. A plain processor is cheaper to emulate.
+        devices = f"""
+            -cpu qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+rdrand -vga none
+            -nic user,model=virtio-net-pci,hostfwd=tcp:127.0.0.1:{SHELL_PORT + self.number}-:23
+            -nic socket,model=virtio-net-pci,mac=52:54:00:00:01:0{self.number},udp=127.0.0.1:{NETWORK_PORT},\
+localaddr=127.0.0.1:{NETWORK_PORT + self.number}
+            -drive if=virtio,format=raw,cache=unsafe,file={self.home}/disk
+            -drive if=virtio,format=raw,cache=unsafe,file={self._folder}/shared,file.locking=off"""
+        # A session has its own share of the processors of a busy host.
+        self._process = subprocess.Popen(
+            [TREE / "tests/Real.Tests/Fencing/machine.sh", self.home, HERE / "guest.sh", self._prefix, self._folder,
+             TREE / "artifacts/guest/cluster", self.name, str(self.number)],
+            env=os.environ | {"NICS": devices, "LIFE_SECONDS": "10800"}, stderr=(self.home / "errors").open("a"),
+            start_new_session=True)
+
+    def await_shell(self):
+        until(f"{self.name} has booted", lambda: "listening on" in self.console or self._process.poll() is not None)
+        assert self._process.poll() is None, (self.home / "errors").read_text()
+
+    def power_off(self):
+        if self.is_on:
+            os.kill(int((self.home / "pid").read_text()), signal.SIGKILL)
+            self._process.wait()
+        self.is_on = False
+
+    def start(self, text):
+        return Command(self, text)
+
+    def run(self, text, code=0):
+        return self.start(text).finish(code)
+
+
+def forward_frames(machines):
+    """The network switch. The last byte of a card's address is the number of its machine."""
+    switch = socket.socket(type=socket.SOCK_DGRAM)
+    switch.bind(("127.0.0.1", NETWORK_PORT))
+    while True:
+        frame, (_, port) = switch.recvfrom(65536)
+        sender = machines[port - NETWORK_PORT - 1]
+        for each in machines:
+            if each is not sender and not (each.is_cut or sender.is_cut) and (frame[0] & 1 or frame[5] == each.number):
+                switch.sendto(frame, ("127.0.0.1", NETWORK_PORT + each.number))
+
+
+class PowerSwitch:
+    """While it is jammed it refuses to switch a machine off. It lists those that it has switched off."""
+
+    def __init__(self, machines):
+        self.is_jammed, self.refused, self.fenced = False, [], []
+        self._machines = machines
+        background(self._serve, socket.create_server(("127.0.0.1", POWER_PORT)))
+
+    def _serve(self, server):
+        while True:
+            connection = server.accept()[0]
+            try:
+                action, plug = connection.makefile().readline().split()
+                connection.sendall(b"%d\n" % self._act(action, self._machines[int(plug) - 1]))
+            except (ValueError, ConnectionError):
+                pass  # The machine that asked has lost its power.
+            connection.close()
+
+    def _act(self, action, machine):
+        if action == "status":
+            return 0 if machine.is_on else 2
+        assert action == "off", action
+        if self.is_jammed:
+            self.refused.append(machine.name)
+            return 1
+        machine.power_off()
+        self.fenced.append(machine.name)
+        return 0
