@@ -5,8 +5,6 @@ nodes:
   alice: {address: 10.0.0.1}
   bob: {address: 10.0.0.2}
   carol: {address: 10.0.0.3}
-# A node that misses one token is fenced, even if it is back a moment later.
-timing: {token: 3s}
 # Without quorum the file system cannot be unmounted.
 properties: {no-quorum-policy: freeze}
 fencing:

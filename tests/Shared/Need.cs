@@ -39,6 +39,7 @@ public enum Need
     Snmp,
     Haproxy,
     Qemu,
+    Gfs2,
     Lintian,
     Debootstrap,
 }

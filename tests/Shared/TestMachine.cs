@@ -86,6 +86,8 @@ internal static class TestMachine
         Need.Haproxy => ("HAProxy", "apt-get install haproxy", "has /usr/sbin/haproxy"),
         Need.Qemu => ("an emulator", "apt-get install qemu-system-x86 busybox-static cpio kmod",
             "has qemu-system-x86_64 busybox cpio modprobe apt-get"),
+        Need.Gfs2 => ("the tools of GFS2", "apt-get install dlm-controld gfs2-utils lvm2-lockd socat psmisc e2fsprogs",
+            "has dlm_controld mkfs.gfs2 lvmlockd socat fuser mkfs.ext4"),
         Need.Lintian => ("lintian", "apt-get install lintian curl openssl", "has lintian dpkg-deb man curl openssl"),
         Need.Debootstrap => ("debootstrap", "apt-get install debootstrap", "has debootstrap"),
         _ => throw new ArgumentOutOfRangeException(nameof(need)),

@@ -178,6 +178,18 @@ public sealed class ChangeRulesTests
             nodes.Decide(nodes.Request(next) with { IsForced = true }).Outcome;
     }
 
+    [Fact]
+    public void The_kernels_DLM_keeps_its_fencing_and_its_connection()
+    {
+        var now = Resources.DlmRecoveryTests.WithDlm;
+        var nodes = new ChangingCluster(now);
+        AssertJudged(nodes, now with { Properties = now.Properties with { FencingEnabled = false } }, "never: ");
+        var disarmed = now with { Properties = now.Properties with { IsFencingDisarmed = true } };
+        AssertJudged(nodes, disarmed, "with force: after an outage of the network the kernel's DLM");
+        var watchdog = now.Fencing[0] with { Agent = FencingDevice.WatchdogAgent, Timeout = TimeSpan.FromMinutes(1) };
+        AssertJudged(nodes, now with { Fencing = [watchdog] }, "with force: after the restart of all nodes");
+    }
+
     private static void Lose(ChangingCluster nodes, Index node)
     {
         nodes.Cluster.Nodes[node].PowerOff();

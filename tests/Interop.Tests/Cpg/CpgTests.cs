@@ -43,6 +43,7 @@ public sealed class CpgTests
 
         cluster.Cut(3);
         first.AwaitLine("members 1; left 3/3; joined.");
+        first.AwaitLine("ring 1 2;"); // dlm_controld needs this order.
         third.AwaitLine("members 3; left 1/3; joined.");
         second.AwaitLine(outsider.AwaitLine("ring 1 2;"));
         third.WriteLine("send 1 64");

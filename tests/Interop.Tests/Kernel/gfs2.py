@@ -20,51 +20,51 @@ def say(text):
 
 class Cluster:
     def __init__(self, prefix, folder, writer):
-        self.folder, self.writer, self.writers, self.newest, self.due = folder, writer, [], {}, []
-        self.machines = [Machine(prefix, folder, name, i + 1) for i, name in enumerate(["alice", "bob", "carol"])]
+        self.writers, self.newest, self.due = [], {}, []
+        self.machines = [Machine(folder, name, i + 1) for i, name in enumerate(["alice", "bob", "carol"])]
         self.power = PowerSwitch(self.machines)
         background(forward_frames, self.machines)
         subprocess.run([prefix / "bin/ocf", "node", "keygen", folder / "cluster.key"], check=True)
         subprocess.run(["truncate", "--size=512M", folder / "shared"], check=True)
         text = (TREE / "samples/clusters/gfs2.yaml").read_text()
         for pattern, slow in [
-            (r"token: \d+s", "token: 15s"), (r"timeout: \d+s", "timeout: 10m"), (r"monitor: \d+s", "monitor: 2m"),
-            ("freeze}", "freeze, dc-deadtime: 15m, fencing-timeout: 3m}"),
+            (r"timeout: \d+s", "timeout: 10m"), (r"monitor: \d+s", "monitor: 2m"),
+            ("freeze}", "freeze, dc-deadtime: 15m, fencing-timeout: 3m}\ntiming: {token: 15s}"),
             ("fence_apc_snmp, action: reboot", "fence_emulated"), (r"ip: [\d.]+, ", ""),
         ]:
             text, count = re.subn(pattern, slow, text)
             assert count, pattern
         (folder / "whole.yaml").write_text(text)
         (folder / "cluster.yaml").write_text(text.split("  - id: storage")[0])
+        subprocess.run([HERE / "image.sh", prefix, folder, writer], check=True)
 
     def set_up(self):
         """The steps of docs/operate/gfs2.md."""
+        alice = self.machines[0]
+        alice.save_boot()
         for each in self.machines:
             each.boot()
-        for each in self.machines:
             self.start_node(each)
-        alice = self.machines[0]
         until("lvmlockd runs", lambda: all("start lvmlockd: exit code 0" in each.console for each in self.machines))
         alice.run(f"""
             vgcreate --shared shared /dev/vdb
             lvcreate --activate sy --extents 100%FREE --name data shared
             mkfs.gfs2 -O -p lock_dlm -t gfs2:data -j 3 /dev/shared/data
-            ocf config apply --timeout {TIMEOUT} {self.folder}/whole.yaml""")
+            ocf config apply --timeout {TIMEOUT} /etc/ocf/whole.yaml""")
         for each in self.machines:
             self.start_writer(each)
         self.await_writes(self.machines)
         say(alice.run("ocf status; dlm_tool ls"))
 
     def start_node(self, machine):
-        machine.await_shell()
         machine.run(f"""
             setsid ocf node run --config /var/lib/ocf/cluster.yaml --node {machine.name} --data /var/lib/ocf/data \
-                --fence-agents {HERE} --no-realtime --stop-timeout {TIMEOUT} > /dev/console 2>&1 &
+                --no-realtime --stop-timeout {TIMEOUT} > /dev/console 2>&1 &
             echo $! > /run/node.pid""")
 
     def start_writer(self, machine, mounts=1):
         until(f"{machine.name} has mounted", lambda: machine.console.count("start data: exit code 0") >= mounts)
-        self.newest[machine] = machine.start(f"{self.writer} {LOG} {machine.name}-{len(self.writers)}")
+        self.newest[machine] = machine.start(f"writer {LOG} {machine.name}-{len(self.writers)}")
         self.writers.append(self.newest[machine])
 
     def await_writes(self, machines):

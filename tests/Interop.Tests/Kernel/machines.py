@@ -1,16 +1,16 @@
 """Emulated machines with a shared disk, a network switch and a power switch. They need a network namespace."""
 
-import os
-import signal
 import socket
 import subprocess
 import threading
 import time
+import uuid
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TREE = HERE.parents[2]
 TIMEOUT = 900
+RNDRESEEDCRNG = 0x5207
 NETWORK_PORT, POWER_PORT, SHELL_PORT = 7000, 7100, 7200
 
 
@@ -56,45 +56,70 @@ class Command:
 
 
 class Machine:
-    def __init__(self, prefix, folder, name, number):
+    def __init__(self, folder, name, number):
         self.name, self.number, self.home = name, number, folder / name
-        self.is_on, self.is_cut, self.boots = False, False, 0
-        self._prefix, self._folder, self._process = prefix, folder, None
+        self.is_on, self.is_cut = False, False
+        self._folder, self._process = folder, None
         self.home.mkdir()
+        (self.home / "console").touch()
         subprocess.run(["mkfs.ext4", "-q", self.home / "disk", "512M"], check=True, stdout=subprocess.DEVNULL)
 
     @property
     def console(self):
+        """Since the last boot."""
         return (self.home / "console").read_text(errors="replace")
 
+    def save_boot(self):
+        """To emulate the start of a kernel takes half a minute, so every boot goes on from this one."""
+        self._emulate()
+        until("the kernel has booted", lambda: "booted" in self.console or self._process.poll() is not None)
+        self._process.stdin.write(f'migrate "exec:cat > {self._folder}/booted"\n'.encode())
+        until("it is saved", lambda: self._has_status("paused (postmigrate)"))
+        self._process.communicate(b"quit\n", TIMEOUT)
+
     def boot(self):
-        if self.boots:
-            (self.home / "console").rename(self.home / f"console.{self.boots}")
-        (self.home / "console").touch()
-        self.is_on, self.is_cut, self.boots = True, False, self.boots + 1
-        # The host never fails, so its page cache is as good as a disk. A plain processor is cheaper to emulate.
-        devices = f"""
-            -cpu qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+rdrand -vga none
+        self.is_on, self.is_cut = True, False
+        self._emulate("-incoming", f"exec:cat {self._folder}/booted")
+        until(f"{self.name} runs", lambda: self._has_status("running"))
+        self.run(f"""
+            date -s @{int(time.time())}
+            hostname {self.name}
+            socat -u /dev/null OPEN:/dev/urandom,ioctl-void={RNDRESEEDCRNG}
+            echo {uuid.uuid4()} > /run/boot_id
+            mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
+            ip link set eth1 address 52:54:00:00:01:0{self.number}
+            ip link set eth1 up
+            ip addr add 10.0.0.{self.number}/24 dev eth1
+            mount -t ext4 -o noinit_itable /dev/vda /var/lib/ocf
+            cp -n /etc/ocf/cluster.* /var/lib/ocf/
+            sync""")
+
+    def _has_status(self, status):
+        self._process.stdin.write(b"info status\n")
+        return f"VM status: {status}" in (self.home / "monitor").read_text()
+
+    def _emulate(self, *more):
+        (self.home / "console").write_text("")
+        # The host never fails, so its page cache is as good as a disk.
+        command = f"""
+            qemu-system-x86_64 -accel tcg -cpu qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+rdrand -m 768 -no-reboot
+            -vga none -display none -serial file:{self.home}/console -monitor stdio
+            -kernel {TREE}/artifacts/guest/vmlinuz -initrd {self._folder}/initrd
             -nic user,model=virtio-net-pci,hostfwd=tcp:127.0.0.1:{SHELL_PORT + self.number}-:23
-            -nic socket,model=virtio-net-pci,mac=52:54:00:00:01:0{self.number},udp=127.0.0.1:{NETWORK_PORT},\
-localaddr=127.0.0.1:{NETWORK_PORT + self.number}
+            -netdev socket,id=lan,udp=127.0.0.1:{NETWORK_PORT},localaddr=127.0.0.1:{NETWORK_PORT + self.number}
+            -device virtio-net-pci,netdev=lan
             -drive if=virtio,format=raw,cache=unsafe,file={self.home}/disk
             -drive if=virtio,format=raw,cache=unsafe,file={self._folder}/shared,file.locking=off"""
+        # At fixed addresses the emulator translates a program once, and not at each start.
+        options = "console=ttyS0 quiet panic=1 norandmaps mitigations=off init_on_alloc=0 tsc=reliable no_timer_check"
         # A session has its own share of the processors of a busy host.
         self._process = subprocess.Popen(
-            [TREE / "tests/Real.Tests/Fencing/machine.sh", self.home, HERE / "guest.sh", self._prefix, self._folder,
-             TREE / "artifacts/guest/cluster", self.name, str(self.number)],
-            env=os.environ | {"NICS": devices, "LIFE_SECONDS": "10800"}, stderr=(self.home / "errors").open("a"),
-            start_new_session=True)
-
-    def await_shell(self):
-        until(f"{self.name} has booted", lambda: "listening on" in self.console or self._process.poll() is not None)
-        assert self._process.poll() is None, (self.home / "errors").read_text()
+            [*command.split(), "-append", options, *more], bufsize=0, stdin=subprocess.PIPE,
+            stdout=(self.home / "monitor").open("w"), start_new_session=True)
 
     def power_off(self):
-        if self.is_on:
-            os.kill(int((self.home / "pid").read_text()), signal.SIGKILL)
-            self._process.wait()
+        self._process.kill()
+        self._process.wait()
         self.is_on = False
 
     def start(self, text):

@@ -63,6 +63,7 @@ internal static class Repetitions
                 typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches), typeof(TakeFromQueue),
                 typeof(FinishInQueue), typeof(WithdrawFromBarrier), typeof(FinishLeaveStep),
             ]),
+        (Repetition.NamesItsTarget, [typeof(AskDlmRecovery)]),
     ];
 
     public static Repetition Of(ClientRequest request)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # machine.sh FOLDER SCRIPT [ARGUMENT...]: runs a script in a virtual machine with a kernel and a watchdog of its own.
 # Its root is that of this machine, read-only. FOLDER gets its console, and in 'events' what became of it. NICS has
-# the options of its cards and disks, and LIFE_SECONDS the most that it runs. With OWN_CLOCK=1 its clock counts
+# the options of its network cards, and LIFE_SECONDS the most that it runs. With OWN_CLOCK=1 its clock counts
 # instructions while it works, so a busy host does not make its timeouts expire.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
@@ -34,7 +34,7 @@ if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/cluster" ] || [ "$0" -nt "$kern
     cp /bin/busybox root/bin/
     take_modules root/modules virtio_pci 9pnet_virtio 9p virtio_net i6300esb brd
     take_modules storage crc32c_generic target_core_file iscsi_target_mod iscsi_tcp sd_mod
-    take_modules cluster crc32c_generic virtio_blk ext4 overlay dm_mod gfs2
+    take_modules cluster crc32c_generic virtio_pci virtio_net virtio_blk ext4 dm_mod gfs2
     cp "$here/init.sh" root/init
     (cd root && find . | cpio -o -H newc --quiet | gzip -1) > initrd
     mkdir -p "$kernel"
