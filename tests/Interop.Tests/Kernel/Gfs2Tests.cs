@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// Debian's kernel, <c>dlm_controld</c>, LVM and agents on three emulated machines. <c>gfs2.py</c> has the checks.
+/// Debian's kernel, <c>dlm_controld</c>, LVM and agents on emulated machines. <c>gfs2.py</c> has the checks.
 /// </summary>
 [Slow, Needs(Need.Root, Need.Namespaces, Need.Qemu, Need.Gfs2, Need.ResourceAgents, Need.Python, Need.Compiler)]
 [ReleaseOnly]
@@ -15,14 +15,18 @@ public sealed class Gfs2Tests(ITestOutputHelper output)
     public void A_member_with_stale_locks_is_fenced_and_a_node_that_leaves_is_not() =>
         Run("cut_and_heal kill_dlm_controld restart_ocf leave", fencings: 3);
 
-    private void Run(string faults, int fencings)
+    [Fact]
+    public void One_node_of_a_pair_survives_a_split_even_if_that_ends_before_the_fencing() =>
+        Run("cut cut_and_heal", fencings: 2, nodes: 2);
+
+    private void Run(string faults, int fencings, int nodes = 3)
     {
-        var folder = Installed.NewFolder();
+        var (folder, writer) = (Installed.NewFolder(), Installed.Compile("writer.c", ""));
         // Without a script machine.sh only fetches the kernel, which cannot be done from the namespace.
         var command = $"""
             '{Installed.Tree}/tests/Real.Tests/Fencing/machine.sh' {folder}
             exec unshare --net --pid --fork --kill-child --mount-proc timeout 1h python3 -B \
-                '{Installed.Beside("gfs2.py")}' {Installed.Prefix} {folder} {Installed.Compile("writer.c", "")} {faults}
+                '{Installed.Beside("gfs2.py")}' {Installed.Prefix} {folder} {writer} {nodes} {faults}
             """;
         var run = new TestProcess("host", [], command) { Limit = TimeSpan.FromHours(2) };
         run.AwaitExit();

@@ -1,6 +1,6 @@
 """
-gfs2.py PREFIX FOLDER WRITER FAULT...: runs samples/clusters/gfs2.yaml on three emulated machines, which write to one
-file. Each fault, a method of Cluster, hits the next machine.
+gfs2.py PREFIX FOLDER WRITER NODES FAULT...: runs samples/clusters/gfs2.yaml on two or three emulated machines, which
+write to one file. Each fault, a method of Cluster, hits the next machine.
 """
 
 import re
@@ -12,6 +12,7 @@ from pathlib import Path
 from machines import HERE, TIMEOUT, TREE, Machine, PowerSwitch, background, forward_frames, until
 
 LOG = "/mnt/data/log"
+RECOVERY = ": remove member "
 
 
 def say(text):
@@ -19,9 +20,9 @@ def say(text):
 
 
 class Cluster:
-    def __init__(self, prefix, folder, writer):
+    def __init__(self, prefix, folder, writer, nodes):
         self.writers, self.newest, self.due = [], {}, []
-        self.machines = [Machine(folder, name, i + 1) for i, name in enumerate(["alice", "bob", "carol"])]
+        self.machines = [Machine(folder, name, i + 1) for i, name in enumerate(["alice", "bob", "carol"][:nodes])]
         self.power = PowerSwitch(self.machines)
         background(forward_frames, self.machines)
         subprocess.run([prefix / "bin/ocf", "node", "keygen", folder / "cluster.key"], check=True)
@@ -34,6 +35,8 @@ class Cluster:
         ]:
             text, count = re.subn(pattern, slow, text)
             assert count, pattern
+        if nodes == 2:
+            text = re.sub(r"  carol: .*", "quorum: {two-node: true}", text).replace(";carol:3", "")
         (folder / "whole.yaml").write_text(text)
         (folder / "cluster.yaml").write_text(text.split("  - id: storage")[0])
         subprocess.run([HERE / "image.sh", prefix, folder, writer], check=True)
@@ -59,7 +62,7 @@ class Cluster:
     def start_node(self, machine):
         machine.run(f"""
             setsid ocf node run --config /var/lib/ocf/cluster.yaml --node {machine.name} --data /var/lib/ocf/data \
-                --no-realtime --stop-timeout {TIMEOUT} > /dev/console 2>&1 &
+                --no-realtime --stop-timeout {TIMEOUT} > /dev/ttyS1 2>&1 &
             echo $! > /run/node.pid""")
 
     def start_writer(self, machine, mounts=1):
@@ -82,9 +85,10 @@ class Cluster:
         others, mark = self.others(victim), f"mark-{len(self.due)}"
         victim.run(f"echo {mark} | dd of=/mnt/data/{mark} conv=fsync")
         seen = {each: len(each.console) for each in others}
+        starts = {each: each.kernel_log.count(RECOVERY) for each in others}
         self.power.is_jammed, self.power.refused = True, []
         fault()
-        until("a fencing has failed", lambda: self.power.refused)
+        until("a fencing has failed", lambda: victim.name in self.power.refused)
         for each in others:
             until("the DLM waits", lambda: each.run("dlm_tool ls").count("wait fencing") == 3)
         readers = [each.start(f"cat /mnt/data/{mark}") for each in others]
@@ -95,15 +99,15 @@ class Cluster:
         for each, reader in zip(others, readers):
             assert each.run("dlm_tool ls").count("wait fencing") == 3
             assert reader.code is None and not reader.lines, f"{reader.text} did not wait: {reader.lines}"
-            assert "recover generation" not in each.console[seen[each]:], f"{each.name} has recovered too early"
-        assert set(self.power.refused) == {victim.name}, self.power.refused
+            assert each.kernel_log.count(RECOVERY) == starts[each], f"{each.name} has recovered too early"
+        assert len(others) == 1 or set(self.power.refused) == {victim.name}, self.power.refused
         self.power.is_jammed = False
         self.due.append(victim.name)
         for reader in readers:
             assert reader.finish() == mark
         assert not victim.is_on
         self.await_writes(others)
-        until("the recovery is logged", lambda: all("recover generation" in e.console[seen[e]:] for e in others))
+        until("the recovery is logged", lambda: all(each.kernel_log.count(RECOVERY) > starts[each] for each in others))
         victim.boot()
         self.start_node(victim)
         self.start_writer(victim)
@@ -161,16 +165,17 @@ class Cluster:
 
 if __name__ == "__main__":
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    cluster = Cluster(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3])
+    cluster = Cluster(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3], int(sys.argv[4]))
     try:
         cluster.set_up()
-        for number, name in enumerate(sys.argv[4:]):
-            target = cluster.machines[number % 3]
+        for number, name in enumerate(sys.argv[5:]):
+            target = cluster.machines[number % len(cluster.machines)]
             getattr(cluster, name)(target)
             cluster.await_writes(cluster.machines)
             say(f"{name} {target.name}: all write again")
         cluster.check()
     except Exception:
         for failed in cluster.machines:
-            print(f"--- {failed.name}", *failed.console.splitlines()[-60:], sep="\n")
+            print(f"--- {failed.name}", *failed.kernel_log.splitlines()[-30:], sep="\n")
+            print(*failed.console.splitlines()[-60:], sep="\n")
         raise

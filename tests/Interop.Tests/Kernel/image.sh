@@ -21,7 +21,7 @@ cp "$3" usr/bin/writer
 (cd /usr/lib/ocf && cp -RL --parents lib/heartbeat resource.d/heartbeat/.ocf-* resource.d/pacemaker/controld \
     resource.d/heartbeat/lvmlockd resource.d/heartbeat/LVM-activate resource.d/heartbeat/Filesystem \
     "$2/root/usr/lib/ocf/")
-for each in dlm_controld dlm_tool dlm_stonith lvm lvmlockd lvmlockctl dmsetup mkfs.gfs2 fsck.gfs2 blockdev; do
+for each in dlm_controld dlm_tool dlm_stonith lvm lvmlockd lvmlockctl dmsetup mkfs.gfs2 fsck.gfs2 fsck blockdev; do
     cp "$(command -v $each)" usr/sbin/
 done
 for each in lvmconfig lvs lvchange lvcreate vgs vgchange vgcreate pvscan; do ln -s lvm usr/sbin/$each; done

@@ -61,13 +61,18 @@ class Machine:
         self.is_on, self.is_cut = False, False
         self._folder, self._process = folder, None
         self.home.mkdir()
-        (self.home / "console").touch()
+        for log in "console", "kernel":
+            (self.home / log).touch()
         subprocess.run(["mkfs.ext4", "-q", self.home / "disk", "512M"], check=True, stdout=subprocess.DEVNULL)
 
     @property
     def console(self):
-        """Since the last boot."""
+        """Since the last boot. The kernel has another port, because it would write into the middle of a line."""
         return (self.home / "console").read_text(errors="replace")
+
+    @property
+    def kernel_log(self):
+        return (self.home / "kernel").read_text(errors="replace")
 
     def save_boot(self):
         """To emulate the start of a kernel takes half a minute, so every boot goes on from this one."""
@@ -103,7 +108,7 @@ class Machine:
         # The host never fails, so its page cache is as good as a disk.
         command = f"""
             qemu-system-x86_64 -accel tcg -cpu qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+rdrand -m 768 -no-reboot
-            -vga none -display none -serial file:{self.home}/console -monitor stdio
+            -vga none -display none -serial file:{self.home}/kernel -serial file:{self.home}/console -monitor stdio
             -kernel {TREE}/artifacts/guest/vmlinuz -initrd {self._folder}/initrd
             -nic user,model=virtio-net-pci,hostfwd=tcp:127.0.0.1:{SHELL_PORT + self.number}-:23
             -netdev socket,id=lan,udp=127.0.0.1:{NETWORK_PORT},localaddr=127.0.0.1:{NETWORK_PORT + self.number}
@@ -163,7 +168,9 @@ class PowerSwitch:
         if action == "status":
             return 0 if machine.is_on else 2
         assert action == "off", action
-        if self.is_jammed:
+        # Both halves of a pair try to fence, and the one that is cut off is to lose.
+        is_spared = len(self._machines) == 2 and any(each.is_cut for each in self._machines if each is not machine)
+        if self.is_jammed or is_spared:
             self.refused.append(machine.name)
             return 1
         machine.power_off()
