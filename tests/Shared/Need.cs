@@ -40,6 +40,7 @@ public enum Need
     Snmp,
     Haproxy,
     Qemu,
+    Gfs2,
     Lintian,
     Debootstrap,
 }
