@@ -88,6 +88,6 @@ internal static class FileCheck
     }
 
     private static string Size(ClusterConfiguration cluster) =>
-        $"{Words.Count(cluster.Nodes.Count, "node")}, {Words.Count(cluster.Resources.Count, "resource")}, " +
+        $"{Words.Count(cluster.AllNodes.Count, "node")}, {Words.Count(cluster.Resources.Count, "resource")}, " +
         $"{Words.Count(cluster.Fencing.Count, "fencing device")}";
 }

@@ -128,9 +128,14 @@ internal static class TransitionCommand
     private static (SchedulerInput, Func<SupposedCluster>) Read(
         string path, string? corosync, long time, Terminal terminal)
     {
-        var files = ClusterSource.Texts(corosync is null ? [path] : [path, corosync], terminal);
+        var files = ClusterSource.Texts([path], terminal);
         var text = files[0].Text;
-        if (!InputFormat.MayBeYaml(text)) return (ReadCib(files, time, terminal), Import);
+        if (!InputFormat.MayBeYaml(text))
+        {
+            if (corosync is not null) files = [.. files, .. ClusterSource.Texts([corosync], terminal)];
+            return (ReadCib(files, time, terminal), Import);
+        }
+
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
