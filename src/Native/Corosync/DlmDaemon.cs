@@ -61,7 +61,7 @@ internal static class DlmDaemon
 
     private static void Note(GroupMember member, bool wins)
     {
-        var id = CpgAddress.Of(member).Node;
+        var id = member.Call.Node.Index + 1;
         Peers[id] = new DlmPeer(id, member.Call.Life, wins);
     }
 
