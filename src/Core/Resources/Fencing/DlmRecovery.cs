@@ -17,9 +17,11 @@ internal static class DlmRecovery
         if (refusal is not null || off.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
         var told = new DlmRecoveryTold("", off.IsQuorate && (view.Nodes | off.KnownOff).Contains(cluster.MemberNodes));
-        // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon.
-        if (request.Incarnation > 0
-            && off.Facts.Any(fact => (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation))
+        // A later incarnation alone proves nothing, because the kernel outlives a restart of the daemon. A fenced one
+        // must have left the view: else dlm_controld begins a recovery with it, and never completes the next.
+        if (request.Incarnation > 0 && off.Facts.Any(fact =>
+                (ulong)fact.Node.Index == request.Number && fact.Life >= request.Incarnation
+                && !(view.Contains(fact.Node) && off.IsOver(fact.Node))))
             return told with { MayRecover = true };
 
         // The manager fences a lost node, with its delays and limits. It has no reason to fence a member.

@@ -37,6 +37,20 @@ public sealed class DlmRecoveryTests
     }
 
     [Fact]
+    public void A_fenced_member_counts_only_once_it_has_left_the_view()
+    {
+        var cluster = Boot(WithDlm);
+        for (var asker = cluster.Nodes[1]; asker.View?.Nodes.Count == 3; cluster.Run(TimeSpan.FromMilliseconds(20)))
+        {
+            Assert.True(asker.Answers.Count < 1000);
+            Assert.DoesNotContain(asker.Answers, each => each.Answer is DlmRecoveryTold { MayRecover: true });
+            asker.Raise(new AskDlmRecovery(2, 1, Fence: 1) { Call = new ClientCall(1, 1) });
+        }
+
+        Assert.True(Ask(cluster, 1).MayRecover);
+    }
+
+    [Fact]
     public void A_restart_of_the_daemon_is_no_proof()
     {
         var cluster = Boot(WithDlm);
