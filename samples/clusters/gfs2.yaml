@@ -8,7 +8,7 @@ nodes:
 # Without quorum the file system cannot be unmounted.
 properties: {no-quorum-policy: freeze}
 fencing:
-  - {id: pdu, agent: fence_apc_snmp, action: reboot, params: {ip: 10.0.1.9, pcmk_host_map: "alice:1;bob:2;carol:3"}}
+  - {id: pdu, agent: fence_apc_snmp, params: {ip: 10.0.1.9, pcmk_host_map: "alice:1;bob:2;carol:3"}}
 resources:
   - id: locking
     clone: {interleave: true}

@@ -31,7 +31,7 @@ class Cluster:
         for pattern, slow in [
             (r"timeout: \d+s", "timeout: 10m"), (r"monitor: \d+s", "monitor: 2m"),
             ("freeze}", "freeze, dc-deadtime: 15m, fencing-timeout: 3m}\ntiming: {token: 15s}"),
-            ("fence_apc_snmp, action: reboot", "fence_emulated"), (r"ip: [\d.]+, ", ""),
+            ("fence_apc_snmp", "fence_emulated"), (r"ip: [\d.]+, ", ""),
         ]:
             text, count = re.subn(pattern, slow, text)
             assert count, pattern
