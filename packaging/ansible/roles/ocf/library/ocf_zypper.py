@@ -1,0 +1,38 @@
+"""Installs packages by name or file with zypper, for which ansible-core has no module."""
+from xml.etree import ElementTree
+
+from ansible.module_utils.basic import AnsibleModule
+
+
+def zypper(module, *words):
+    code, output, error = module.run_command(["zypper", "--non-interactive", "--xmlout", *words])
+    report = ElementTree.fromstring(output or "<stream/>")
+    if code != 0:
+        lines = [each.text or "" for each in report.iter() if each.tag in ("message", "description")]
+        module.fail_json(msg="\n".join([*lines, error]).strip(), rc=code)
+    return report
+
+
+def main():
+    module = AnsibleModule(
+        argument_spec={
+            "name": {"type": "list", "elements": "str", "required": True},
+            "state": {"choices": ["present", "latest"], "required": True},
+        },
+        supports_check_mode=True)
+    wanted, options = module.params["name"], ["--dry-run"] if module.check_mode else []
+    if wanted[0].startswith("/"):
+        options.append("--allow-unsigned-rpm")
+    else:
+        # 'zypper install' would also upgrade a package that is present.
+        if module.params["state"] == "present":
+            wanted = [name for name in wanted if module.run_command(["rpm", "--query", name])[0] != 0]
+        if not wanted:
+            module.exit_json(changed=False)
+        zypper(module, "refresh")
+    report = zypper(module, "install", *options, *wanted)
+    module.exit_json(changed=report.find("install-summary//solvable") is not None)
+
+
+if __name__ == "__main__":
+    main()

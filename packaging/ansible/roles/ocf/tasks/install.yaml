@@ -1,0 +1,41 @@
+---
+- name: Check the source of the packages
+  ansible.builtin.assert:
+    that:
+      - ocf_packages is not string and ocf_package_files is not string
+      - not (ocf_package_files and (ocf_packages or ocf_repository))
+      - (not ocf_repository) == (not ocf_repository_key)
+    fail_msg: >-
+      Give either the list ocf_package_files, or the list ocf_packages. The latter may come from ocf_repository, which
+      needs ocf_repository_key.
+    quiet: true
+
+- name: Find the package manager
+  ansible.builtin.setup:
+    gather_subset: ["!all", "!min", pkg_mgr]
+  when: ansible_pkg_mgr is not defined
+
+- name: Check the package manager
+  ansible.builtin.assert:
+    that: ocf_manager in ['apt', 'dnf', 'zypper'] or not (ocf_packages or ocf_package_files or ocf_repository)
+    fail_msg: "The role cannot use {{ ocf_manager }}. Install Ocf in an earlier task, and set 'ocf_packages: []'."
+    quiet: true
+
+- name: Forget the result of an earlier play
+  ansible.builtin.set_fact:
+    ocf_packages_change: false
+
+- name: Add the repository
+  ansible.builtin.include_tasks: repository.yaml
+  when: ocf_repository | length > 0
+
+# In check mode a new repository was not added, so the package manager cannot be asked.
+- name: Install packages by name
+  ansible.builtin.include_tasks: packages.yaml
+  vars:
+    ocf_wanted: "{{ ocf_packages }}"
+  when: ocf_packages | length > 0 and not ocf_packages_change
+
+- name: Install package files
+  ansible.builtin.include_tasks: package-files.yaml
+  when: ocf_package_files | length > 0
