@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 /// From packages to installed programs, on a Debian root that is downloaded. The packages are those in the folder
 /// <c>OCF_PACKAGES</c>, or else they are built from this tree.
 /// </summary>
-[ReleaseOnly]
+[ReleaseOnly, Collection("packages")]
 [Needs(Need.Compiler, Need.Lintian)]
 public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
 {

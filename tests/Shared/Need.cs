@@ -41,4 +41,6 @@ public enum Need
     Qemu,
     Lintian,
     Debootstrap,
+    Ansible,
+    Rpm,
 }

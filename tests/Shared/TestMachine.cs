@@ -88,6 +88,9 @@ internal static class TestMachine
             "has qemu-system-x86_64 busybox cpio modprobe apt-get"),
         Need.Lintian => ("lintian", "apt-get install lintian curl openssl", "has lintian dpkg-deb man curl openssl"),
         Need.Debootstrap => ("debootstrap", "apt-get install debootstrap", "has debootstrap"),
+        Need.Ansible => ("Ansible", "apt-get install ansible-core ansible-lint", "has ansible-playbook ansible-lint"),
+        Need.Rpm => ("the tools for RPMs and repositories", "apt-get install rpm rpmlint createrepo-c apt-utils gnupg",
+            "has rpmbuild rpmlint createrepo_c apt-ftparchive gpg"),
         _ => throw new ArgumentOutOfRangeException(nameof(need)),
     };
 

@@ -57,11 +57,20 @@ class Restart:
         if problem:
             self.module.fail_json(msg=message.format(problem))
 
-    def check(self):
-        if self.node.report("status").get("version", "").startswith("0.1."):
+    def refuse_if_bound(self, status):
+        """Fails at once if the node's resources cannot outlive its daemon, since no wait changes that."""
+        if status and status.get("version", "0.1.").startswith("0.1."):
             self.module.fail_json(msg="Ocf 0.1.0 stops its resources at a restart. Follow upgrade.md by hand.")
+        for each in status.get("resources", []):
+            if each["agent"].endswith(":controld") and each["node"] == status["local"]:
+                self.module.fail_json(
+                    msg=f"The node was not restarted, because it runs {each['id']}, and the kernel's lock manager does "
+                        "not survive that. Run 'systemctl restart ocf' on it without maintenance, which stops or "
+                        "moves its resources, and then the play again.")
+
+    def check(self):
         self.require(
-            lambda status: unrest(status) or needed_vote(self.node.report("quorum")),
+            lambda status: self.refuse_if_bound(status) or unrest(status) or needed_vote(self.node.report("quorum")),
             "The node was not restarted, because {}. Fix that, and run the play again.")
 
     def detach(self):

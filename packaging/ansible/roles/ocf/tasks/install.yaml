@@ -29,12 +29,28 @@
   ansible.builtin.include_tasks: repository.yaml
   when: ocf_repository | length > 0
 
+# With all packages present no repository is asked, so one that is down does not block a change of the cluster.
+- name: Check whether the packages are installed
+  ansible.builtin.command:
+    argv: "{{ ocf_queries['dpkg' if ocf_manager == 'apt' else 'rpm'] + ocf_packages }}"
+  vars:
+    ocf_queries:
+      dpkg: [dpkg-query, --show, '--showformat=${db:Status-Status}\n']
+      rpm: [rpm, --query, '--queryformat=installed\n']
+  register: ocf_query
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: ocf_packages | length > 0
+
 # In check mode a new repository was not added, so the package manager cannot be asked.
 - name: Install packages by name
   ansible.builtin.include_tasks: packages.yaml
   vars:
     ocf_wanted: "{{ ocf_packages }}"
-  when: ocf_packages | length > 0 and not ocf_packages_change
+  when:
+    - ocf_packages | length > 0 and not ocf_packages_change
+    - ocf_package_state == 'latest' or ocf_query.stdout_lines != ['installed'] * ocf_packages | length
 
 - name: Install package files
   ansible.builtin.include_tasks: package-files.yaml

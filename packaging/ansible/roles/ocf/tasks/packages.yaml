@@ -20,6 +20,8 @@
     name: "{{ ocf_wanted }}"
     state: "{{ 'present' if ocf_package_files else ocf_package_state }}"
     update_cache: "{{ ocf_package_state == 'latest' }}"
+    # The module would skip the signatures of downloaded dependencies too, so nothing is downloaded with files.
+    disablerepo: "{{ '*' if ocf_package_files else omit }}"
     disable_gpg_check: "{{ ocf_package_files | length > 0 }}"
   register: ocf_dnf
   when: ocf_manager == 'dnf'

@@ -1,0 +1,78 @@
+using System.Runtime.InteropServices;
+using Ocf.Lab;
+
+namespace Ocf.Tests;
+
+/// <summary>RPMs, the signed repository and the Ansible role.</summary>
+[ReleaseOnly, Collection("packages")]
+[Needs(Need.Compiler, Need.Dpkg)]
+public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
+{
+    private const string Root = """
+        root=$TREE/artifacts/fleet-root
+        "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg
+        """;
+
+    [Fact, Needs(Need.Ansible)]
+    public void The_role_passes_ansible_lint() => shell.Run("""
+        cp -R "$TREE/packaging/ansible" lint
+        cd lint
+        HOME=$PWD LC_ALL=C.UTF-8 ansible-lint --offline --profile production --strict *.yaml roles/ocf
+        """);
+
+    [Fact, Needs(Need.Rpm)]
+    public void The_signed_rpms_pass_rpmlint_and_provide_no_library_of_another_project()
+    {
+        Run("""
+            mkdir rpms; cp packages/*.tar.gz rpms/
+            export HOME=$PWD/rpms GNUPGHOME=$PWD/rpms/.gnupg
+            trap 'gpgconf --kill gpg-agent' EXIT
+            echo "%_dbpath $HOME/database" > rpms/.rpmmacros
+            gpg --batch --passphrase '' --quick-generate-key builder@example.org rsa3072 sign never
+            "$TREE/package" --output rpms --key builder@example.org rpm
+            rpm --import rpms/repository/ocf.asc
+            rpmlint --strict --config "$TREE/packaging/rpm/rpmlint.toml" rpms/repository/rpm/*.rpm
+            """);
+        Assert.DoesNotMatch("libcpg|libdlm|Skia", Run("rpm -qp --provides rpms/*.rpm"));
+        Assert.Contains("absent.sock", Run("""
+            cd rpms
+            for each in libocf*.rpm; do rpm2archive - < $each | tar -xz; done
+            grep -x 'libdir=${prefix}/lib64' usr/lib64/pkgconfig/ocf.pc
+            echo 'int main(void) { ocf_open("absent.sock"); puts(ocf_last_error()); }' > open.c
+            gcc -I usr/include -include stdio.h -include ocf/session.h open.c -L usr/lib64 -locf
+            LD_LIBRARY_PATH=usr/lib64 ./a.out
+            """));
+    }
+
+    [Fact, Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap, Need.Ansible, Need.Rpm)]
+    public void The_role_founds_changes_and_grows_a_cluster_with_apt_dnf_and_zypper() => Assert.Contains(
+        "ok: the role has managed the cluster",
+        Run($"""
+            {Root}
+            mkdir cluster
+            "$TREE/tests/Native.Tests/ansible-cluster.sh" "$root" packages cluster
+            """));
+
+    [Fact]
+    [Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap, Need.Ansible, Need.History)]
+    public async Task The_play_upgrades_a_cluster_of_0_2_0_without_stopping_a_service()
+    {
+        var release = EarlierRelease.Of(level: 3);
+        Assert.Null(await release.BuildAsync());
+        var dotnet = Path.GetFullPath($"{RuntimeEnvironment.GetRuntimeDirectory()}/../../..");
+        Assert.Contains("ok: no service has stopped", Run($"""
+            {Root}
+            mkdir upgrade
+            "$TREE/tests/Native.Tests/ansible-upgrade.sh" "$root" packages upgrade '{release.Folder}' '{dotnet}'
+            """));
+    }
+
+    private string Run(string commands) => shell.Run($"""
+        if [ ! -e packages ]; then
+            if [ -n "$OCF_PACKAGES" ]; then cp -R "$OCF_PACKAGES" new
+            else "$TREE/package" --output new node c grpc testbed; fi
+            mv new packages
+        fi
+        {commands}
+        """);
+}
