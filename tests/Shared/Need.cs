@@ -43,4 +43,6 @@ public enum Need
     Gfs2,
     Lintian,
     Debootstrap,
+    Ansible,
+    Rpm,
 }
