@@ -56,6 +56,16 @@ public sealed partial class DoctorTests
         { "unfenced-node", "fence", """<nvpair id="h" name="pcmk_host_list" value="n1 n2"/>""" },
         { "unknown-fenced-node", "fence", """<nvpair id="h" name="pcmk_host_list" value="n1 n2 n3 n4"/>""" },
         { "no-monitor", "resources", """»<primitive id="B" class="ocf" type="Dummy"/>""" },
+        { "no-monitor", "resources", """
+            »<primitive id="B" class="ocf" type="Dummy"><operations>
+              <op id="B1" name="monitor" interval="10s" enabled="false"/>
+            </operations></primitive>
+            """ },
+        { "unfenced-node", "fence", """
+            </instance_attributes>
+            <meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>
+            <instance_attributes id="none">
+            """ },
         { "duplicate-monitor", "resources", """
             <primitive id="B" class="ocf" type="Dummy"><operations>
               <op id="B1" name="monitor" interval="10s"/>

@@ -44,6 +44,10 @@ internal sealed class ClusterFiles
 
     public IEnumerable<XElement> FenceDevices => Primitives.Where(each => Text(each, "class") == "stonith");
 
+    /// <summary>Pacemaker does not fence with a disabled device.</summary>
+    public IEnumerable<XElement> EnabledFenceDevices => FenceDevices.Where(
+        each => !"Stopped".Equals(Meta(each, "target-role"), StringComparison.OrdinalIgnoreCase));
+
     /// <summary>What a constraint may name: resources, templates and tags.</summary>
     public IEnumerable<string> Names => _named.Keys;
 

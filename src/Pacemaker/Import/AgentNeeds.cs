@@ -5,7 +5,8 @@ namespace Ocf.Pacemaker;
 /// <summary>Settings that an agent needs under Ocf and not under Pacemaker.</summary>
 internal static class AgentNeeds
 {
-    public const string WhyDemote = "pgsqlms cannot stop a crashed primary that was not demoted, so its node is fenced";
+    public const string WhyDemote =
+        "pgsqlms cannot stop a crashed primary that was not demoted, so its node would be fenced";
 
     /// <summary>With the default <c>on-fail</c> Pacemaker demotes a failed primary first. Ocf only stops it.</summary>
     public static bool LacksDemote(Resource resource) =>

@@ -99,10 +99,11 @@ internal sealed class Assumptions(ClusterConfiguration given, RehearsedCluster c
         if (given.Quorum.TwoNode && given.Properties.PriorityFencingDelay == TimeSpan.Zero
             && given.Fencing.Any(each => each is { LeavesPower: false, IsWatchdog: false, IsKdump: false })
             && given.Fencing.All(each => each.LongestDelay + SimulatedCluster.AgentDelay(each) == TimeSpan.Zero))
-            yield return "One node wins the fence race after a split. With no delay, real devices may switch off both.";
+            yield return "No delay decides the fence race after a split. Real devices may switch off both nodes, "
+                + "even where one survives here.";
         else if (given.Quorum.TwoNode && cluster.Given.Fencing.Any(OutlastsDelays))
-            yield return "One node wins the fence race after a split. "
-                + "Fencing takes longer than its delay, so real devices may switch off both.";
+            yield return "Fencing takes longer than its delay. After a split real devices may switch off both nodes, "
+                + "even where one survives here.";
     }
 
     private bool OutlastsDelays(FencingDevice device) =>

@@ -11,15 +11,17 @@ internal static class FenceRace
 
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
-        var devices = files.FenceDevices.ToList();
+        var devices = files.EnabledFenceDevices.ToList();
         if (files.Members.Count != 2 || devices.Count == 0 || !files.IsOn("stonith-enabled", true)) yield break;
         if (files.Option("priority-fencing-delay") is { } delay
             && Written.Milliseconds(ClusterFiles.Text(delay, "value")) > 0) yield break;
         if (devices.Exists(device => Array.Exists(Delays, name => files.Parameter(device, name) is not null)))
             yield break;
+        // A node that cannot be fenced always wins.
+        if (UnfencedNode.In(files).Any()) yield break;
         yield return Finding.Warning(
             devices[0],
-            "after a cut link the two nodes switch each other off at the same time",
+            "after a cut link the two nodes can fence each other at the same time",
             "set pcmk_delay_base=5s on the device that fences the more important node, or priority-fencing-delay");
     }
 }

@@ -11,7 +11,7 @@ internal static class QuorumIgnored
             yield break;
         yield return Finding.Warning(
             policy,
-            "a partition without quorum goes on, so two partitions fence each other and run everything twice",
+            "a partition without quorum goes on, so two partitions fence each other or run everything twice",
             files.Members.Count == 2 && files.Corosync?.Section("quorum")?["two_node"] != "1"
             && files.Corosync?.Section("device") is null
                 ? "set two_node: 1 in corosync.conf, and no-quorum-policy=stop" : "set no-quorum-policy=stop");

@@ -8,22 +8,24 @@ internal static class UnfencedNode
 {
     public static Check Check { get; } = new("unfenced-node", Find);
 
-    private static IEnumerable<Finding> Find(ClusterFiles files)
-    {
-        var devices = files.FenceDevices.ToList();
-        // A device without a list is asked for its nodes, or fences any.
-        var lists = devices.Select(device => HostsOf(files, device)).ToList();
-        if (devices.Count == 0 || lists.Contains(null)) yield break;
-        foreach (var node in files.Members)
-        {
-            var name = ClusterFiles.Text(node, "uname");
-            if (!lists.Any(list => list?.Contains(name, StringComparer.OrdinalIgnoreCase) == true))
-                yield return Finding.Error(
-                    node,
-                    $"no fence device can switch '{name}' off",
-                    $"add the node to the pcmk_host_list of {string.Join(" or ", devices.Select(ClusterFiles.IdOf))}");
-        }
-    }
+    private static IEnumerable<Finding> Find(ClusterFiles files) =>
+        from node in In(files)
+        let disabled = files.FenceDevices.FirstOrDefault(device => Reaches(files, device, node))
+        select Finding.Error(
+            node,
+            $"no fence device can switch '{ClusterFiles.Text(node, "uname")}' off",
+            disabled is not null
+                ? $"enable {ClusterFiles.IdOf(disabled)}, which has target-role=Stopped"
+                : "add the node to the pcmk_host_list of "
+                    + string.Join(" or ", files.FenceDevices.Select(ClusterFiles.IdOf)));
+
+    /// <summary>None in a cluster without devices, which is another finding.</summary>
+    public static IEnumerable<XElement> In(ClusterFiles files) => files.Members.Where(
+        node => files.FenceDevices.Any() && !files.EnabledFenceDevices.Any(device => Reaches(files, device, node)));
+
+    /// <summary>A device without a list is asked for its nodes, or fences any.</summary>
+    private static bool Reaches(ClusterFiles files, XElement device, XElement node) =>
+        HostsOf(files, device)?.Contains(ClusterFiles.Text(node, "uname"), StringComparer.OrdinalIgnoreCase) ?? true;
 
     /// <summary>The nodes that a device names; null if it names none.</summary>
     public static List<string>? HostsOf(ClusterFiles files, XElement device)

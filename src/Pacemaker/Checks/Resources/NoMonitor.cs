@@ -12,9 +12,11 @@ internal static class NoMonitor
         // Its vendor forbids a monitor: the agent SAPInstance watches that process.
         where files.TypeOf(resource) != "SAPStartSrv"
         where !files.Operations(resource).Any(operation => ClusterFiles.Text(operation, "name") == "monitor"
-            && Written.Milliseconds(ClusterFiles.Text(operation, "interval")) > 0)
+            && Written.Milliseconds(ClusterFiles.Text(operation, "interval")) > 0
+            && Written.IsTrue(operation.Attribute("enabled")?.Value ?? "true"))
+        let interval = ClusterFiles.Text(resource, "class") == "stonith" ? "3600s" : "10s"
         select Finding.Warning(
             resource,
             $"'{ClusterFiles.IdOf(resource)}' has no recurring monitor, so its failure goes unnoticed",
-            "add <op name=\"monitor\" interval=\"10s\"/> to its operations");
+            $"add <op name=\"monitor\" interval=\"{interval}\"/> to its operations");
 }

@@ -18,7 +18,7 @@ internal sealed record Attribution(FindingOwner Owner, string Reason)
     public string Label => Owner switch
     {
         FindingOwner.Both => "also true of your Pacemaker cluster",
-        FindingOwner.OnlyOcf => "only after a move to Ocf",
+        FindingOwner.OnlyOcf => "true only after a move to Ocf",
         FindingOwner.OnlyPacemaker => "only true of your Pacemaker cluster",
         _ => "true after a move to Ocf, and perhaps of your Pacemaker cluster",
     };

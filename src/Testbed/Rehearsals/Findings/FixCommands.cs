@@ -127,6 +127,8 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         _script.Add($"pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT={seconds}", $"crm cluster init sbd --enable-sbd");
         _script.Add($"# restart the cluster, and go on only if every node runs sbd with a timeout of {seconds} s:");
         _script.Property("stonith-watchdog-timeout", $"{Math.Max(2 * seconds, (long)timeout.TotalSeconds)}s");
+        if (_files.Whole.Descendants("fencing-level").Any())
+            _script.Add($"# test that the watchdog is used after your fencing levels; else add it as their last one");
     }
 
     private void AddArbiter()

@@ -71,7 +71,9 @@ internal sealed class Ownership(PacemakerOrigin origin, RehearsedCluster cluster
         Requires(row.Service, "quorum", "nothing")
             ? OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing")
         : origin.WatchdogWait is not null && !_given.Fencing.Any(each => each.IsWatchdog)
-            ? OnlyOcf("Pacemaker falls back on SBD's watchdog, which the import has left out")
+            ? _given.Quorum.TwoNode
+                ? Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum")
+                : OnlyOcf("Pacemaker falls back on SBD's watchdog, which the import has left out")
         : ChangedFencing() ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
 
     /// <summary>A cluster that needs no quorum may still lack a device that confirms the loss of a node.</summary>

@@ -61,6 +61,8 @@ public sealed class OwnershipTests
     [InlineData(Fenced + Address + "primitive a Dummy\ncolocation apart -inf: vip a", "standby", "both")]
     [InlineData(Fenced + Address + "node 3: oak\nnode 4: yew", "split", "undecided")]
     [InlineData(Pair + Address + "node 3: oak\nproperty stonith-watchdog-timeout=10", "power", "ocf")]
+    [InlineData(Pair + Address + "primitive b stonith:fence_ipmilan\nproperty stonith-watchdog-timeout=10", "power",
+        "undecided")]
     public async Task The_owner_follows_from_the_files(string text, string fault, string owner)
     {
         var row = Row(await Rehearse(text), "vip", fault);
