@@ -7,21 +7,24 @@ import re
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
 
-from machines import HERE, TIMEOUT, TREE, Machine, PowerSwitch, background, forward_frames, until
+from machines import HERE, TIMEOUT, TREE, Command, Machine, PowerSwitch, background, forward_frames, until
 
 LOG = "/mnt/data/log"
 RECOVERY = ": remove member "
 
 
-def say(text):
+def say(text: str) -> None:
     print(time.strftime("%T"), text, flush=True)
 
 
 class Cluster:
-    def __init__(self, prefix, folder, writer, nodes):
-        self.writers, self.newest, self.due = [], {}, []
+    def __init__(self, prefix: Path, folder: Path, writer: str, nodes: int) -> None:
+        self.writers: list[Command] = []
+        self.newest: dict[Machine, Command] = {}
+        self.due: list[str] = []
         self.machines = [Machine(folder, name, i + 1) for i, name in enumerate(["alice", "bob", "carol"][:nodes])]
         self.power = PowerSwitch(self.machines)
         background(forward_frames, self.machines)
@@ -41,7 +44,7 @@ class Cluster:
         (folder / "cluster.yaml").write_text(text.split("  - id: storage")[0])
         subprocess.run([HERE / "image.sh", prefix, folder, writer], check=True)
 
-    def set_up(self):
+    def set_up(self) -> None:
         """The steps of docs/operate/gfs2.md."""
         alice = self.machines[0]
         alice.save_boot()
@@ -59,28 +62,28 @@ class Cluster:
         self.await_writes(self.machines)
         say(alice.run("ocf status; dlm_tool ls"))
 
-    def start_node(self, machine):
+    def start_node(self, machine: Machine) -> None:
         machine.run(f"""
             setsid ocf node run --config /var/lib/ocf/cluster.yaml --node {machine.name} --data /var/lib/ocf/data \
                 --no-realtime --stop-timeout {TIMEOUT} > /dev/ttyS1 2>&1 &
             echo $! > /run/node.pid""")
 
-    def start_writer(self, machine, mounts=1):
+    def start_writer(self, machine: Machine, mounts: int = 1) -> None:
         until(f"{machine.name} has mounted", lambda: machine.console.count("start data: exit code 0") >= mounts)
         self.newest[machine] = machine.start(f"writer {LOG} {machine.name}-{len(self.writers)}")
         self.writers.append(self.newest[machine])
 
-    def await_writes(self, machines):
+    def await_writes(self, machines: list[Machine]) -> None:
         goals = {self.newest[each]: len(self.newest[each].lines) + 2 for each in machines}
         until("all write", lambda: all(len(each.lines) >= goal or each.code for each, goal in goals.items()))
         for each in goals:
             assert each.code is None, each.lines[-3:]
         assert self.power.fenced == self.due, f"fenced {self.power.fenced} instead of {self.due}"
 
-    def others(self, machine):
+    def others(self, machine: Machine) -> list[Machine]:
         return [each for each in self.machines if each is not machine]
 
-    def lose(self, victim, fault, meanwhile=lambda: None):
+    def lose(self, victim: Machine, fault: Callable[[], object], meanwhile: Callable[[], None] = lambda: None) -> None:
         """The victim keeps the kernel's lock of a file that it has written. No other may get it before the fencing."""
         others, mark = self.others(victim), f"mark-{len(self.due)}"
         victim.run(f"echo {mark} | dd of=/mnt/data/{mark} conv=fsync")
@@ -112,33 +115,33 @@ class Cluster:
         self.start_node(victim)
         self.start_writer(victim)
 
-    def power_off(self, victim):
+    def power_off(self, victim: Machine) -> None:
         self.lose(victim, victim.power_off)
 
-    def cut(self, victim):
+    def cut(self, victim: Machine) -> None:
         self.lose(victim, lambda: setattr(victim, "is_cut", True))
 
-    def cut_and_heal(self, victim):
+    def cut_and_heal(self, victim: Machine) -> None:
         """The node is a member again before it is fenced, with locks that the others have yet to recover."""
-        def heal():
+        def heal() -> None:
             victim.is_cut = False
             until("it has rejoined", lambda: "stateful merge" in victim.console[seen:])
 
         seen = len(victim.console)
         self.lose(victim, lambda: setattr(victim, "is_cut", True), heal)
 
-    def kill_dlm_controld(self, victim):
+    def kill_dlm_controld(self, victim: Machine) -> None:
         self.lose(victim, lambda: victim.run("kill -KILL $(cat /run/dlm_controld/dlm_controld.pid)"))
 
-    def restart_ocf(self, victim):
+    def restart_ocf(self, victim: Machine) -> None:
         """A new incarnation joins, while the kernel keeps the locks of the old one."""
-        def restart():
+        def restart() -> None:
             self.start_node(victim)
             self.others(victim)[0].run(f"ocf wait 'member({victim.name})' --timeout {TIMEOUT}")
 
         self.lose(victim, lambda: victim.run("kill -KILL $(cat /run/node.pid)"), restart)
 
-    def leave(self, victim):
+    def leave(self, victim: Machine) -> None:
         """Nothing is fenced. The node returns with a dlm.conf that is refused, until that is fixed."""
         mounts = victim.console.count("start data: exit code 0")
         victim.run("read node < /run/node.pid; kill $node; while [ -e /proc/$node/exe ]; do sleep 1; done")
@@ -149,7 +152,7 @@ class Cluster:
         victim.run(f"sed -i 2d /etc/dlm/dlm.conf; ocf resource cleanup dlm --timeout {TIMEOUT}")
         self.start_writer(victim, mounts + 1)
 
-    def check(self):
+    def check(self) -> None:
         alice = self.machines[0]
         alice.run(f"ocf resource disable data --timeout {TIMEOUT}")
         until("the writers have ended", lambda: all(each.code for each in self.newest.values()))

@@ -5,37 +5,42 @@ import subprocess
 import threading
 import time
 import uuid
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
 
 HERE = Path(__file__).resolve().parent
 TREE = HERE.parents[2]
 TIMEOUT = 900
 RNDRESEEDCRNG = 0x5207
 NETWORK_PORT, POWER_PORT, SHELL_PORT = 7000, 7100, 7200
+T = TypeVar("T")
 
 
-def until(what, condition):
+def until(what: str, condition: Callable[[], bool]) -> None:
     deadline = time.monotonic() + TIMEOUT
     while not condition():
         assert time.monotonic() < deadline, f"timed out waiting until {what}"
         time.sleep(1)
 
 
-def background(work, *arguments):
-    threading.Thread(target=work, args=arguments, daemon=True).start()
+def background(work: Callable[[T], None], argument: T) -> None:
+    threading.Thread(target=work, args=(argument,), daemon=True).start()
 
 
 class Command:
     """Runs in a machine. Its lines arrive over a network that is never cut."""
 
-    def __init__(self, machine, text):
-        self.text, self.lines, self.code = f"{machine.name}: {text}", [], None
+    def __init__(self, machine: "Machine", text: str) -> None:
+        self.text = f"{machine.name}: {text}"
+        self.lines: list[str] = []
+        self.code: int | None = None
         self._ended = threading.Event()
         connection = socket.create_connection(("127.0.0.1", SHELL_PORT + machine.number))
         connection.sendall(f"(set -e; {text}\n) < /dev/null 2>&1; echo exit code $?; exit\n".encode())
         background(self._read, connection)
 
-    def _read(self, connection):
+    def _read(self, connection: socket.socket) -> None:
         try:
             for line in connection.makefile(errors="replace"):
                 if line.startswith("exit code "):
@@ -48,7 +53,7 @@ class Command:
         connection.close()
         self._ended.set()
 
-    def finish(self, code=0):
+    def finish(self, code: int = 0) -> str:
         self._ended.wait(TIMEOUT)
         output = "\n".join(self.lines)
         assert self.code == code, f"{self.text} ended with {self.code}:\n{output}"
@@ -56,33 +61,36 @@ class Command:
 
 
 class Machine:
-    def __init__(self, folder, name, number):
+    _process: subprocess.Popen[bytes]
+
+    def __init__(self, folder: Path, name: str, number: int) -> None:
         self.name, self.number, self.home = name, number, folder / name
         self.is_on, self.is_cut = False, False
-        self._folder, self._process = folder, None
+        self._folder = folder
         self.home.mkdir()
         for log in "console", "kernel":
             (self.home / log).touch()
         subprocess.run(["mkfs.ext4", "-q", self.home / "disk", "512M"], check=True, stdout=subprocess.DEVNULL)
 
     @property
-    def console(self):
+    def console(self) -> str:
         """Since the last boot. The kernel has another port, because it would write into the middle of a line."""
         return (self.home / "console").read_text(errors="replace")
 
     @property
-    def kernel_log(self):
+    def kernel_log(self) -> str:
         return (self.home / "kernel").read_text(errors="replace")
 
-    def save_boot(self):
+    def save_boot(self) -> None:
         """To emulate the start of a kernel takes half a minute, so every boot goes on from this one."""
         self._emulate()
         until("the kernel has booted", lambda: "booted" in self.console or self._process.poll() is not None)
+        assert self._process.stdin
         self._process.stdin.write(f'migrate "exec:cat > {self._folder}/booted"\n'.encode())
         until("it is saved", lambda: self._has_status("paused (postmigrate)"))
         self._process.communicate(b"quit\n", TIMEOUT)
 
-    def boot(self):
+    def boot(self) -> None:
         self.is_on, self.is_cut = True, False
         self._emulate("-incoming", f"exec:cat {self._folder}/booted")
         until(f"{self.name} runs", lambda: self._has_status("running"))
@@ -99,11 +107,12 @@ class Machine:
             cp -n /etc/ocf/cluster.* /var/lib/ocf/
             sync""")
 
-    def _has_status(self, status):
+    def _has_status(self, status: str) -> bool:
+        assert self._process.stdin
         self._process.stdin.write(b"info status\n")
         return f"VM status: {status}" in (self.home / "monitor").read_text()
 
-    def _emulate(self, *more):
+    def _emulate(self, *more: str) -> None:
         (self.home / "console").write_text("")
         # The host never fails, so its page cache is as good as a disk.
         command = f"""
@@ -122,19 +131,19 @@ class Machine:
             [*command.split(), "-append", options, *more], bufsize=0, stdin=subprocess.PIPE,
             stdout=(self.home / "monitor").open("w"), start_new_session=True)
 
-    def power_off(self):
+    def power_off(self) -> None:
         self._process.kill()
         self._process.wait()
         self.is_on = False
 
-    def start(self, text):
+    def start(self, text: str) -> Command:
         return Command(self, text)
 
-    def run(self, text, code=0):
+    def run(self, text: str, code: int = 0) -> str:
         return self.start(text).finish(code)
 
 
-def forward_frames(machines):
+def forward_frames(machines: list[Machine]) -> None:
     """The network switch. The last byte of a card's address is the number of its machine."""
     switch = socket.socket(type=socket.SOCK_DGRAM)
     switch.bind(("127.0.0.1", NETWORK_PORT))
@@ -149,12 +158,14 @@ def forward_frames(machines):
 class PowerSwitch:
     """While it is jammed it refuses to switch a machine off. It lists those that it has switched off."""
 
-    def __init__(self, machines):
-        self.is_jammed, self.refused, self.fenced = False, [], []
+    def __init__(self, machines: list[Machine]) -> None:
+        self.is_jammed = False
+        self.refused: list[str] = []
+        self.fenced: list[str] = []
         self._machines = machines
         background(self._serve, socket.create_server(("127.0.0.1", POWER_PORT)))
 
-    def _serve(self, server):
+    def _serve(self, server: socket.socket) -> None:
         while True:
             connection = server.accept()[0]
             try:
@@ -164,7 +175,7 @@ class PowerSwitch:
                 pass  # The machine that asked has lost its power.
             connection.close()
 
-    def _act(self, action, machine):
+    def _act(self, action: str, machine: Machine) -> int:
         if action == "status":
             return 0 if machine.is_on else 2
         assert action == "off", action
