@@ -9,15 +9,20 @@ import logging
 import os
 import re
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
+from typing import TypedDict
 from urllib.parse import quote, unquote, urlsplit
 
+from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
 try:
     from markdown_it import MarkdownIt
+    from markdown_it.token import Token
 except ImportError:
     raise SystemExit("The site needs markdown-it: apt-get install python3-markdown-it") from None
 
@@ -27,24 +32,31 @@ MARKDOWN = MarkdownIt("commonmark").enable("table")
 BUILD_FOLDERS = {"bin", "obj", "__pycache__"}
 
 log = logging.getLogger("mkdocs.hooks")
-documents = {}
-attachments = set()
+documents: dict[Path, "Document"] = {}
+attachments: set[Path] = set()
+
+
+class Heading(TypedDict):
+    name: str
+    id: str
+    level: int
+    children: list["Heading"]
 
 
 class Document:
     """A parsed page. Its headings have the anchors that GitHub gives them."""
 
-    def __init__(self, path):
+    def __init__(self, path: Path) -> None:
         text = path.read_text(encoding="utf-8")
         self.path = path
         self.tokens = MARKDOWN.parse(text)
         self.anchors = set(re.findall(r'<a id="([^"]+)">', text))
-        self.headings = []
+        self.headings: list[Heading] = []
         for token, content in zip(self.tokens, self.tokens[1:]):
             if token.type == "heading_open":
-                self.add_heading(token, "".join(part.content for part in content.children))
+                self.add_heading(token, "".join(part.content for part in content.children or []))
 
-    def add_heading(self, token, name):
+    def add_heading(self, token: Token, name: str) -> None:
         anchor = stem = re.sub(r"[^\w -]", "", name).replace(" ", "-").lower()
         repeats = 0
         while anchor in self.anchors:
@@ -54,28 +66,28 @@ class Document:
         token.attrSet("id", anchor)
         self.headings.append({"name": name, "id": anchor, "level": int(token.tag[1]), "children": []})
 
-    def local_links(self):
+    def local_links(self) -> Iterator[tuple[Token, str, Path, str]]:
         """Yields the token, attribute, file and anchor of each link or image that names no host."""
         for token in (child for block in self.tokens for child in block.children or []):
             for attribute in token.attrs.keys() & {"href", "src"}:
-                url = urlsplit(token.attrs[attribute])
+                url = urlsplit(str(token.attrs[attribute]))
                 if not url.scheme and not url.netloc:
                     target = (self.path.parent / unquote(url.path)).resolve() if url.path else self.path
                     yield token, attribute, target, unquote(url.fragment)
 
-    def render(self):
+    def render(self) -> str:
         for token, attribute, target, anchor in self.local_links():
             is_known = target in documents or target in attachments
             if not is_known or (anchor and target in documents and anchor not in documents[target].anchors):
                 log.warning("%s: the link to %s leads nowhere", self.path.relative_to(ROOT), token.attrs[attribute])
             token.attrSet(attribute, link(self.path, target) + (f"#{anchor}" if anchor else ""))
-        content = MARKDOWN.renderer.render(self.tokens, MARKDOWN.options, {})
+        content: str = MARKDOWN.renderer.render(self.tokens, MARKDOWN.options, {})
         for url in re.findall(r'<[^>]* src="((?:\w+:)?//[^"]*)', content):
             log.warning("%s: %s is on another host; add the file to docs/images", self.path.relative_to(ROOT), url)
         return content
 
 
-def published(path):
+def published(path: Path) -> Path:
     """The name of a file in the site. A source gets the ending .txt, so that a browser shows it."""
     if path.is_dir():
         return path / "files.html"
@@ -84,15 +96,15 @@ def published(path):
     return path if path.suffix in {".png", ".svg", ".json", ".csv", ".txt"} else Path(f"{path}.txt")
 
 
-def link(source, target):
+def link(source: Path, target: Path) -> str:
     return quote(os.path.relpath(published(target), published(source).parent))
 
 
-def entries(folder):
+def entries(folder: Path) -> list[Path]:
     return sorted(path for path in folder.iterdir() if path.name not in BUILD_FOLDERS and path.name[0] != ".")
 
 
-def collect(path):
+def collect(path: Path) -> None:
     if path in documents or path in attachments or ROOT not in path.parents or not path.exists():
         return
     if path.suffix == ".md":
@@ -105,7 +117,7 @@ def collect(path):
         collect(target)
 
 
-def on_config(config):
+def on_config(config: MkDocsConfig) -> None:
     table = HOME.read_text(encoding="utf-8").partition("\n## The manual\n")[2]
     config["nav"] = [
         {part: [{title.replace("`", ""): page} for title, page in re.findall(r"\[([^]]+)\]\(([^)]+\.md)\)", pages)]}
@@ -115,7 +127,7 @@ def on_config(config):
         raise PluginError("README.md has no table of pages under '## The manual', from which the menu is made")
 
 
-def on_files(files, config):
+def on_files(files: Files, config: MkDocsConfig) -> Files:
     documents.clear()
     attachments.clear()
     collect(HOME)
@@ -123,17 +135,17 @@ def on_files(files, config):
     return Files(pages + [file for file in files if not Path(file.abs_src_path).is_relative_to(config["docs_dir"])])
 
 
-def on_page_markdown(_markdown, **_):
+def on_page_markdown(_markdown: str, **_: object) -> str:
     return ""
 
 
-def on_page_content(_content, page, **_):
+def on_page_content(_content: str, page: Page, **_: object) -> str:
     document = documents[Path(page.file.abs_src_path)]
     page.toc = get_toc(document.headings)
     return document.render()
 
 
-def on_post_build(config):
+def on_post_build(config: MkDocsConfig) -> None:
     for path in attachments:
         copy = config["site_dir"] / published(path).relative_to(ROOT)
         copy.parent.mkdir(parents=True, exist_ok=True)

@@ -3,6 +3,7 @@ import os
 import pathlib
 import shlex
 import subprocess
+from typing import NoReturn, Optional, Tuple
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.connection import ConnectionBase
@@ -13,10 +14,12 @@ class Connection(ConnectionBase):
     has_pipelining = True
     always_pipeline_modules = True
 
-    def _connect(self):
+    def _connect(self) -> "Connection":
         return self
 
-    def exec_command(self, cmd, in_data=None, sudoable=True):
+    def exec_command(
+        self, cmd: str, in_data: Optional[bytes] = None, sudoable: bool = True
+    ) -> Tuple[int, bytes, bytes]:
         init = pathlib.Path(os.environ["MACHINES"], self._play_context.remote_addr, "init").read_text().strip()
         if not os.path.exists(f"/proc/{init}/ns/mnt"):
             raise AnsibleConnectionFailure("the machine is off")
@@ -25,13 +28,13 @@ class Connection(ConnectionBase):
             env={"PATH": os.environ["PATH"], "HOME": "/root"}, input=in_data or b"", capture_output=True, check=False)
         return done.returncode, done.stdout, done.stderr
 
-    def put_file(self, in_path, out_path):
+    def put_file(self, in_path: str, out_path: str) -> None:
         code, _, error = self.exec_command(f"cat > {shlex.quote(out_path)}", pathlib.Path(in_path).read_bytes())
         if code != 0:
             raise AnsibleError(error.decode())
 
-    def fetch_file(self, in_path, out_path):
+    def fetch_file(self, in_path: str, out_path: str) -> NoReturn:
         raise AnsibleError("the role must store nothing on the control machine")
 
-    def close(self):
+    def close(self) -> None:
         pass

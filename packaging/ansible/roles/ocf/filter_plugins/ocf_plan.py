@@ -1,9 +1,31 @@
 """Decides from the cluster file and the results of ocf_node_info whether hosts found a cluster or join one."""
 import hashlib
 import posixpath
+from typing import Any, Dict, List, Tuple, TypedDict
 
 import yaml
 from ansible.errors import AnsibleFilterError
+
+ClusterFile = Dict[str, Any]
+
+
+class NodeInfo(TypedDict):
+    name: str
+    installed: bool
+    configured: bool
+    has_run: bool
+    clusters: List[str]
+    cluster_id: str
+    quorate: bool
+
+
+class Plan(TypedDict):
+    founds: bool
+    source: str
+    newcomers: List[str]
+    absent_nodes: List[str]
+    key_files: List[str]
+    digest: str
 
 
 class TextLoader(yaml.SafeLoader):
@@ -12,19 +34,20 @@ class TextLoader(yaml.SafeLoader):
     yaml_implicit_resolvers = {"<": yaml.SafeLoader.yaml_implicit_resolvers["<"]}
 
 
-def read(text):
+def read(text: str) -> ClusterFile:
     try:
-        file = yaml.load(text, TextLoader)
+        file: ClusterFile = yaml.load(text, TextLoader)
     except yaml.MarkedYAMLError as error:
         # The whole error quotes the line, which may hold a password.
         raise AnsibleFilterError(f"The cluster file, line {error.problem_mark.line + 1}: {error.problem}") from None
-    for key, kind in (("name", str), ("key-file", str), ("nodes", (dict, list))):
+    required: Dict[str, Tuple[type, ...]] = {"name": (str,), "key-file": (str,), "nodes": (dict, list)}
+    for key, kind in required.items():
         if not isinstance(file, dict) or not isinstance(file.get(key), kind):
             raise AnsibleFilterError(f"The cluster file needs '{key}'; see 'ocf config check'.")
     return file
 
 
-def names_in(file, nodes):
+def names_in(file: ClusterFile, nodes: Dict[str, NodeInfo]) -> List[str]:
     """The name that each host has in the file."""
     known = {str(name).lower(): name for name in file["nodes"]}
     names = []
@@ -42,7 +65,7 @@ def names_in(file, nodes):
     return names
 
 
-def check_founding(file, absent):
+def check_founding(file: ClusterFile, absent: List[str]) -> None:
     # Two reinstalled machines of three look like a new cluster. If the third is only unreachable or outside --limit,
     # they would start its services a second time.
     if absent:
@@ -56,7 +79,7 @@ def check_founding(file, absent):
             "backup, or remove that property.")
 
 
-def plan(text, hosts, inspected):
+def plan(text: str, hosts: List[str], inspected: List[NodeInfo]) -> Plan:
     file, nodes = read(text), dict(zip(hosts, inspected))
     present = names_in(file, nodes)
     absent = [str(name) for name in file["nodes"] if name not in present]
@@ -77,7 +100,7 @@ def plan(text, hosts, inspected):
     }
 
 
-def source(hosts, inspected):
+def source(hosts: List[str], inspected: List[NodeInfo]) -> str:
     for host, node in zip(hosts, inspected):
         if node["quorate"]:
             return host
@@ -87,5 +110,5 @@ def source(hosts, inspected):
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> Dict[str, object]:
         return {"ocf_plan": plan, "ocf_source": source}

@@ -5,7 +5,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.ocf_node import Node
 
 
-def check_cluster(module, node):
+def check_cluster(module: AnsibleModule, node: Node) -> None:
     status = node.report("status")
     if not status:
         module.fail_json(msg="The node no longer answers; see 'journalctl -u ocf'.")
@@ -19,7 +19,7 @@ def check_cluster(module, node):
                 "that it has added and does not see, so include its host.")
 
 
-def main():
+def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "content": {"required": True, "no_log": True},

@@ -2,12 +2,13 @@
 import base64
 import os
 import tempfile
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.ocf_node import CLUSTER_FILE, REVISION_FILE, Node
 
 
-def read(path):
+def read(path: str) -> Optional[bytes]:
     try:
         with open(path, "rb") as file:
             return file.read()
@@ -15,7 +16,7 @@ def read(path):
         return None
 
 
-def write(path, content):
+def write(path: str, content: bytes) -> None:
     """Only root can read the file. It is whole and on the disk before the next one is begun."""
     folder = os.path.dirname(path)
     os.makedirs(folder, mode=0o755, exist_ok=True)
@@ -29,7 +30,7 @@ def write(path, content):
     os.close(descriptor)
 
 
-def main():
+def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "content": {"required": True, "no_log": True},

@@ -6,7 +6,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.ocf_node import CLUSTER_FILE, REVISION_FILE, Node, is_replaced, poll
 
 
-def cluster_id():
+def cluster_id() -> str:
     try:
         with open(REVISION_FILE, encoding="utf-8") as file:
             words = file.readline().split()
@@ -15,7 +15,7 @@ def cluster_id():
     return words[1] if len(words) > 1 and words[0] == "cluster" else ""
 
 
-def main():
+def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "name": {"required": True},

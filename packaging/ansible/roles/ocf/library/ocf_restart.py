@@ -1,30 +1,31 @@
 """Restarts a node whose program was replaced. It is under maintenance meanwhile, so its resources keep running."""
 import json
 import os
+from typing import Callable, Optional, Set
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible.module_utils.ocf_node import Node, is_replaced, poll
+from ansible.module_utils.ocf_node import Node, Report, is_replaced, poll
 
 # Exists during a restart. By it the run after an interrupted one tells its own maintenance from an operator's.
 NOTE = "/run/ocf-upgrade.json"
 MEMBERS = ("online", "standby", "maintenance")
 
 
-def own_state(status):
+def own_state(status: Report) -> Optional[str]:
     return next((each["state"] for each in status.get("nodes", []) if each["name"] == status["local"]), None)
 
 
-def instances(status):
+def instances(status: Report) -> Set[str]:
     return {f"{each['id']} {each['state']} on {each['node']}" for each in status["resources"] if each["node"]}
 
 
-def absence(status):
+def absence(status: Report) -> Optional[str]:
     if not status:
         return "the node does not answer"
     return None if status["quorate"] and own_state(status) in MEMBERS else "the node has no quorum"
 
 
-def unrest(status):
+def unrest(status: Report) -> str:
     return absence(status) or ", ".join(
         [f"{each['name']} is {each['state']}" for each in status["nodes"] if each["state"] not in MEMBERS]
         + [f"{each['id']} has failed" for each in status["resources"] if each["failed"]]
@@ -32,7 +33,7 @@ def unrest(status):
            if each["state"] not in ("Started", "Promoted", "Stopped")])
 
 
-def needed_vote(quorum):
+def needed_vote(quorum: Report) -> Optional[str]:
     """A node has no vote while it restarts. All nodes are judged, so that an upgrade that cannot end does not begin."""
     voters = quorum.get("nodes", [])
     for each in voters if len(voters) > 1 else []:
@@ -44,12 +45,12 @@ def needed_vote(quorum):
 
 
 class Restart:
-    def __init__(self, module):
+    def __init__(self, module: AnsibleModule) -> None:
         self.module, self.node, self.seconds = module, Node(module), module.params["timeout"]
-        self.status = {}
+        self.status: Report = {}
 
-    def require(self, find_problem, message):
-        def check():
+    def require(self, find_problem: Callable[[Report], Optional[str]], message: str) -> None:
+        def check() -> Optional[str]:
             self.status = self.node.report("status")
             return find_problem(self.status)
 
@@ -57,7 +58,7 @@ class Restart:
         if problem:
             self.module.fail_json(msg=message.format(problem))
 
-    def refuse_if_bound(self, status):
+    def refuse_if_bound(self, status: Report) -> None:
         """Fails at once if the node's resources cannot outlive its daemon, since no wait changes that."""
         if status and status.get("version", "0.1.").startswith("0.1."):
             self.module.fail_json(msg="Ocf 0.1.0 stops its resources at a restart. Follow upgrade.md by hand.")
@@ -68,12 +69,14 @@ class Restart:
                         "not survive that. Run 'systemctl restart ocf' on it without maintenance, which stops or "
                         "moves its resources, and then the play again.")
 
-    def check(self):
-        self.require(
-            lambda status: self.refuse_if_bound(status) or unrest(status) or needed_vote(self.node.report("quorum")),
-            "The node was not restarted, because {}. Fix that, and run the play again.")
+    def check(self) -> None:
+        def obstacle(status: Report) -> Optional[str]:
+            self.refuse_if_bound(status)
+            return unrest(status) or needed_vote(self.node.report("quorum"))
 
-    def detach(self):
+        self.require(obstacle, "The node was not restarted, because {}. Fix that, and run the play again.")
+
+    def detach(self) -> Set[str]:
         """Returns what ran before."""
         if not os.path.exists(NOTE):
             with open(NOTE, "w", encoding="utf-8") as file:
@@ -81,7 +84,7 @@ class Restart:
         self.node.run("node", "maintenance", "--timeout", str(self.seconds))
         return instances(self.status)
 
-    def bring_back(self, verb):
+    def bring_back(self, verb: str) -> None:
         stuck = ("The node stays under maintenance, and nothing monitors its resources: {}. See 'journalctl -u ocf', "
                  "and run the play again.")
         # After several failed starts systemd refuses the next one.
@@ -97,13 +100,13 @@ class Restart:
                 self.node.run("node", "unmaintenance", "--timeout", str(self.seconds))
         os.remove(NOTE)
 
-    def verify(self, before):
+    def verify(self, before: Set[str]) -> None:
         self.require(
             lambda status: unrest(status) or ", ".join(f"no {each}" for each in sorted(before - instances(status))),
             "The node is upgraded, but the cluster is not as before: {}. Check 'ocf status' before you go on.")
 
 
-def main():
+def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "would_be_replaced": {"type": "bool", "required": True},

@@ -4,7 +4,7 @@ from xml.etree import ElementTree
 from ansible.module_utils.basic import AnsibleModule
 
 
-def zypper(module, *words):
+def zypper(module: AnsibleModule, *words: str) -> ElementTree.Element:
     code, output, error = module.run_command(["zypper", "--non-interactive", "--xmlout", *words])
     report = ElementTree.fromstring(output or "<stream/>")
     if code != 0:
@@ -13,7 +13,7 @@ def zypper(module, *words):
     return report
 
 
-def main():
+def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "name": {"type": "list", "elements": "str", "required": True},
