@@ -66,6 +66,7 @@ public sealed partial class DoctorTests
             <meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>
             <instance_attributes id="none">
             """ },
+        { "cluster-file-system", "resources", Mount("noatime") },
         { "duplicate-monitor", "resources", """
             <primitive id="B" class="ocf" type="Dummy"><operations>
               <op id="B1" name="monitor" interval="10s"/>
@@ -131,6 +132,21 @@ public sealed partial class DoctorTests
         Assert.Contains(found, each => (each.Line, each.Column) == (line, column));
     }
 
+    [Theory]
+    [InlineData("noatime", "first='locks' then='mounts'", "freeze", null)]
+    [InlineData("noatime,lockproto=lock_nolock", "first='locks' then='mounts'", "freeze", "without locks")]
+    [InlineData("noatime", "first='mounts' then='locks'", "freeze", "no order")]
+    [InlineData("noatime", "first='locks' then='mounts'", "stop", "hangs")]
+    public void A_GFS2_needs_locks_an_order_and_freeze(string options, string order, string policy, string? problem)
+    {
+        const string dlm = "<clone id='locks'><primitive id='dlm' class='ocf' type='controld'/></clone>";
+        var cib = Write("options", $"no-quorum-policy={policy}", dlm + Mount(options)).Cib
+            .Replace("<constraints>", $"<constraints><rsc_order id='order' {order}/>");
+        var found = Examine(cib, "").Where(each => each.Kind == "cluster-file-system");
+        if (problem is null) Assert.Empty(found);
+        else Assert.Contains(problem, Assert.Single(found).Problem);
+    }
+
     [Fact]
     public void A_sound_cluster_has_no_mistake()
     {
@@ -149,6 +165,12 @@ public sealed partial class DoctorTests
         var two = Write("", "").Cib.Replace("""<node id="3" uname="n3"/>""", "");
         Assert.Equal("fence-race", Assert.Single(Examine(two, "")).Kind);
     }
+
+    private static string Mount(string options) => $"""
+        <clone id="mounts"><primitive id="B" class="ocf" type="Filesystem"><instance_attributes id="i">
+          <nvpair id="i1" name="fstype" value="gfs2"/><nvpair id="i2" name="options" value="{options}"/>
+        </instance_attributes></primitive></clone>
+        """;
 
     private static IReadOnlyList<Finding> Examine(string cib, string corosync) =>
         ClusterDoctor.Examine(("cib.xml", cib), corosync == "" ? null : ("corosync.conf", corosync), new Tools());

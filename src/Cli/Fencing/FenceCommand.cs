@@ -71,7 +71,10 @@ internal static class FenceCommand
         {
             var (state, prefix) = (cluster.State, FenceHistoryLine.Prefix);
             var isQuorate = (await cluster.GetMembershipAsync(stop)).IsQuorate;
-            if (!isQuorate) terminal.Error.WriteLine("warning: this node has no quorum, and may lack newer entries");
+            if (!isQuorate)
+                terminal.Error.WriteLine(
+                    "warning: this node has no quorum, or has yet to fence the other node of its pair, so it may lack "
+                    + "newer entries; 'ocf status' shows a fencing that fails");
             var entries = isQuorate ? state.ListAsync(prefix, stop) : state.ListKnownAsync(prefix, stop);
             foreach (var entry in await entries)
                 terminal.Output.WriteLine(FenceHistoryLine.Of(entry.Value));

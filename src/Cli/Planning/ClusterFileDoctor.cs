@@ -32,6 +32,7 @@ internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, C
         ["short-timeout"] = "raise its 'start-timeout', 'stop-timeout' or 'monitor-timeout'",
         ["unknown-parameter"] = null,
         ["used-twice"] = null,
+        ["cluster-file-system"] = null,
     };
 
     /// <param name="tools">Null asks the agents and devices of this machine.</param>

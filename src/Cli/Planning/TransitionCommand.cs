@@ -107,7 +107,7 @@ internal static class TransitionCommand
             }
             catch (CommandFailure failure) when (failure.ExitCode != ExitCode.NotConnected)
             {
-                throw new CommandFailure(ExitCode.Unsatisfied, $"{Running}:  {failure.Message}");
+                throw new CommandFailure(ExitCode.Unsatisfied, $"{Running}: {failure.Message}");
             }
         }
     }

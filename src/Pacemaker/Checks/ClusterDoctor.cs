@@ -43,6 +43,7 @@ public static class ClusterDoctor
         UnknownParameter.Check,
         UnwatchedRole.Check,
         UsedTwice.Check,
+        ClusterFileSystem.Check,
     ];
 
     /// <exception cref="XmlException">The text is no CIB.</exception>
