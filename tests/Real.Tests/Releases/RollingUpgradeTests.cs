@@ -78,7 +78,8 @@ public sealed class RollingUpgradeTests : IDisposable
         string[] added =
             ["* Last change:", "<last_change ", "<!-- health: ", "<!-- finding: ", "of any clients on", " on no node"];
         var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
-        var sections = output.Split("\n\n").Where(each => each.Split('\n')[0] != "If One Node Fails:");
+        var sections = output.Split("\n\n")
+            .Where(each => each.Split('\n')[0] is not ("If One Node Fails:" or "Transition Summary:"));
         var lines = string.Join("\n\n", sections).TrimEnd().Split('\n');
         return [.. lines.Where(line => !varying.Concat(added).Any(line.Contains))];
     }
