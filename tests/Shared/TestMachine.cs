@@ -43,6 +43,11 @@ internal static class TestMachine
             """),
         Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
         Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),
+        _ => DescribeSoftware(need),
+    };
+
+    private static (string What, string Remedy, string Probe) DescribeSoftware(Need need) => need switch
+    {
         Need.Git => ("git", "apt-get install git", "has git"),
         Need.History => ("the history of the releases", "run in a git clone, after git fetch --unshallow",
             "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),

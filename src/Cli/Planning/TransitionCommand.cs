@@ -165,7 +165,9 @@ internal static class TransitionCommand
                 $"{path}:{each.Line}: {(each.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: {each.What}");
         try
         {
-            var cib = CibReader.Read(file.Xml, time, checksStructure: path != Running);
+            var cib = path == Running
+                ? CibReader.Read(file.Xml, time)
+                : CibReader.Read(file.Xml, time, checksStructure: true);
             foreach (var (line, what) in cib.Unsupported)
                 terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {what}");
             if (file.HasStatus && cib.Input.Status.Count == 0)
