@@ -3,7 +3,7 @@ using Ocf.Lab;
 
 namespace Ocf.Tests;
 
-/// <summary>RPMs, the signed repository and the Ansible role.</summary>
+/// <summary>RPMs, the signed repository, the Ansible role and the packages for arm64.</summary>
 [ReleaseOnly, Collection("packages")]
 [Needs(Need.Compiler, Need.Dpkg)]
 public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
@@ -11,6 +11,15 @@ public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
     private const string Root = """
         root=$TREE/artifacts/fleet-root
         "$TREE/tests/Native.Tests/bare-root.sh" "$root" python3-apt,dnf,rpm,zypper,gnupg
+        """;
+
+    private const string BothProcessors = """
+        export QEMU_LD_PREFIX="$TREE/artifacts/arm64-libraries"
+        "$TREE/tests/Native.Tests/arm64-libraries.sh" "$QEMU_LD_PREFIX"
+        ls packages/ocf-testbed_*_arm64.deb || "$TREE/package" --output packages --arch arm64 node testbed
+        for each in packages/ocf_*-1_*.deb packages/ocf-testbed_*-1_*.deb; do
+            dpkg-deb --extract $each $(dpkg-deb --field $each Architecture)
+        done
         """;
 
     [Fact, Needs(Need.Ansible)]
@@ -66,6 +75,23 @@ public sealed class FleetTests(Shell shell) : IClassFixture<Shell>
             "$TREE/tests/Native.Tests/ansible-upgrade.sh" "$root" packages upgrade '{release.Folder}' '{dotnet}'
             """));
     }
+
+    [Fact, Needs(Need.Arm64)]
+    public void Arm64_gives_the_same_trace_hashes()
+    {
+        Run(BothProcessors);
+        const string hash = "usr/libexec/ocf/ocf-testbed sim hash \"$TREE\"/scenarios/everything.yaml --seeds 1..5";
+        var hashes = Run($"amd64/{hash}");
+        Assert.Equal(5, hashes.Split('\n').Length);
+        Assert.Equal(hashes, Run($"qemu-aarch64 -L \"$TREE/artifacts/arm64-libraries\" arm64/{hash}"));
+    }
+
+    [Fact, Needs(Need.Arm64, Need.Root, Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+    public void An_arm64_node_joins_a_cluster_of_x86_64_nodes() => Run($"""
+        {BothProcessors}
+        mkdir mixed
+        "$TREE/tests/Native.Tests/arm64-cluster.sh" amd64/usr/libexec/ocf arm64/usr/libexec/ocf mixed
+        """);
 
     private string Run(string commands) => shell.Run($"""
         if [ ! -e packages ]; then

@@ -45,4 +45,5 @@ public enum Need
     Debootstrap,
     Ansible,
     Rpm,
+    Arm64,
 }

@@ -100,6 +100,9 @@ internal static class TestMachine
         Need.Ansible => ("Ansible", "apt-get install ansible-core ansible-lint", "has ansible-playbook ansible-lint"),
         Need.Rpm => ("the tools for RPMs and repositories", "apt-get install rpm rpmlint createrepo-c apt-utils gnupg",
             "has rpmbuild rpmlint createrepo_c apt-ftparchive gpg"),
+        Need.Arm64 => ("x86-64 with tools for arm64",
+            "apt-get install gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user",
+            "[ $(uname -m) = x86_64 ] && has qemu-aarch64 && echo '#include <stdio.h>' | aarch64-linux-gnu-gcc -E -"),
         _ => throw new ArgumentOutOfRangeException(nameof(need)),
     };
 

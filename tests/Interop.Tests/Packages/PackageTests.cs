@@ -9,6 +9,7 @@ public sealed class PackageTests
     [InlineData("nodes", "unknown package or option 'nodes'")]
     [InlineData("node --output", "--output needs a directory")]
     [InlineData("--revision 1-2", "--revision needs a number from 1 on, not '1-2'")]
+    [InlineData("--arch riscv64", "--arch needs amd64 or arm64, not 'riscv64'")]
     [InlineData("repository", "a repository is signed, so it needs --key")]
     public void Wrong_arguments_are_refused(string arguments, string error) =>
         Assert.StartsWith($"package: {error}\nusage:", Run($"\"$TREE/package\" {arguments}", exitCode: 64));
