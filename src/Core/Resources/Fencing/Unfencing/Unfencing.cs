@@ -23,6 +23,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan IntervalAfterJoin = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MinNotice = TimeSpan.FromMilliseconds(200);
 
@@ -31,6 +32,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private readonly AwaitedRestarts _restarts = new();
     private readonly SortedSet<string> _agentsOfPeers = new(StringComparer.Ordinal);
     private View? _view;
+    private Instant? _joinedAt;
     private ClusterConfiguration _configuration;
     private LifeOver? _end;
     private StorageAccess _told = StorageAccess.Open;
@@ -100,6 +102,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
                 break;
             case ViewInstalled installed:
+                if (MayHaveJoined(installed.View)) _joinedAt = input.Now;
                 foreach (var device in _configuration.Fencing)
                     if (device.LeavesPower && _view is not null)
                         _restarts.Presume(device.Targets - _self, _view, installed.View, effects);
@@ -127,7 +130,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 Learn(effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
-                OnReply(gate, reply, effects);
+                OnReply(input.Now, gate, reply, effects);
                 break;
             case AccessDue due when GateOf(due.Call) is { } gate:
                 Ask(gate, MayUnfence && gate.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
@@ -201,7 +204,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 Ask(gate, PowerAction.On, effects);
     }
 
-    private void OnReply(Gate gate, PowerReply reply, Effects effects)
+    private void OnReply(Instant now, Gate gate, PowerReply reply, Effects effects)
     {
         // What runs here and uses the storage does so by right, or is of an incarnation that has lost it.
         Invariant.That(gate.Action == PowerAction.Check || gate.Access == StorageAccess.Cut);
@@ -228,8 +231,22 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
         gate.IsCheckedSinceJoin = _hasJoined;
         Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
-        effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
+        effects.After(gate.Access == StorageAccess.Open ? IntervalOf(gate, now) : Pause, new AccessDue(gate.Call));
     }
+
+    /// <summary>
+    /// A call that began while this node was away can act until its timeout. The node would then report resources as
+    /// running that have no storage (a-node-that-is-fenced-after-it-has-rejoined-notices-that), so it checks often.
+    /// </summary>
+    private TimeSpan IntervalOf(Gate gate, Instant now) =>
+        _joinedAt is { } joined && now - joined < gate.Device.Timeout ? IntervalAfterJoin : Interval;
+
+    /// <summary>
+    /// Not if the next view has only lost nodes: the devices are then busy with fencing those. A node that was frozen
+    /// sees the same members again, and has missed a view.
+    /// </summary>
+    private bool MayHaveJoined(View next) =>
+        _view is not { } last || next.Id.Epoch != last.Id.Epoch + 1 || !last.Nodes.Contains(next.Nodes);
 
     /// <summary>The node may have lost its quorum while the device worked.</summary>
     private void OnUnfenced(Effects effects)
