@@ -21,6 +21,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private readonly List<(ulong Number, ParsedFile? File)> _unapplied = [];
     private ParsedFile? _file;
     private RevisionEntries? _history;
+    private ulong _historyAt;
     private ChangeInspected? _inspected;
     private RevisionWriter? _writer;
     private List<Objection> _objections = [];
@@ -78,8 +79,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
 
     public void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
-        if (_writer is not { } writer)
-            _history = RevisionEntries.Of(done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed)));
+        if (_writer is not { } writer) OnHistory(done, effects);
         else if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
             Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
         else if (!writer.TryAdvance(done)) IsVoid = true;
@@ -221,7 +221,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
         var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.MaxTextAt(context.Level);
         var revision = isFirst
             ? new AgreedText(0, running.Text)
-            : new AgreedText(Math.Max(context.Revision, history.Newest) + 1, file.Text);
+            : new AgreedText(Math.Max(context.Revision, history.LastPossibleAt(_historyAt)) + 1, file.Text);
         Write(_writer = new RevisionWriter(revision, history, request.Author), effects);
     }
 
@@ -230,6 +230,14 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     {
         (_history, _writer) = (null, null);
         effects.Raise(new ComponentCommand(StateCommand.Nothing, this, ConfigurationChanges.Prefix));
+    }
+
+    /// <summary>A node that has fetched a snapshot meanwhile does not learn at which revision it has read.</summary>
+    private void OnHistory(ComponentCommandDone done, Effects effects)
+    {
+        _historyAt = done.Result.Revision;
+        if (done.Result.Outcome == StateOutcome.Unknown) ReadHistory(effects);
+        else _history = RevisionEntries.Of(done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed)));
     }
 
     private void Write(RevisionWriter writer, Effects effects) =>

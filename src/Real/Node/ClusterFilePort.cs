@@ -92,7 +92,7 @@ internal sealed class ClusterFilePort(
             log.Warning("config", $"{options.ConfigPath} is outdated, so revision {number} replaces it");
         RememberRunning();
         if (files.SaveIfForked(number, next.File) is { } saved)
-            log.Warning("config", $"change {number} replaces changes that only this node had; its file is in {saved}");
+            log.Warning("config", $"change {number} may lack changes that only this node had; its file is in {saved}");
         if (files.Write(number, text, next.File) is { } why)
             log.Error("config", $"{options.ConfigPath} cannot be written, so this node keeps change {number} " +
                 $"with its data, and runs by that until the file is edited: {why}");

@@ -73,13 +73,15 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         && Compare(revision.File) is FileState.Same or FileState.Edited;
 
     /// <summary>
-    /// Saves the last cluster file if that revision cannot descend from it: the cluster went on without this node's
-    /// changes, and no history has them.
+    /// Saves the last cluster file if that revision may not descend from it: its number is no higher, or a takeover or
+    /// a recovery has skipped many. The cluster may have gone on without this node's changes, and no history has them.
     /// </summary>
     /// <returns>The path of the copy; null if none is needed.</returns>
     public string? SaveIfForked(ulong number, byte[] content)
     {
-        if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last || last.Number < number) return null;
+        const ulong usualLag = 20;
+        if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last) return null;
+        if (last.Number < number && number - last.Number <= usualLag) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
         return SaveReplaced(lost.File);
     }

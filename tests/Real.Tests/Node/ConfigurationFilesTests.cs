@@ -10,6 +10,7 @@ public sealed class ConfigurationFilesTests
     [InlineData(5, "theirs", "ours")]
     [InlineData(5, "ours", null)]
     [InlineData(6, "theirs", null)]
+    [InlineData(104, "theirs", "ours")]
     public void A_file_is_saved_before_another_history_replaces_it(ulong number, string next, string? saved)
     {
         using var folder = new TemporaryFolder();

@@ -6,7 +6,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>A node is removed only when it is known to be off.</summary>
+/// <summary>Changes without a node: it is removed or given up only when it is known to be off.</summary>
 [Slow]
 public sealed class NodeRemovalTests : ChangingCluster
 {
@@ -58,6 +58,50 @@ public sealed class NodeRemovalTests : ChangingCluster
             await File.WriteAllTextAsync(Folder.At("next"), text);
             Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
             await UntilMembersAsync(members);
+        }
+    }
+
+    /// <summary>The simulated operator knows one history of files, so only real nodes can fork it.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_node_of_a_pair_that_was_confirmed_off_returns_and_undoes_no_change(bool isWiped)
+    {
+        await StartAsync("a b", Pair("web"));
+        Folder.Script("fence/fence_test", "grep -qx action=status && exit 2\nexit 0");
+        await KillAsync("a");
+        Assert.EndsWith("change 1 is in force\n", await ApplyAsync("web mail"));
+        Assert.EndsWith("change 2 is in force\n", await ApplyAsync("web mail news"));
+        await KillAsync("b");
+
+        await StartNodeAsync("a", Pair("web"));
+        await UntilMembersAsync("a");
+        (await OcfProgram.RunAsync(90, "fence", "confirm", "b", "--socket", Socket)).Dispose();
+        await UntilStatusSaysAsync("with quorum");
+        Assert.EndsWith("change 101 is in force\n", await ApplyAsync("web mine"));
+
+        if (isWiped) Directory.Delete(Folder.At("b/data"), recursive: true);
+        await StartNodeAsync("b", Pair("web mail news"));
+        await UntilMembersAsync("a b");
+        await Polling.UntilAsync(() => File.ReadAllText(Folder.At("b/cluster.yaml")) == Pair("web mine"), "b follows");
+        Assert.EndsWith("change 102 is in force\n", await ApplyAsync("web mine more"));
+
+        static string Pair(string resources) =>
+            Text("a b", resources, Network) + "timing: {token: 5s}\nquorum: {two-node: true}\n";
+
+        async Task KillAsync(string node)
+        {
+            await new Cluster(Socket).State.SetAsync("all", "have caught up");
+            Nodes[node].Dispose();
+            Nodes.Remove(node);
+            foreach (var running in Directory.GetFiles(Folder.At(node), "running-*")) File.Delete(running);
+            if (Nodes.Count > 0) await UntilStatusSaysAsync("Started b");
+        }
+
+        async Task<string> ApplyAsync(string resources)
+        {
+            await File.WriteAllTextAsync(Folder.At("next"), Pair(resources));
+            return await RunAsync("config", "apply", Folder.At("next"));
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -76,6 +77,20 @@ internal sealed class RevisionEntries
             && parts <= MaxParts
                 ? new(number, string.Concat(Enumerable.Range(0, parts).Select(i => ValueOf(KeyOf(number, i)))))
                 : new(number, head);
+    }
+
+    /// <summary>
+    /// The highest number that any node may have, when the replicated state is at that revision. One node of a pair may
+    /// have taken over since the last change, which shows as a gap in the state's revisions. Its peer may have made
+    /// changes alone, and would return with a higher number that undoes the next change here. So numbers are skipped
+    /// too.
+    /// </summary>
+    public ulong LastPossibleAt(ulong stateRevision)
+    {
+        // Revision 0 is written just before the first change, and so after any takeover.
+        var written = Newest == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(Newest)].Changed);
+        var takeovers = (stateRevision - written) / (EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch);
+        return Newest + takeovers * (EpochGaps.Takeover / EpochGaps.EpochsPerChange);
     }
 
     /// <summary>Holds while the entry of that revision is as it is now, or still absent.</summary>
