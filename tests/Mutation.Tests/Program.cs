@@ -8,7 +8,7 @@ internal static class Program
     private const string Usage = """
         swarm [--runs N] [ID...], searches for these mutants; without one it renews all hints and writes the reports
           --runs N     give a mutant up after so many runs of the swarm (default: 20000)
-        searches, compares random, PCT and Coyote on reverted fixes, and writes reports/searches.md
+        searches, compares random, PCT and Coyote on reverted fixes, and writes artifacts/reports/searches.md
         """;
 
     public static string Root { get; } = FindRoot();

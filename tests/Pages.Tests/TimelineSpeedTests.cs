@@ -5,7 +5,7 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// A failing run of a hundred thousand messages: when is it on the screen, and does it scroll? Only with
-/// <c>OCF_FIGURES=1</c> are the times judged, and written to <c>reports/timeline.csv</c>.
+/// <c>OCF_FIGURES=1</c> are the times judged, and written to <c>artifacts/reports/timeline.csv</c>.
 /// </summary>
 [Needs(Need.Chromium)]
 [ReleaseOnly]
@@ -107,7 +107,6 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         output.WriteLine(line);
         _figures.Add(line);
         if (!IsMeasured) return;
-        var place = Path.Combine(TimelineRuns.Root, "reports", "timeline.csv");
-        File.WriteAllLines(place, ["what,value,unit", .. _figures]);
+        File.WriteAllLines(ReportFiles.Output("timeline.csv"), ["what,value,unit", .. _figures]);
     }
 }

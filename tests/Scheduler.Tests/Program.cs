@@ -9,11 +9,11 @@ namespace Ocf.Tests;
 internal static class Program
 {
     private const string Usage = """
-        score FOLDER          compare with the cases of FOLDER, and write reports/scheduler.csv and reports/scheduler.md
+        score FOLDER          compare with the cases of FOLDER, and write artifacts/reports/scheduler.*
         score FOLDER CASE...  show how these cases differ
         order FOLDER          list the edges of crm_simulate's graphs that our plans lack, with all quirks and with none
         speed SECONDS [MOST]  measure plans for clusters of many sizes (up to MOST resources), and write
-                              reports/scheduler-speed.*; crm_simulate has SECONDS for each, and is not asked with 0
+                              artifacts/reports/scheduler-speed.*; crm_simulate has SECONDS for each; 0 skips it
         write SEED            print a random cluster
         compare SEED N DIR    compare N random clusters with crm_simulate, and write those that differ to DIR
         mutate FOLDER SEED N [DIR]
@@ -36,7 +36,7 @@ internal static class Program
             case ["order", var folder]:
                 return SuiteScore.CompareOrder(folder);
             case ["speed", var seconds, .. var largest]:
-                return SpeedTable.Write(Path.Combine(Root, "reports"), TimeSpan.FromSeconds(Number(seconds)),
+                return SpeedTable.Write(TimeSpan.FromSeconds(Number(seconds)),
                     largest is [var size] ? Number(size) : int.MaxValue);
             case ["write", var seed]:
                 await Console.Out.WriteLineAsync(RandomCib.Write(Number(seed))).ConfigureAwait(true);

@@ -1,5 +1,6 @@
 #!/bin/bash
-# against-exporter.sh: what a scrape costs ocf-monitor and ha_cluster_exporter: reports/monitor.md. Takes three minutes.
+# against-exporter.sh: what a scrape costs ocf-monitor and ha_cluster_exporter: artifacts/reports/monitor.md.
+# Takes three minutes.
 # Needs curl, and Debian's pacemaker-cli-utils and prometheus-hacluster-exporter. OCF, MONITOR and EXPORTER are the
 # absolute paths of other programs, RESOURCES another size, and PORT the first of five free ports.
 set -eu
@@ -95,7 +96,8 @@ CIB_file=cib.xml "$exporter" "--web.listen-address=127.0.0.1:$((port + 4))" --co
     --sbd-path=none --drbdsetup-path=none > exporter.log 2>&1 &
 measure "ha_cluster_exporter, $(crm_mon --version | head -n 1)" $! $((port + 4))
 
-tee "$root/reports/monitor.md" <<EOF
+mkdir -p "$root/artifacts/reports"
+tee "$root/artifacts/reports/monitor.md" <<EOF
 # What a scrape costs
 
 Made by \`tests/Monitor.Tests/Metrics/against-exporter.sh\` on $(nproc) processors, with a load average of $load before the run.

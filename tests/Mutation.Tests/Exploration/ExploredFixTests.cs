@@ -3,7 +3,7 @@ using Ocf.Sim.Coyote;
 namespace Ocf.Tests;
 
 /// <summary>
-/// Coyote finds each of these reverted fixes without a hint. The bound is many times the mean of reports/searches.md,
+/// Coyote finds each of these reverted fixes without a hint. The bound is many times the mean in SearchReport,
 /// so the tests survive a change of a protocol.
 /// </summary>
 [Slow]

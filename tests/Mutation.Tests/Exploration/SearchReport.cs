@@ -20,7 +20,7 @@ internal static class SearchReport
         # Runs to the first failure: random, PCT and Coyote
 
         Each row takes one fix out of Core, and explores a small cluster with a
-        [budget of faults](../docs/test/exploration.md). The scenario names the kinds of fault and their number, and
+        [budget of faults](../../docs/test/exploration.md). The scenario names the kinds of fault and their number, and
         nothing of their order, nodes or moments. Written by
         `dotnet run -c Release --project tests/Mutation.Tests -- searches`; the counts depend on no machine.
 
@@ -46,7 +46,7 @@ internal static class SearchReport
             $"|---|---|---|{string.Concat(Columns.Select(_ => "---|"))}",
             .. ExploredFix.All.Select(fix => Row(world, fix)),
         ];
-        File.WriteAllLines(Path.Combine(Program.Root, "reports", "searches.md"), page);
+        File.WriteAllLines(ReportFiles.Output("searches.md"), page);
         return 0;
     }
 
@@ -57,7 +57,7 @@ internal static class SearchReport
             .OrderBy(trial => (trial.Runs, !trial.HasFound)).ToList()).ToList();
         var broken = cells.SelectMany(trials => trials).Where(trial => trial.HasFound).Select(trial => trial.Said)
             .Distinct().Order(StringComparer.Ordinal);
-        var row = $"| {fix.Id} | [{fix.Scenario}](../{fix.File}) | {string.Join(", ", broken)} | "
+        var row = $"| {fix.Id} | [{fix.Scenario}](../../{fix.File}) | {string.Join(", ", broken)} | "
             + $"{string.Join(" | ", cells.Select(Cell))} |";
         Console.Error.WriteLine(row);
         return row;

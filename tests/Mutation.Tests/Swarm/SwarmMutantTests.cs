@@ -9,6 +9,18 @@ public sealed class SwarmMutantTests
     public void Its_patch_applies(string id) => SwarmHunt.Named(id).CheckPatch(Program.Root);
 
     [Fact]
+    public void The_report_counts_those_that_must_be_found()
+    {
+        Check("plausible mistakes", SwarmTable.Mistakes);
+        Check("reverted fixes", SwarmTable.Fixes);
+        Check("mistakes in quorum rules", SwarmTable.Rules);
+        Check("missing rules of identity", SwarmTable.Identity);
+
+        static void Check(string kind, SwarmTable table) =>
+            ReportFiles.AssertBugCount(kind, table.Wanted.Count, table.Mutants.Count);
+    }
+
+    [Fact]
     public void A_patch_of_a_file_that_is_gone_is_refused() =>
         AssertRefused(SwarmHunt.Mutants[0] with { File = "Gone.cs" });
 

@@ -51,12 +51,12 @@ internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<Swarm
     public static SwarmTable Of(SwarmMutant mutant) => All.Single(table => table.Mutants.Contains(mutant));
 
     public void WriteReport(IReadOnlyList<SwarmRow> found) =>
-        File.WriteAllLines(Path.Combine(Program.Root, "reports", $"{Name}.md"), Page(found));
+        File.WriteAllLines(ReportFiles.Output($"{Name}.md"), Page(found));
 
     private IEnumerable<string> Page(IReadOnlyList<SwarmRow> found) =>
     [
         Introduction, "",
-        $"The search tries [{Path.GetFileName(Swarm)}](../{Swarm})",
+        $"The search tries [{Path.GetFileName(Swarm)}](../../{Swarm})",
         "from seed 1 on. *Runs* is a seed with which the mutant fails and the sound code holds, so the search takes at",
         "most that many. Written by `tests/refresh-seeds`.", "",
         $"Found: {found.Count} of {Mutants.Count}.", "",

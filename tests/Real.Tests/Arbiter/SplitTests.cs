@@ -45,7 +45,7 @@ public sealed class SplitTests(ITestOutputHelper output) : ChangingCluster
     [Fact]
     public Task A_quorum_disk_lets_one_half_write() => RunAsync("a b", "disk", token: 3, Fault.Split);
 
-    /// <summary>Prints the times for reports/splits.md.</summary>
+    /// <summary>Prints the times that <c>qdevice.sh</c> measures for Corosync.</summary>
     [Theory, ReleaseOnly]
     [InlineData("a b", "arbiter", 4), InlineData("a b c d", "arbiter", 4)]
     [InlineData("a b c", "none", 2), InlineData("a b", "disk", 1)]

@@ -1,6 +1,6 @@
 #!/bin/bash
-# qdevice.sh NODES ROUNDS [TIMEOUT]: milliseconds from a fault until Corosync has quorum in the next membership, for
-# reports/splits.md. An even cluster has corosync-qdevice with ffsplit, and TIMEOUT is its timeout in milliseconds.
+# qdevice.sh NODES ROUNDS [TIMEOUT]: milliseconds from a fault until Corosync has quorum in the next membership, as
+# in SplitTests. An even cluster has corosync-qdevice with ffsplit, and TIMEOUT is its timeout in milliseconds.
 # Needs root, and Debian's corosync, corosync-qdevice and corosync-qnetd in PATH.
 set -eu
 [ $$ = 1 ] || exec unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private "$0" "$@"

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using System.Runtime.CompilerServices;
 using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -10,7 +9,7 @@ namespace Ocf.Tests;
 /// <summary>
 /// Members of a group that are killed, are stopped or never read cost the others no message, on three real
 /// nodes. With <c>OCF_FIGURES=1</c> the delays of the others are measured in a lab, for
-/// <c>reports/sick-clients.md</c>.
+/// <c>artifacts/reports/sick-clients.md</c>.
 /// </summary>
 [Slow]
 public sealed class DegradedClientTests : ChangingCluster
@@ -97,11 +96,11 @@ public sealed class DegradedClientTests : ChangingCluster
             await Task.Delay(20, timeout.Token);
     }
 
-    private void Report([CallerFilePath] string file = "")
+    private void Report()
     {
         var before = _phases[1].Most;
         File.WriteAllLines(
-            Path.Combine(Path.GetDirectoryName(file) ?? "", "..", "..", "..", "reports", "sick-clients.md"),
+            ReportFiles.Output("sick-clients.md"),
             [
                 "# What a failed member of a group costs the others", "",
                 $"Written by `DegradedClientTests` with `OCF_FIGURES=1`: three nodes on {Environment.ProcessorCount} "

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Ocf.Tests;
 
-/// <summary>The page <c>reports/failover-series.md</c>.</summary>
+/// <summary>The page <c>artifacts/reports/failover-series.md</c>.</summary>
 internal static class FailoverSeriesReport
 {
     public const int Wanted = 1000;
@@ -39,7 +39,7 @@ internal static class FailoverSeriesReport
         return string.Create(CultureInfo.InvariantCulture, $"""
             # Real failovers in a row
 
-            Made by [`FailoverSeriesTests`](../docs/internals/test-suite.md#a-series-of-failovers).
+            Made by [`FailoverSeriesTests`](../../docs/internals/test-suite.md#a-series-of-failovers).
             {(ours.Rounds.Count < Wanted ? $"This series is shorter than the {Wanted} failovers of a full one." : "")}
             Ocf and {rival} over Corosync began at the same time, on three machines each. Both have the same agents,
             the same power switch, and a token of one second. Corosync's default token is longer.

@@ -54,7 +54,7 @@ public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
         await version.EndAsync(60);
         var (ours, theirs) = (new FailoverSeries($"{Kept}/ocf"), new FailoverSeries($"{Kept}/pacemaker"));
         await File.WriteAllTextAsync(
-            Beside.Me("../../../reports/failover-series.md"),
+            ReportFiles.Output("failover-series.md"),
             FailoverSeriesReport.Page(version.Output.Split('\n')[0], ours, theirs));
         Judge(ours, ours.Rounds.Count);
     }

@@ -83,12 +83,6 @@ switch_on() {
     ip neigh flush all
 }
 
-# The link goes first, or the kernel would close the machine's connections politely.
-lose_power() {
-    ip link set "port$1" down 2> /dev/null || :
-    power_off "n$1"
-}
-
 switch_all_on() { for off in $numbers; do ! has_no_power "n$off" || switch_on "$off"; done; }
 
 as_postgres() { machine=$1; shift; on "$machine" setpriv --reuid postgres --regid postgres --init-groups "$@"; }

@@ -163,7 +163,7 @@ for ((turn = 0; turn < times; turn++)); do
     read -r load _ < /proc/loadavg
     echo "$(date +%s%3N) $kind $load" >> "$folder/faults"
     case $kind in
-        power-off) power_off "$lost" ;;
+        power-off) lose_power "${lost#n}" ;;
         link-cut) ip link set "port${lost#n}" down || : ;;
         killed-process) signal "$lost" $daemon KILL ;;
         failed-resource) signal "$lost" redis-server KILL ;;

@@ -54,6 +54,13 @@ power_off() {
     rm -f "$folder/$1/power"
 }
 
+# lose_power NUMBER: the port goes down first. Otherwise the kernel would close the machine's connections and refuse its
+# packets, and so tell the peers what no machine without power can.
+lose_power() {
+    ip link set "port$1" down 2> /dev/null || :
+    power_off "n$1"
+}
+
 # Carries out what the fence agents of the machines ask for.
 switch() {
     while :; do

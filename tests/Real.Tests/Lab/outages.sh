@@ -1,6 +1,6 @@
 #!/bin/bash
 # How long a client cannot write to PostgreSQL on three machines, in TIMES switchovers and as many power losses of the
-# primary. Prints one row of reports/patroni.md. Needs root, and Debian's postgresql and python3-psycopg2.
+# primary. Prints one row of reports/failover.md. Needs root, and Debian's postgresql and python3-psycopg2.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
 #       outages.sh OCF FOLDER TIMES Ocf|Patroni [SETTINGS]
@@ -41,12 +41,6 @@ is_whole() {
         is_ready
 }
 
-# The port goes down first. Otherwise the kernel would close the connections of the dead, and so tell their peers.
-power_loss() {
-    ip link set "port$1" down
-    power_off "n$1"
-}
-
 # The outage is the longest time between two acknowledged rows, until three seconds after the new primary's first.
 measure() {
     until_done 200 is_whole
@@ -84,7 +78,7 @@ for each in 1 2 3; do switch_on $each; done
 "$here/outages-client.py" 10.78.0.{1,2,3} > "$folder/acknowledged" &
 client=$!
 # In this order, because Ocf switches over to no node that it has fenced repeatedly.
-for kind in switch_over power_loss; do
+for kind in switch_over lose_power; do
     for _ in $(seq "$times"); do measure $kind; done
 done
 until_done 200 is_whole
@@ -92,4 +86,4 @@ kill $client
 wait $client || :
 sql "$primary" 'select number from numbers' | sort > "$folder/stored"
 lost=$(cut -d ' ' -f 3 "$folder/acknowledged" | sort | comm -23 - "$folder/stored" | wc -l)
-echo "| $STACK | ${SETTINGS:-defaults} | $(cells power_loss) | $(cells switch_over) | $lost |"
+echo "| $STACK | ${SETTINGS:-defaults} | $(cells lose_power) | $(cells switch_over) | $lost |"

@@ -6,7 +6,7 @@ internal sealed class MutantScore
     /// <summary><c>crm_simulate</c> needs up to several seconds for a larger case.</summary>
     private const int LargestBytes = 100_000;
 
-    /// <summary>Mutants have <see cref="Variations"/> from this seed on. The reports name earlier ones.</summary>
+    /// <summary>Mutants have <see cref="Variations"/> from this seed on. Earlier seeds keep theirs.</summary>
     private const int FirstVariedSeed = 200_001;
 
     private static readonly string[] Stressed =

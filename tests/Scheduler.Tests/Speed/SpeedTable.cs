@@ -13,7 +13,7 @@ internal static class SpeedTable
 
     /// <param name="timeout">After this time <c>crm_simulate</c> is ended; zero if it is not to be asked.</param>
     /// <param name="largest">Clusters with more resources are left out.</param>
-    public static int Write(string folder, TimeSpan timeout, int largest)
+    public static int Write(TimeSpan timeout, int largest)
     {
         var rows = new List<SpeedRow>();
         Console.WriteLine(SpeedRow.Head);
@@ -25,7 +25,7 @@ internal static class SpeedTable
             Console.WriteLine(rows[^1].Line);
         }
 
-        var path = Path.Combine(folder, "scheduler-speed");
+        var path = ReportFiles.Output("scheduler-speed");
         File.WriteAllLines(path + ".csv", [SpeedRow.Head, .. rows.Select(row => row.Line)]);
         File.WriteAllText(path + ".md", SpeedReport.Of(rows, timeout));
         SpeedPlot.Save(rows, path + ".png");

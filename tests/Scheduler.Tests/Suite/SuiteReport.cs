@@ -40,13 +40,13 @@ internal static class SuiteReport
             Each case is a cluster as Pacemaker has it; *places* counts those after whose transition every resource
             has the node and the role that Pacemaker gives it, *actions* those whose set of actions is the same.
             The cases are not part of this repository; what differs is explained in
-            [scheduler-explained.csv](scheduler-explained.csv). Written by
+            `tests/Scheduler.Tests/Suite/explained.csv`. Written by
             `tests/Scheduler.Tests/bin/Release/net10.0/Ocf.Scheduler.Tests score FOLDER`.
 
             Places: {Share(cases, each => each.HasEqualPlaces)}. Actions: {Share(cases, each => each.HasEqualActions)}.
 
             **These cases were known**: the scheduler was fitted to them, so the figures do not predict its results on
-            other clusters. For that see the [held-out mutants](scheduler-mutants.md).
+            other clusters. For that see the [held-out mutants](../../reports/scheduler.md).
 
             This measures `ocf simulate` on a CIB. A running cluster of Ocf uses [a part](#what-a-cluster-runs) of that.
 

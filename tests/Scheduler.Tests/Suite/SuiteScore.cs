@@ -18,10 +18,10 @@ internal static class SuiteScore
         foreach (var (group, each) in cases)
             table.AppendLine(CultureInfo.InvariantCulture,
                 $"{each.Name},{group},{Digit(each.HasEqualPlaces)},{Digit(each.HasEqualActions)},{Difference(each)}");
-        File.WriteAllText(Path.Combine(root, "reports", "scheduler.csv"), table.ToString());
+        File.WriteAllText(ReportFiles.Output("scheduler.csv"), table.ToString());
         var numbered = cases.Select(each => (int.Parse(each.Group, CultureInfo.InvariantCulture), each.Case)).ToList();
-        File.WriteAllText(Path.Combine(root, "reports", "scheduler.md"),
-            SuiteReport.Write(numbered, Path.Combine(root, "reports", "scheduler-explained.csv"), time));
+        File.WriteAllText(ReportFiles.Output("scheduler.md"),
+            SuiteReport.Write(numbered, Path.Combine(root, "tests/Scheduler.Tests/Suite/explained.csv"), time));
         Console.WriteLine(time);
         Console.WriteLine($"places {SuiteReport.Share(numbered, each => each.HasEqualPlaces)}, actions {
             SuiteReport.Share(numbered, each => each.HasEqualActions)}");

@@ -1,9 +1,10 @@
 using System.Globalization;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>
-/// One row of <c>reports/museum.md</c>: how a planted bug was found, and what was left of the faults that showed it.
+/// One row of <c>museum.md</c>: how a planted bug was found, and what was left of the faults that showed it.
 /// </summary>
 /// <param name="Nodes">Of the swarm in which it was found.</param>
 /// <param name="FoundBy">The invariant or claim that was broken; <c>bug</c> for an assertion of our own.</param>
@@ -18,7 +19,7 @@ internal sealed record MuseumFigures(
     public bool IsShrunk => After * 5 <= Before;
 
     public static void Write(IEnumerable<MuseumFigures> rows) =>
-        File.WriteAllLines(Path.Combine(MuseumSwarm.Root, "reports", "museum.md"), Table(rows));
+        File.WriteAllLines(ReportFiles.Output("museum.md"), Table(rows));
 
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,

@@ -55,7 +55,7 @@ public sealed class MuseumTests
     }
 
     [Fact]
-    public void There_are_thirty_of_them() => Assert.InRange(Bugs.Count, 30, int.MaxValue);
+    public void The_report_counts_them() => ReportFiles.AssertBugCount("planted bugs", Bugs.Count, Bugs.Count);
 
     internal static PlantedBug Named(string id) => Bugs.Single(bug => bug.Id == id);
 }

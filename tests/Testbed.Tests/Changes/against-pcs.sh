@@ -1,6 +1,7 @@
 #!/bin/sh
 # against-pcs.sh: how soon `resource create` starts an agent on three real nodes, for Ocf and for pcs over Pacemaker:
-# reports/changes.md. Needs root, and Debian's pcs, pacemaker, corosync, resource-agents, fence-agents and iproute2.
+# artifacts/reports/changes.md.
+# Needs root, and Debian's pcs, pacemaker, corosync, resource-agents, fence-agents and iproute2.
 # Takes about two minutes. OCF names another program to run.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
@@ -102,7 +103,8 @@ measure() {
 load=$(cut -d ' ' -f 1 /proc/loadavg)
 measure Ocf "$ocf" Ocf
 measure Pacemaker pcs "pcs $(pcs --version), $(pacemakerd --version | head -n 1)"
-tee "$root/reports/changes.md" <<EOF
+mkdir -p "$root/artifacts/reports"
+tee "$root/artifacts/reports/changes.md" <<EOF
 # What a new resource costs
 
 Made by \`tests/Testbed.Tests/Changes/against-pcs.sh\` on $(nproc) processors, with a load average of $load before the run.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # against-corosync.sh [SECONDS]: messages a second that three nodes agree on, for Ocf and for Corosync, one after the
-# other on this machine: reports/groups.md and groups.png, in three rounds of under five minutes. ROUNDS, LOADS and
-# TO replace their number, the loads and the folder. Needs root, and Debian's corosync,
+# other on this machine: artifacts/reports/groups.md and groups.png, in three rounds of under five minutes.
+# ROUNDS, LOADS and TO replace their number, the loads and the folder. Needs root, and Debian's corosync,
 # libcpg-dev, gcc and iproute2.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
@@ -54,4 +54,4 @@ for round in $(seq "${ROUNDS:-3}"); do
     measure_corosync udpu
 done > "$folder/measured"
 
-"$ocf" group report "$folder/measured" --to "${TO:-$root/reports}"
+"$ocf" group report "$folder/measured" --to "${TO:-$root/artifacts/reports}"

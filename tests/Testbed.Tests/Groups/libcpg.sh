@@ -1,7 +1,7 @@
 #!/bin/sh
 # libcpg.sh [PREFIX]: the same C programs on Corosync's libcpg and on that of Ocf, whose packages ocf and libocf1 are
-# installed or unpacked at PREFIX (/usr). Writes reports/cpg.md in under three minutes. ROUNDS and TO replace the number
-# of rounds and the folder. Needs root, and Debian's corosync, libcpg-dev, gcc and iproute2.
+# installed or unpacked at PREFIX (/usr). Prints tables for tests/measure in under three minutes. ROUNDS replaces the
+# number of rounds. Needs root, and Debian's corosync, libcpg-dev, gcc and iproute2.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 prefix=$(realpath "${1:-/usr}")
@@ -57,7 +57,6 @@ rows() {
     done
 }
 
-busy=$(cut -d ' ' -f 1 /proc/loadavg)
 for program in cpgload cpg-bench; do cc -O2 "$here/$program.c" -lcpg -o "$folder/$program"; done
 for _ in $(seq "$rounds"); do
     for stack in ocf knet udpu; do
@@ -67,27 +66,15 @@ for _ in $(seq "$rounds"); do
     done
 done
 
-head='| load | bytes | Corosync, knet | Corosync, udpu | Ocf | Ocf : the better Corosync |
+head='| bytes | Corosync, knet | Corosync, udpu | Ocf | Ocf : the better Corosync |
 |---|--:|--:|--:|--:|--:|'
-tee "${TO:-$here/../../../reports}/cpg.md" <<EOF
-# libcpg beside Corosync's
-
-Made by \`tests/Testbed.Tests/Groups/libcpg.sh\`: three nodes in network namespaces on $(nproc) processors, at a load
-average of $busy before the start. The same binaries run on both libraries. Ocf encrypts, and so does Corosync over
-\`knet\`, but not over \`udpu\`. The stacks take turns, and each figure is the median of $rounds runs of about a second.
-
-## Messages a second
-
-A flood is \`cpgload\`, with a member on each node. The window is \`cpg-bench\`, the only member of its group.
-
-$head
+cat <<EOF
+| messages a second $head
 $(rows one 'one node floods' '>')
 $(rows three 'three nodes flood' '>')
 $(rows window 'a window of 512 messages' '>')
 
-## Microseconds from a send to its own delivery
-
-$head
+| µs from a send to its own delivery $head
 $(rows ping-p50 'one at a time, p50' '<')
 $(rows ping-p99 'one at a time, p99' '<')
 $(rows paced-p99 '8,000 a second, p99' '<')

@@ -1,6 +1,6 @@
 #!/bin/sh
 # against-pacemaker.sh [TIMES]: one of five real nodes is degraded while another loses power, for Ocf and for Pacemaker
-# over Corosync in turn: reports/gray-real.md. Needs root, and Debian's pacemaker, corosync, resource-agents,
+# over Corosync in turn: artifacts/reports/gray-real.md. Needs root, and Debian's pacemaker, corosync, resource-agents,
 # fence-agents, nftables, gcc and iproute2. Takes about four minutes for each time. OCF names another program to run.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
@@ -74,6 +74,7 @@ for _ in $(seq "$times"); do
     done
 done
 
+mkdir -p "$root/artifacts/reports"
 {
     cat <<EOF
 # A real node is degraded while another one dies
@@ -99,4 +100,4 @@ EOF
                 }'
         done
     done
-} > "$root/reports/gray-real.md"
+} > "$root/artifacts/reports/gray-real.md"

@@ -22,5 +22,6 @@ else
     pacemakerd &
 fi
 while read -r order && [ "$order" != off ]; do kill -s "$order" -- -1; done <> "$run/$node/switch"
-kill -s STOP -- -1
+# The processes end only after the link is down, or the kernel would tell the peers that their ports are closed.
+kill -s STOP -- -1 || :
 ip link set lan down

@@ -26,6 +26,7 @@ EOF
     tr ';' '\n' > "$run/corosync/corosync.conf" <<EOF
 totem {;version: 2;cluster_name: gray;${totem}crypto_cipher: aes256;crypto_hash: sha256;}
 logging {;to_stderr: yes;to_syslog: no;}
+resources {;watchdog_device: off;}
 quorum {;provider: corosync_votequorum;}
 nodelist {;$(for node in $nodes; do echo "node {;name: n$node;nodeid: $node;ring0_addr: 10.79.0.$node;}"; done);}
 EOF
@@ -57,7 +58,7 @@ boot() {
         if [ "$node" = 1 ]; then sleep 3; fi
     done
     await runs_on "$last" || { tail "$run"/n*/log; echo "$1 does not start the resource"; exit 1; } >&2
-    sleep 5
+    sleep "${settle_seconds:-5}"
 }
 
 shut_down() {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Measures what it costs the thread of one node to probe and start many resources, for reports/large-configurations.md.
+# Measures what it costs the thread of one node to probe and start many resources.
 # Usage: starts.sh OCF [COUNT...]. With SHAPE=star all resources are ordered after the first. Needs root and cc.
 set -eu
 [ -n "${ISOLATED-}" ] || ISOLATED=1 exec unshare --net "$0" "$@"
