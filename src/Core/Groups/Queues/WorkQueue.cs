@@ -101,7 +101,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         var idle = Members.Where(IsIdle).OrderBy(each => each.Data.Since);
         var free = State.Below(_messages).TakeWhile(each => !HasFailed(each)).Where(each => WorkerOf(each) is null);
         foreach (var (worker, message) in idle.Zip(free).ToArray()) Give(worker, message);
-        Invariant.That(Members.Count(each => State.Find(each.Data.Message) is not null) <= Head.Length);
+        Invariant.That(Members.Count(each => MessageOf(each) is not null) <= Head.Length);
         Invariant.That(Head.Length > 0 == State.Below(_messages).Any());
     }
 
@@ -111,9 +111,12 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
 
     private Worker? WorkerOf(StateEntry message) => Members.Find(each => each.Data.Message == message.Key);
 
+    /// <summary>An idle worker has the empty key, under which a faulty peer may have put an entry.</summary>
+    private StateEntry? MessageOf(Worker worker) => worker.Data.Message == "" ? null : State.Find(worker.Data.Message);
+
     /// <summary>The message that the worker has, where attempts have a limit.</summary>
     private StateEntry? CountedFor(Worker worker) =>
-        State.Level < FeatureLevel.FailedMessages ? null : State.Find(worker.Data.Message);
+        State.Level < FeatureLevel.FailedMessages ? null : MessageOf(worker);
 
     /// <summary>
     /// The loss of a node is seldom the fault of the message, which keeps its place then. The attempt still counts, or
@@ -158,7 +161,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
             return;
         }
 
-        if (State.Find(worker.Data.Message) is not null) Drop(worker.Data.Message);
+        if (MessageOf(worker) is not null) Drop(worker.Data.Message);
         worker.Data = new WorkerEntry();
         Send(State.Caller, new QueueTold(Head.Length), isLast: true);
     }

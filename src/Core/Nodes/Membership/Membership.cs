@@ -220,7 +220,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case Reject reject:
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
             case Install install when _agreement.Contradicts(install.View):
-                effects.Reject(input.From, install);
+                // Any member repeats the view that it has installed, and the founder may have misled either node.
+                if (input.From == install.View.Id.Founder) effects.Reject(input.From, install);
+                else effects.Dispute(input.From, install);
                 return false;
             case Install install:
                 if (!_agreement.OnInstall(install.View, effects)) return false;
