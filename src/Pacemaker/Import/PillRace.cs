@@ -34,7 +34,8 @@ internal static class PillRace
             cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
             ledger.Add(
                 slow.Pill.Id, ImportImpact.Fencing,
-                $"the delay of {slow.Pill.Id} became a fixed {TimeText.Write(delays[slow.Node.Index])} for "
+                $"the delay of {slow.Pill.Id}, up to {TimeText.Write(slow.Latest)}, "
+                + $"became a fixed {TimeText.Write(delays[slow.Node.Index])} for "
                 + $"{cluster.NameOf(slow.Node)}, so that {cluster.NameOf(fast.Node)} survives a cut link"
                 + $"{(hasPriority ? " at equal priorities" : "")}: a random or shorter one can reset both nodes here");
         }
