@@ -34,18 +34,17 @@ public sealed class SiteTests : ChangingCluster
         }
 
         // The first grant is refused until the other site has asked the arbiter.
-        await AtAsync("south", "ticket revoke geo");
-        await AtAsync("north", "ticket grant geo");
+        await CommandAsync("south", "revoke");
+        await CommandAsync("north", "grant");
         await UntilRunsAsync("north");
-        using var refused = await OcfProgram.RunAsync(90, "ticket", "grant", "geo", "--socket", SocketOf("south"));
-        Assert.Contains("'north' holds it", refused.Error);
+        await CommandAsync("south", "grant", refusal: "'north' holds it");
         Assert.StartsWith("geo elsewhere", await AtAsync("south", "ticket list"));
         const string Reserved = "geo is granted, and reserved for north";
         await Shell.ExpectAsync(0, Reserved, $"arbiter status --data {Folder.At("arbiter")}");
         await Nodes["arbiter"].UntilLoggedAsync(Reserved);
 
-        await AtAsync("south", "ticket revoke geo");
-        await AtAsync("south", "ticket grant geo");
+        await CommandAsync("south", "revoke");
+        await CommandAsync("south", "grant");
         await UntilRunsAsync("south");
 
         // South keeps its daemon and its quorum, and no longer finds the arbiter.
@@ -148,6 +147,18 @@ public sealed class SiteTests : ChangingCluster
     {
         await File.WriteAllTextAsync(Folder.At("next"), FileOf(site) + lines);
         await AtAsync(site, $"config apply {Folder.At("next")}");
+    }
+
+    /// <summary>A busy machine can hold the arbiter up for longer than the 2 s that a command waits here.</summary>
+    private async Task CommandAsync(string site, string verb, string? refusal = null)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            using var run = await OcfProgram.RunAsync(90, "ticket", verb, "geo", "--socket", SocketOf(site));
+            if (attempt < 10 && run.Error.Contains("no answer within")) continue;
+            Assert.True(refusal is null ? await run.EndAsync(90) == 0 : run.Error.Contains(refusal), $"{run}");
+            return;
+        }
     }
 
     private Task<string> AtAsync(string site, string command) =>

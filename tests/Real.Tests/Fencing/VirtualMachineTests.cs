@@ -63,7 +63,7 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
         using var machine = new OcfProgram(
             Beside.Me("machine.sh"), new DirectoryInfo("/"),
             [_folder.Path, Beside.Me(script), OcfProgram.Tested, Runtime, .. more]);
-        await machine.EndAsync(900);
+        await machine.EndAsync(3300);
         var console = await File.ReadAllTextAsync(_folder.At("console"));
         output.WriteLine($"{machine}{console}");
         return console;

@@ -21,7 +21,7 @@ signal() { [ -e "$folder/$1/pid" ] && kill "-$2" "$(cat "$folder/$1/pid")" 2> /d
 # The first card of a machine reaches the boards at 10.0.2.2, and the second one is a cable to the other machine.
 chassis() {
     cable=udp=127.0.0.1:700$((3 - number)),localaddr=127.0.0.1:700$number,mac=52:54:00:00:01:0$number
-    export LIFE_SECONDS=3000 NICS="-nic user,model=virtio-net-pci -nic socket,model=virtio-net-pci,$cable"
+    export NICS="-nic user,model=virtio-net-pci -nic socket,model=virtio-net-pci,$cable"
     case $* in
         *'get power') if signal "$number" 0; then echo power:1; else echo power:0; fi ;;
         *'set power 0') signal "$number" KILL ;;

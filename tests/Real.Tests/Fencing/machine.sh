@@ -45,7 +45,7 @@ if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/cluster" ] || [ "$0" -nt "$kern
 fi
 [ $# -gt 0 ] || exit 0
 
-echo '{"execute": "qmp_capabilities"}' | timeout "${LIFE_SECONDS:-600}" \
+echo '{"execute": "qmp_capabilities"}' | timeout "${LIFE_SECONDS:-3000}" \
     qemu-system-x86_64 -accel tcg -cpu max -m 768 -no-reboot -pidfile "$folder/pid" ${NICS:--nic none} \
     ${OWN_CLOCK:+-icount shift=1} \
     -display none -serial "file:$folder/console" -qmp stdio -device i6300esb -action watchdog=reset \

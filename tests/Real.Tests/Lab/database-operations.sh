@@ -42,8 +42,9 @@ sql 1 'create table numbers as select generate_series(1, 500000)'
 until_done 100 gives 'replica?lag=17MB' 503
 gives replica 200
 refuses 'n3 lags by' switchover db n3
-gives metrics 200
-grep '^ocf_database_lag_bytes.*n3.* [0-9]\{8\}$' "$folder/answer"
+# The metrics may come from an older status than the health check.
+lag_is_exported() { gives metrics 200 && grep '^ocf_database_lag_bytes.*n3.* [0-9]\{8\}$' "$folder/answer"; }
+until_done 100 lag_is_exported
 gives '' 200
 grep -q 'data-database="db"' "$folder/answer"
 sql 3 'select pg_wal_replay_resume()'
