@@ -38,9 +38,7 @@ internal static class ZonesTestbed
             {
                 Fits = draft => draft.Has(Zones), Excludes = WithoutZones,
             },
-            new("a change of scope", 3, draft => draft.AddStep(
-                "at: 5s..25s, for: 3s..15s, edit: resource update roaming meta quorum-scope="
-                + draft.OneOf("east", "west")))
+            new("a change of scope", 3, ChangeScope)
             {
                 Fits = draft => draft.Has(Scopes), Excludes = WithoutScopes,
             },
@@ -70,11 +68,34 @@ internal static class ZonesTestbed
             "agent: 'ocf:heartbeat:Stateful', monitor: 3s, clone: {promotable: true}, meta: {quorum-scope: east}"));
     }
 
-    private static void CutOffSite(Draft draft)
+    /// <summary>
+    /// A new scope is most dangerous while the former site is cut off, keeps the resource and cannot be fenced. Random
+    /// faults hardly ever meet so. Only with a third site do the others keep the quorum to commit that change.
+    /// </summary>
+    private static void ChangeScope(Draft draft)
     {
-        var site = draft.OneOf("east", "west");
-        var sides = draft.Nodes.GroupBy(node => draft.GetOfNode(node, "zone").Split('/')[0] == site)
+        if (!draft.Members.Any(node => SiteOf(draft, node) == "north"))
+        {
+            var scope = draft.OneOf("east", "west");
+            draft.AddStep($"at: 5s..25s, for: 3s..15s, edit: resource update roaming meta quorum-scope={scope}");
+            return;
+        }
+
+        foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+            draft.AddStep($"at: 5s, for: 20s, fail-device: {{device: {device.TextOf("id")}}}");
+        CutOff(draft, "east", "at: 5s..7s, for: 18s");
+        draft.AddStep("at: 7s..14s, for: 15s, edit: resource update local meta quorum-scope=west");
+    }
+
+    private static void CutOffSite(Draft draft) =>
+        CutOff(draft, draft.OneOf("east", "west"), "at: 5s..25s, for: 2s..15s");
+
+    private static string SiteOf(Draft draft, string node) => draft.GetOfNode(node, "zone").Split('/')[0];
+
+    private static void CutOff(Draft draft, string site, string when)
+    {
+        var sides = draft.Nodes.GroupBy(node => SiteOf(draft, node) == site)
             .Select(side => $"[{string.Join(", ", side)}]");
-        draft.AddStep($"at: 5s..25s, for: 2s..15s, partition: [{string.Join(", ", sides)}]");
+        draft.AddStep($"{when}, partition: [{string.Join(", ", sides)}]");
     }
 }

@@ -6,7 +6,7 @@ seeds: 1..20
 limit: 1m
 cluster:
   nodes: [n1, n2, n3]
-  fencing: [{id: san, agent: fence_scsi}]
+  fencing: [{id: san, agent: fence_scsi, timeout: 5s}]
 workload:
   - {id: leaders, kind: state-holder, clients: 64, keys: 32, think: 5s..15s, until: 30s}
   - {id: registers, kind: state-register, clients: 3, from: 14s, until: 16s}
