@@ -100,8 +100,9 @@ on n1 apt-get update 2>&1 | grep NO_PUBKEY
 ! on n3 zypper --non-interactive refresh || fail 'zypper trusts another key'
 
 echo '== refuse to detach under the lock manager of the kernel'
-on n1 sh -ec 'install -D /usr/lib/ocf/resource.d/heartbeat/Dummy /usr/lib/ocf/resource.d/pacemaker/controld
-    ocf resource create dlm ocf:pacemaker:controld; ocf constraint location dlm prefers n1=200
+# With the real provider the node would start dlm_controld. The play goes by the agent's type alone.
+on n1 sh -ec 'install -D /usr/lib/ocf/resource.d/heartbeat/Dummy /usr/lib/ocf/resource.d/test/controld
+    ocf resource create dlm ocf:test:controld; ocf constraint location dlm prefers n1=200
     ocf wait "owner(dlm) == n1" --timeout 180
     cd /usr/libexec/ocf; cp ocf new; mv new ocf'
 refuses 'because it runs dlm' upgrade -e "$installed"
