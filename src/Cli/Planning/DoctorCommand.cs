@@ -70,7 +70,7 @@ internal static class DoctorCommand
         }
 
         var errors = findings.Count(each => each.IsError);
-        terminal.Error.WriteLine($"{errors} errors, {findings.Count - errors} warnings");
+        terminal.Error.WriteLine($"{Words.Count(errors, "error")}, {Words.Count(findings.Count - errors, "warning")}");
     }
 
     private static void WriteJson(IReadOnlyList<Finding> findings, Stream stream)
