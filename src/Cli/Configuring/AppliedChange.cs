@@ -47,7 +47,10 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 
     /// <summary>Waits until the cluster has done all that it can, and fails if a changed resource has failed.</summary>
     /// <param name="subject">The resource or group that the command names; null for none.</param>
-    /// <returns>What else keeps the subject from being as it is wanted; null for nothing.</returns>
+    /// <returns>
+    /// What else keeps the subject from being as it is wanted, or without one a changed resource from running; null for
+    /// nothing.
+    /// </returns>
     public async Task<string?> AwaitCarriedOutAsync(string? subject)
     {
         try
@@ -76,7 +79,9 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         ];
         if (failures.Length > 0)
             throw new CommandFailure(ExitCode.NotRunning, $"the change is in force, but {string.Join("; ", failures)}");
-        return subject is null ? null : status.ShortfallOf(subject);
+        if (subject is not null) return status.ShortfallOf(subject);
+        return status.Resources
+            .FirstOrDefault(each => changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any())?.Obstacle;
     }
 
     /// <summary>A node that unfences itself at a new device restarts once more, which is no failure.</summary>

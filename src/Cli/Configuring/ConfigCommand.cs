@@ -73,7 +73,8 @@ internal static class ConfigCommand
     {
         try
         {
-            await change.AwaitCarriedOutAsync(null);
+            if (await change.AwaitCarriedOutAsync(null) is { } shortfall)
+                terminal.Error.WriteLine($"warning: the change is in force, but {shortfall}");
         }
         catch (CommandFailure fault) when (fault.ExitCode == ExitCode.Indeterminate)
         {

@@ -136,6 +136,12 @@ if [ "$class" = systemd ]; then
             if [ -n "$state" ]; then again "$name stays $state"; else again "systemd does not answer"; fi
         done
         ;;
+    validate-all)
+        case $(systemctl show "$name" --property=LoadState) in
+        *=not-found) missing "$1" "systemd knows no service $name" ;;
+        esac
+        exit 0
+        ;;
     esac
     exit 3
 fi
@@ -174,5 +180,6 @@ monitor)
     *) exit 1 ;;
     esac
     ;;
+validate-all) exit 0 ;;
 esac
 exit 3

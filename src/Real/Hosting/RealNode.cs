@@ -111,6 +111,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name);
         var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
         Parameters = new ParameterValidator(agents);
+        ReplacedAgents = new ReplacedAgents(agents, _power);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
         {
             Ran = events is null ? null : events.OnAgentRan,
@@ -170,6 +171,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public IReadOnlyList<string> Unresolved { get; set; } = [];
 
     public ParameterValidator Parameters { get; }
+
+    public ReplacedAgents ReplacedAgents { get; }
 
     public StoreReserve Reserve => _disk.Reserve;
 

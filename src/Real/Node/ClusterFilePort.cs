@@ -184,9 +184,12 @@ internal sealed class ClusterFilePort(
         _lastParsed = file;
         var (names, trial) = (NewNamesOf(file.Cluster), new MachineTrial(options, node, hosts));
         await hosts.LookUpAsync(names).ConfigureAwait(false);
-        return await _inTurn
+        var missing = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
+        var tried = await _inTurn
             .StartNew(() => _isStopped ? null : trial.Run(call.Id, file.Settings, _installed, file.Cluster, names))
             .ConfigureAwait(false);
+        if (tried is null || missing is null) return tried;
+        return tried with { Doubt = tried.Doubt == "" ? missing : $"{missing}; {tried.Doubt}" };
     }
 
     private void Report(FileState state)

@@ -28,6 +28,23 @@ public sealed class ResourceUpdateTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_mistyped_agent_needs_force_and_is_then_reported()
+    {
+        var text = Text("a", "web", Network);
+        await StartAsync("a", text);
+        File.WriteAllText(Folder.At("next"), text.Replace("fence_test", "fence_tset"));
+        await FailsAsync(113, "on 'a', fence agent fence_tset, of device pdu", $"config apply {Folder.At("next")}");
+        foreach (var agent in (string[])["lsb:no-such-service", "ocf:test:stil"])
+        {
+            File.WriteAllText(Folder.At("next"), text.Replace("ocf:test:still", agent));
+            await FailsAsync(113, $"on 'a', 'web' could no longer run: {agent}", $"config apply {Folder.At("next")}");
+        }
+
+        Assert.Equal(0, Count("stop", "web"));
+        Assert.Matches("the change is in force, but .*web", await FailToApplyAsync("--force"));
+    }
+
+    [Fact]
     public async Task Eight_resources_stop_side_by_side()
     {
         string[] ids = [.. Enumerable.Range(1, 8).Select(i => $"vm{i}")];
