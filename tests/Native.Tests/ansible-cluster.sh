@@ -42,6 +42,11 @@ refuses 'founded only on all its nodes' site --limit n1
 echo 'colour: blue' >> web.yaml
 refuses 'web.yaml:12:1' site
 cluster_file 1 2
+sed -i 's/10.78.0.2,/10.78.0.22,/' web.yaml
+on n2 sh -c 'echo 1 > /proc/sys/net/ipv4/ip_nonlocal_bind'
+refuses 'does not have the address 10.78.0.22' site -e "$installed"
+expect 'no host has got that file' '' "$(on n1 find /etc/ocf -name cluster.yaml)"
+cluster_file 1 2
 changes 'the pair is founded' 'n1 n2' site -e "$installed" -vvv --diff
 ! grep -F -e "$(on n1 base64 /etc/ocf/cluster.key)" -e cidr_netmask log || fail 'the log has the key or the file'
 eventually serves n1
@@ -55,6 +60,11 @@ grep '^+ .*spare' log
 expect 'and commits nothing' '' "$(on n1 ocf config show | grep spare)"
 changes 'a template is applied' n1 site "$@"
 on n2 ocf wait 'running(spare)' --timeout 180
+sed -i s/systemd:nginx/systemd:ngnix/ web.yaml
+refuses 'systemd:ngnix is not installed' site -e "$installed"
+sed -i s/cluster.key/former.key/ web.yaml
+refuses 'former.key, which this node lacks' site -e "$installed" --check
+cluster_file 1 2
 sed -i /^fencing/d web.yaml
 refuses 'The cluster refuses the file' site -e "$installed" --check
 
@@ -62,6 +72,7 @@ echo '== upgrade an RPM in a pair'
 publish rpm --revision 2
 spare=$(on n2 stat -c '%i %w' /run/resource-agents/Dummy-spare.state)
 changes 'dnf upgrades its node' n2 upgrade
+grep 'n1 got no newer package, and stays at [0-9]' log
 expect 'the resource was not restarted' "$spare" "$(on n2 stat -c '%i %w' /run/resource-agents/Dummy-spare.state)"
 expect 'the unit stays enabled' enabled "$(on n2 systemctl is-enabled ocf)"
 
@@ -73,7 +84,10 @@ echo 'n3 ansible_pkg_mgr=zypper' >> hosts
 changes 'n3 joins' 'n1 n3' site
 on n3 ocf wait 'members == all' --timeout 180
 changes 'a second run changes nothing' '' site
+on n3 ocf node standby
 changes 'nor does check mode report a change' '' site --check
+grep 'WARNING.*CLUSTER WARN' log
+on n3 ocf node unstandby
 
 echo '== reinstall a node, and upgrade from a file'
 on n2 rpm --erase --force-debian ocf

@@ -23,6 +23,7 @@ class Plan(TypedDict):
     founds: bool
     source: str
     newcomers: List[str]
+    addresses: Dict[str, List[str]]
     absent_nodes: List[str]
     key_files: List[str]
     digest: str
@@ -65,6 +66,12 @@ def names_in(file: ClusterFile, nodes: Dict[str, NodeInfo]) -> List[str]:
     return names
 
 
+def addresses_of(file: ClusterFile, name: str) -> List[str]:
+    node = file["nodes"][name] if isinstance(file["nodes"], dict) else None
+    address = node.get("address", []) if isinstance(node, dict) else []
+    return address if isinstance(address, list) else [address]
+
+
 def check_founding(file: ClusterFile, absent: List[str]) -> None:
     # Two reinstalled machines of three look like a new cluster. If the third is only unreachable or outside --limit,
     # they would start its services a second time.
@@ -94,6 +101,7 @@ def plan(text: str, hosts: List[str], inspected: List[NodeInfo]) -> Plan:
         "founds": founds,
         "source": next((host for host, node in nodes.items() if founds or node["quorate"]), ""),
         "newcomers": [host for host, node in nodes.items() if founds or not node["configured"]],
+        "addresses": {host: addresses_of(file, name) for host, name in zip(hosts, present)},
         "absent_nodes": absent,
         "key_files": [posixpath.join("/etc/ocf", file[key]) for key in ("key-file", "former-key-file") if key in file],
         "digest": hashlib.sha256(text.encode()).hexdigest(),

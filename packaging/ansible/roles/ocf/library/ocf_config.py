@@ -1,8 +1,12 @@
 """Applies a cluster file to the running cluster. Check mode is the cluster's own dry run, with its refusals."""
 import json
+import os
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.ocf_node import Node
+
+# After these exit codes the cluster has the change, or may have it.
+MAY_BE_COMMITTED = (7, 112, 124)
 
 
 def check_cluster(module: AnsibleModule, node: Node) -> None:
@@ -17,6 +21,11 @@ def check_cluster(module: AnsibleModule, node: Node) -> None:
         module.fail_json(
             msg=f"The file adds {', '.join(unseen)}, which this play does not reach. The cluster would fence a node "
                 "that it has added and does not see, so include its host.")
+    for path in module.params["key_files"]:
+        if not os.path.exists(path):
+            module.fail_json(
+                msg=f"The file names the key {path}, which this node lacks. After 'ocf cluster rotate-key', copy "
+                    "'key-file' from 'ocf config show' into the file.")
 
 
 def main() -> None:
@@ -25,6 +34,7 @@ def main() -> None:
             "content": {"required": True, "no_log": True},
             "name": {"required": True},
             "absent_nodes": {"type": "list", "elements": "str", "required": True},
+            "key_files": {"type": "list", "elements": "str", "required": True, "no_log": False},
             "force": {"type": "bool", "required": True},
             "timeout": {"type": "int", "required": True},
         },
@@ -46,7 +56,10 @@ def main() -> None:
         if consequence["harmful"]:
             module.warn(consequence["text"])
     if not module.check_mode:
-        for line in node.run(*apply)[1].splitlines():
+        code, output, error = node.attempt(*apply)
+        if code != 0:
+            module.fail_json(msg=(output + error).strip(), rc=code, changed=code in MAY_BE_COMMITTED)
+        for line in error.splitlines():
             module.warn(line)
     module.exit_json(changed=True, diff={"prepared": dry_run["text"]}, steps=dry_run["steps"])
 

@@ -126,6 +126,9 @@ def main() -> None:
         before = restart.detach() if is_old else set()
         restart.bring_back("restart" if is_old else "start")
         restart.verify(before)
+    if not (is_old or is_unfinished):
+        status = restart.node.report("status")
+        module.warn(f"{status.get('local', 'The node')} got no newer package, and stays at {status.get('version')}.")
     module.exit_json(changed=is_old or is_unfinished)
 
 

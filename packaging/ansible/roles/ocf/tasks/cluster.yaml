@@ -47,6 +47,7 @@
     content: "{{ ocf_text }}"
     name: "{{ ocf_cluster_file | basename }}"
     absent_nodes: "{{ ocf_plan.absent_nodes }}"
+    key_files: "{{ ocf_plan.key_files }}"
     force: "{{ ocf_force }}"
     timeout: "{{ ocf_timeout }}"
   when: inventory_hostname == ocf_source and not ocf_plan.founds
@@ -57,3 +58,8 @@
     await_quorum: "{{ ocf_timeout }}"
     require_quorum: true
   when: not ocf_node.quorate and not ansible_check_mode
+
+# A new cluster is still starting its resources, so its health says nothing yet.
+- name: Warn if the cluster is not healthy
+  ocf_health:
+  when: inventory_hostname == ocf_source and not ocf_plan.founds

@@ -6,8 +6,8 @@
       - not (ocf_package_files and (ocf_packages or ocf_repository))
       - (not ocf_repository) == (not ocf_repository_key)
     fail_msg: >-
-      Give either the list ocf_package_files, or the list ocf_packages. The latter may come from ocf_repository, which
-      needs ocf_repository_key.
+      Give either the list ocf_package_files, or the list ocf_packages. For the latter, set both of ocf_repository and
+      ocf_repository_key, or neither; check their spelling.
     quiet: true
 
 - name: Find the package manager

@@ -1,10 +1,16 @@
 ---
+- name: Check that the host has its node's address
+  ocf_address:
+    addresses: "{{ ocf_plan.addresses[inventory_hostname] }}"
+  when: inventory_hostname in ocf_plan.newcomers
+
 # No machine gets the key for a change that the cluster would refuse.
 - name: Ask whether the cluster accepts the file
   ocf_config:
     content: "{{ ocf_text }}"
     name: "{{ ocf_cluster_file | basename }}"
     absent_nodes: "{{ ocf_plan.absent_nodes }}"
+    key_files: "{{ ocf_plan.key_files }}"
     force: "{{ ocf_force }}"
     timeout: "{{ ocf_timeout }}"
   check_mode: true
