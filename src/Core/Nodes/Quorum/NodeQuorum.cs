@@ -79,9 +79,13 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 ? []
                 : ElectorateWarnings.Of(_decided, Quorum, _node.Configuration));
 
-    /// <summary>All members are new, and may not found a cluster.</summary>
-    private bool OnlyJoins => View is { } view && (view.OnlyJoins || (view.Newcomers == view.Nodes
-        && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
+    /// <summary>
+    /// All members are new, and may not found a cluster. A view that has founded one still calls its members new, and
+    /// may commit the property itself (founders-that-forbid-another-founding-keep-their-quorum).
+    /// </summary>
+    private bool OnlyJoins => View is { } view && !(IsQuorate && _decided?.View.Id == view.Id)
+        && (view.OnlyJoins || (view.Newcomers == view.Nodes
+            && _started?.Generation is null && _node?.Configuration.Properties.IsFounded == true));
 
     private IEnumerable<string> WaitWarnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
