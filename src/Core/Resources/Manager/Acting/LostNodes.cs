@@ -57,9 +57,12 @@ internal sealed class LostNodes(ManagerView view)
 
     /// <summary>
     /// In a pair, or where quorum is ignored, the missing members may act too. They count each node of this view as
-    /// one copy, which may leave them room for a clone (a-split-pair-keeps-to-clone-max).
+    /// one copy, which may leave them room for a clone (a-split-pair-keeps-to-clone-max). They can also attach a lost
+    /// remote node, and their fencing does not end what they have started there
+    /// (a-remote-node-that-changes-sides-is-fenced-before-a-takeover).
     /// </summary>
-    private bool MayStartElsewhere(Resource resource, View begun) => resource.MaxActive > 1
+    private bool MayStartElsewhere(Resource resource, View begun) =>
+        (resource.MaxActive > 1 || !view.Configuration.RemoteNodes.IsEmpty)
         && view.Configuration is { Quorum.TwoNode: true } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore }
         && !begun.Nodes.Contains(view.Configuration.MemberNodes);
 }
