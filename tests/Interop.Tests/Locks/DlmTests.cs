@@ -40,6 +40,8 @@ public sealed class DlmTests
             if (victim == 3) cluster[victim].PowerOff();
             else cluster.KillNode(victim);
             Assert.InRange(CountInvalid(survivors), holds ? before + 1 : before, int.MaxValue);
+            // A machine that returns before its fencing is confirmed is switched off again.
+            cluster.Await(victim % 3 + 1, $"fenced(n{victim})");
             cluster[victim].AwaitOff();
             Assert.DoesNotContain("FAILED", counters[victim].Output);
             cluster.StartNode(victim);
