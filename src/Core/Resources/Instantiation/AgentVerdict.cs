@@ -93,4 +93,16 @@ public static class AgentVerdict
         var name = action.Word();
         return ResourceStatus.Shortened(reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}");
     }
+
+    /// <summary>
+    /// What a failure still demands once the action has succeeded. A demotion that outlasted a stop would hit the next
+    /// promotion (a-standby-that-once-failed-is-promoted-only-once). A stop in place of fencing means that the others
+    /// could not do without the node.
+    /// </summary>
+    internal static OnFail DemandAfter(AgentAction action, OnFail demand) => (action, demand) switch
+    {
+        (AgentAction.Demote, OnFail.Demote) => OnFail.Ignore,
+        (AgentAction.Stop, OnFail.Restart or OnFail.Demote or OnFail.Fence) => OnFail.Ignore,
+        _ => demand,
+    };
 }

@@ -278,9 +278,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
         if (CallAction == AgentAction.Start && FailCount == 0) (Reason, Failed) = ("", null);
-        // If fencing was demanded, the others could not do without this node.
-        if ((CallAction, Demands) is (AgentAction.Demote, OnFail.Demote)
-            or (AgentAction.Stop, OnFail.Fence or OnFail.Restart)) Demands = OnFail.Ignore;
+        Demands = AgentVerdict.DemandAfter(CallAction, Demands);
     }
 
     /// <summary>The call has not reached the agent.</summary>

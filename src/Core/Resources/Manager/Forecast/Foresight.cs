@@ -170,8 +170,6 @@ internal static class Foresight
             AgentAction.Promote => ResourceState.Promoted,
             _ => status.State,
         };
-        var isSettled = (action, status.Demands) is
-            (AgentAction.Demote, OnFail.Demote) or (AgentAction.Stop, OnFail.Fence or OnFail.Restart);
-        return status with { State = state, Demands = isSettled ? OnFail.Ignore : status.Demands };
+        return status with { State = state, Demands = AgentVerdict.DemandAfter(action, status.Demands) };
     }
 }
