@@ -43,7 +43,7 @@ echo 'colour: blue' >> web.yaml
 refuses 'web.yaml:12:1' site
 cluster_file 1 2
 sed -i 's/10.78.0.2,/10.78.0.22,/' web.yaml
-on n2 sh -c 'echo 1 > /proc/sys/net/ipv4/ip_nonlocal_bind'
+nsenter --target "$(cat n2/init)" --net sysctl -q net.ipv4.ip_nonlocal_bind=1
 refuses 'does not have the address 10.78.0.22' site -e "$installed"
 expect 'no host has got that file' '' "$(on n1 find /etc/ocf -name cluster.yaml)"
 cluster_file 1 2
