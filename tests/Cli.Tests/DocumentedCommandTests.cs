@@ -17,7 +17,7 @@ public sealed partial class DocumentedCommandTests
         ["./ocf real run scenarios/two-node-split-brain.yaml"] = "needs root and namespaces: tests/Real.Tests",
         ["./ocf real run scenarios/two-node-split-brain.yaml --results results"] = "needs root: tests/Real.Tests",
         ["./ocf node keygen cluster.key"] = "writes a key: tests/Real.Tests",
-        ["./ocf sim validate cluster.yaml"] = "needs the file that the page shows: tests/Real.Tests",
+        ["./ocf config check cluster.yaml"] = "needs the file that the page shows: tests/Real.Tests",
         ["./ocf node run --config cluster.yaml"] = "needs a cluster: tests/Real.Tests",
         ["./ocf status"] = "needs a node: tests/Real.Tests",
         ["dotnet pack Ocf.sln -c Release -o artifacts/packages"] = "builds: TemplateTests does the same",

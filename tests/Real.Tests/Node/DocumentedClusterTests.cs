@@ -46,7 +46,7 @@ public sealed partial class DocumentedClusterTests : IDisposable
         var page = await File.ReadAllTextAsync(Page());
         await File.WriteAllTextAsync(_folder.At("cluster.yaml"), Configuration().Match(page).Groups[1].Value);
         await File.WriteAllTextAsync(_folder.At("machines"), Machines);
-        foreach (var command in new[] { "node keygen cluster.key", "sim validate cluster.yaml" })
+        foreach (var command in new[] { "node keygen cluster.key", "config check cluster.yaml" })
         {
             Assert.Contains("./ocf " + command, page);
             using var program = new OcfProgram(new DirectoryInfo(_folder.Path), command.Split(' '));
