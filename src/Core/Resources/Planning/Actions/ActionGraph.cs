@@ -40,6 +40,24 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>
+    /// Spreads only what is impossible. This comes first, because a requirement is never taken back: a start that
+    /// proves impossible later would have restarted its followers already, and would do so in each plan
+    /// (an-instance-that-cannot-start-restarts-nothing).
+    /// </summary>
+    public void RuleOut()
+    {
+        _changed.Clear();
+        foreach (var action in Actions)
+            if (!action.IsPossible || action.LeastBefore > 0)
+                _changed.Enqueue(action);
+        while (_changed.TryDequeue(out var action))
+        {
+            if (action.LeastBefore > 0) Count(action);
+            foreach (var (then, link) in action.After) SpreadImpossible(action, then, link);
+        }
+    }
+
+    /// <summary>
     /// Spreads what is required and what is impossible along the links. Both only ever grow, so this ends.
     /// </summary>
     public void Settle()
@@ -75,6 +93,11 @@ internal sealed class ActionGraph(int capacity)
         }
 
         if ((link & Link.RequiresFirst) != 0 && then.IsRequired) Require(first, "required", then);
+        SpreadImpossible(first, then, link);
+    }
+
+    private void SpreadImpossible(ClusterAction first, ClusterAction then, Link link)
+    {
         if (first.IsPossible) return;
         if ((link & Link.NeedsFirst) != 0 || ((link & Link.NeedsFirstToAct) != 0 && then.IsRequired))
             Forbid(then, "impossible", first);

@@ -13,9 +13,12 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
-        if (state.Resources.Count(ForbidUnmet) > 0) graph.Settle();
-        while (state.Primitives.Count(Limit) > 0) graph.Settle();
+        if (state.Resources.Count(ForbidUnmet) > 0) graph.RuleOut();
+        while (LimitDependents()) graph.RuleOut();
     }
+
+    /// <returns>True if one more step has become impossible.</returns>
+    public bool LimitDependents() => state.Primitives.Count(Limit) > 0;
 
     /// <summary>
     /// Placing keeps a mandatory colocation, except in a cycle of them, and for a member of a group behind one that

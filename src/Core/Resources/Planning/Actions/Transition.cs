@@ -30,8 +30,11 @@ internal sealed class Transition
     public void Settle()
     {
         Orders.Read();
-        Graph.Settle();
-        new ColocationLimits(_state, Graph, Steps).Apply();
+        Graph.RuleOut();
+        var colocations = new ColocationLimits(_state, Graph, Steps);
+        colocations.Apply();
+        do Graph.Settle();
+        while (colocations.LimitDependents());
         new MigrationSteps(Graph).Add(Steps.All);
     }
 
