@@ -28,8 +28,13 @@ public sealed partial record PromiseMemory(
     internal bool Lacks(PromiseMark mark) => Own.Count > 0 && mark.Incarnation >= Own[0].Incarnation
         && !Own.Any(own => own.Incarnation == mark.Incarnation && own.Epoch >= mark.Epoch);
 
+    /// <summary>
+    /// A newcomer counts if it was here before. Else a restart of this node would hide that its old disk has come back
+    /// (the-snapshot-of-a-replaced-disk-continues-no-primary).
+    /// </summary>
     internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(each =>
-        each.IsNew || each.Node == self || Peers.ElementAtOrDefault(each.Node.Index).Incarnation == each.Incarnation);
+        each.Node == self || IncarnationOf(each.Node) == each.Incarnation
+        || (each.IsNew && (IncarnationOf(each.Node) == 0 || view.WentBack.Contains(each.Node))));
 
     internal PromiseMemory With(PromiseMark promised) => this with
     {
@@ -49,6 +54,8 @@ public sealed partial record PromiseMemory(
                 peers[member.Node.Index] = new PromiseMark(member.Incarnation, installed.Id.Epoch);
         return this with { Peers = peers };
     }
+
+    private ulong IncarnationOf(NodeId peer) => Peers.ElementAtOrDefault(peer.Index).Incarnation;
 }
 
 /// <summary>Time to write what an installed view has shown of the peers.</summary>
