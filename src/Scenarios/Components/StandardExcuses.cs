@@ -34,6 +34,14 @@ internal static class StandardExcuses
             When = truth => truth.Exemptions.Copies.HasUnnoticedRollback,
         },
         new(
+            LyingDisk,
+            verb => verb is DiskFault { How: DiskFaultKind.RolledBack },
+            invariant => invariant == MessagingTestbed.GroupPrimaries)
+        {
+            Name = "lying-disk",
+            When = truth => truth.Exemptions.Quorums.HasVotedWithOldPrimaries,
+        },
+        new(
             LyingDevice,
             IsLyingDevice,
             invariant => invariant == ResourcesTestbed.Exclusive || invariant == FencingTestbed.FenceFirst

@@ -14,6 +14,9 @@ internal sealed class QuorumHistory(StateCopies copies)
     private NodeSet _survivors;
     private NodeSet _rolledBack;
 
+    // Back on a snapshot from before their first quorum, which no peer could tell from a restart.
+    private NodeSet _withOldPrimaries;
+
     // The nodes that have had quorum on their present disks, and those of them whose cluster has been founded anew.
     private NodeSet _withData;
     private NodeSet _foreign;
@@ -50,6 +53,9 @@ internal sealed class QuorumHistory(StateCopies copies)
 
     public bool IsRevived => Revivals > 0;
 
+    /// <summary>A rolled-back newcomer that no peer could notice has voted in a group.</summary>
+    public bool HasVotedWithOldPrimaries { get; private set; }
+
     /// <summary>Nodes that a recovery has declared lost have had quorum since, out of reach of the others.</summary>
     public bool HaveLostNodesServed { get; private set; }
 
@@ -74,7 +80,11 @@ internal sealed class QuorumHistory(StateCopies copies)
     }
 
     /// <summary>The members of a group vote also where the cluster has no quorum.</summary>
-    public void OnGroupPrimary(NodeSet nodes) => copies.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
+    public void OnGroupPrimary(NodeSet nodes)
+    {
+        copies.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
+        HasVotedWithOldPrimaries |= nodes.Overlaps(_withOldPrimaries);
+    }
 
     public void OnSnapshot(NodeId node) => _witnesses.OnSnapshot(node);
 
@@ -83,6 +93,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         _witnesses.OnNewDisk(node);
         (_rolledBack, _lost) = (isRolledBack ? _rolledBack + node : _rolledBack - node, _lost - node);
         (_withData, _foreign) = (_withData - node, _foreign - node);
+        _withOldPrimaries -= node;
         copies.OnNewDisk(node);
     }
 
@@ -102,11 +113,7 @@ internal sealed class QuorumHistory(StateCopies copies)
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view) continue;
-
-            // A snapshot from before the first quorum is a newcomer's by itself, but keeps the primaries of groups.
-            if (_rolledBack.Contains(node) && IsNoticed(view, node)
-                && (truth.Quorate(node) || view.WentBack.Contains(node) || !view.Newcomers.Contains(node)))
-                _rolledBack -= node;
+            FollowRollback(truth, view, node);
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
@@ -124,6 +131,17 @@ internal sealed class QuorumHistory(StateCopies copies)
         IsFoundedAnew |= _foreign.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
+    }
+
+    /// <summary>A snapshot from before the first quorum is a newcomer's by itself, but keeps its primaries.</summary>
+    private void FollowRollback(ITruth truth, View view, NodeId node)
+    {
+        if (view.WentBack.Contains(node)) _withOldPrimaries -= node;
+        if (!_rolledBack.Contains(node) || !IsNoticed(view, node)) return;
+        var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
+        if (keepsPrimaries && !truth.Quorate(node)) return;
+        _rolledBack -= node;
+        if (keepsPrimaries && !_witnesses.MayTell(view, node)) _withOldPrimaries += node;
     }
 
     /// <summary>Where a peer can tell, a vote is not excused, whatever the view says of the node.</summary>

@@ -13,9 +13,12 @@ internal sealed class RollbackWitnesses
     private readonly Dictionary<NodeId, int?> _snapshots = [];
     private readonly List<Meeting> _meetings = [];
 
+    // By node: the peers that it has had in any view at protocol level 4 since its snapshot.
+    private readonly Dictionary<NodeId, NodeSet> _met = [];
+
     public void OnSnapshot(NodeId node)
     {
-        _snapshots[node] = null;
+        (_snapshots[node], _met[node]) = (null, NodeSet.Empty);
         _meetings.RemoveAll(each => each.Node == node);
     }
 
@@ -25,6 +28,9 @@ internal sealed class RollbackWitnesses
     public bool CanTell(View view, NodeId node) =>
         _meetings.Exists(each => each.Node == node && each.IsStored && view.Contains(each.Peer))
         && !_meetings.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
+
+    /// <summary>False if no member can possibly remember a promise that the snapshot lacks.</summary>
+    public bool MayTell(View view, NodeId node) => _met.GetValueOrDefault(node).Overlaps(view.Nodes);
 
     /// <param name="rolledBack">What their peers learn from now on shows nothing.</param>
     public void Check(IExactTruth truth, NodeSet rolledBack)
@@ -39,6 +45,7 @@ internal sealed class RollbackWitnesses
         foreach (var node in truth.Cluster.MemberNodes - rolledBack)
         {
             if (!_snapshots.TryGetValue(node, out var incarnation)) continue;
+            if (truth.ViewOf(node) is { Level: >= FeatureLevel.NewDisks } view) _met[node] |= view.Nodes - node;
             if (incarnation is null) _snapshots[node] = truth.LifeOf(node);
             else if (truth.LifeOf(node) > incarnation) Meet(truth, node);
         }

@@ -48,6 +48,11 @@ internal static class ExemptionRuns
             "{at: 0s, power-off: n1}, {at: 3s, disk: {node: n2, how: snapshot}}, {at: 5s, kill: n3}, "
             + "{at: 10s, disk: {node: n2, how: rolled-back}}, {at: 60s, heal: all}",
             workload: "{id: w, kind: quorum-members, clients: 6, keys: 4, think: 300ms, until: 20s}"),
+        ["lying-disk/newcomer-below-level-4"] = Text($"{Trio}, quorum: {{wait-for-all: true}}",
+            "{at: 0s, crash: {node: n3, down-for: 20s, boots-in: 1s}}, {at: 10s, disk: {node: n1, how: snapshot}}, "
+            + "{at: 20s, disk: {node: n1, how: rolled-back, takes: 1s}}",
+            workload: "{id: w, kind: quorum-members, clients: 24, keys: 12, until: 35s}")
+            + "\nprotocol-levels: {from: 3}",
         ["lying-disk/rollback"] = Text(Trio,
             "{at: 3s, power-off: n3}, {at: 10s, disk: {node: n2, how: snapshot}}, {at: 12s, config: {disable: app}}, "
             + "{at: 15s, power-off: n1}, {at: 15s, disk: {node: n2, how: rolled-back}}, {at: 16s, power-on: n3}, "
