@@ -150,13 +150,19 @@ script=/etc/init.d/$name
 [ -x "$script" ] || missing "$1" "$script is not installed"
 
 # The distribution's functions hand the action to systemd, and pass its silence on as a failure or as "dead".
+uses_systemd() { [ -d /run/systemd/system ] && grep -qE 'lsb/init-functions|init\.d/functions' "$script"; }
+
 run_script() {
     tries=0
     while :; do
+        # A start that meets the end of a silence would look like a true failure, so it waits for an answer first.
+        if [ "$1" = start ] && uses_systemd; then
+            until look; do again "systemd does not answer"; done
+        fi
         "$script" "$1"
         code=$?
         case $1:$code in *:0 | status:3) return $code ;; esac
-        [ -d /run/systemd/system ] && grep -qE 'lsb/init-functions|init\.d/functions' "$script" || return $code
+        uses_systemd || return $code
         if look; then
             # The silence may just have ended. A failed start is not repeated on a guess.
             [ "$1" != start ] && [ $((tries += 1)) = 1 ] || return $code

@@ -37,7 +37,9 @@ boot() {
     mount --bind -o ro /etc /etc
     mount -t tmpfs tmpfs /etc/systemd
     mount -t tmpfs tmpfs /etc/init.d
-    printf '%s\n' '#!/bin/sh' '. /lib/lsb/init-functions' 'exit 3' > /etc/init.d/web
+    # A failed start ends slowly, so that a silence of systemd is over by then.
+    printf '%s\n' '#!/bin/sh' "trap '[ \$1:\$? != start:1 ] || sleep 3' EXIT" \
+        '. /lib/lsb/init-functions' 'exit 3' > /etc/init.d/web
     chmod +x /etc/init.d/web
     unit web.service '[Service]' 'ExecStart=/bin/sleep infinity'
     unit slow.service '[Service]' 'ExecStartPre=/bin/sleep 2' 'ExecStart=/bin/sleep infinity' 'ExecStop=/bin/sleep 2'
@@ -71,6 +73,8 @@ reexec() {
     { sleep 0.5; for _ in 1 2 3 4 5; do kill -s TERM 1; sleep 0.3; done; } &
     agent "$@"
     wait
+    # A systemd that is still starting would make its socket again after the next case has hidden it.
+    until systemctl show --property=Version > /dev/null 2>&1; do sleep 0.2; done
 }
 
 trial() {
