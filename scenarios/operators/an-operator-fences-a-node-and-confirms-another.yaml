@@ -3,6 +3,7 @@ ocf: 1
 name: an-operator-fences-a-node-and-confirms-another
 summary: A healthy node is fenced on command. Then the device fails, and only a confirmation lets vip recover.
 seeds: 1..50
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
