@@ -59,6 +59,7 @@ internal sealed class Fitness(ulong configuration, TimingOptions timing)
                 IsPassing = isPassing, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
                 OwnLevel = level, Level = heartbeat.Level, Cluster = heartbeat.History?.Cluster ?? 0,
                 Watchdog = heartbeat.Watchdog, IsPremature = isPremature,
+                IsServing = heartbeat.History?.State == ServiceState.Serving,
             });
             if (isKeptOut) _keptOut += from;
             if (isKeptOut || isPremature) return false;

@@ -181,6 +181,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <summary>The peer cannot name its watchdog yet, so this heartbeat gives no contact.</summary>
     internal bool IsPremature { get; init; }
+
+    /// <summary>The peer has quorum. False below protocol level 4.</summary>
+    internal bool IsServing { get; init; }
 }
 
 /// <summary>A peer has applied another configuration, so what was known of its differences is outdated.</summary>

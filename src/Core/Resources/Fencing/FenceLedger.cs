@@ -38,6 +38,8 @@ public sealed class FenceLedger(NodeSet configured)
         (_facts[fact.Node.Index], _known) = (fact, null);
     }
 
+    internal void Forget(NodeId node) => (_facts[node.Index], _known) = (null, null);
+
     /// <summary>Takes a fact if it is newer than what is known; true if so.</summary>
     public bool Learn(OffFact fact)
     {

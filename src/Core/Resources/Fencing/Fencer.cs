@@ -156,7 +156,7 @@ public sealed class Fencer : IFencing, IDescribed, IReported
                 _off.Watchdogs.OnOwnOpened(opened, effects);
                 break;
             case PeerDiffers peer:
-                _off.Watchdogs.OnPeerDiffers(peer, effects);
+                _off.OnPeerDiffers(peer, effects);
                 break;
             case ReturnNotice notice:
                 _reboots.OnNotice(input.Now, notice, _incarnation, effects);

@@ -14,6 +14,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     private readonly PairTakeover _takeover = new();
     private ViewId[] _noticed = new ViewId[configuration.Nodes.Count];
     private OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
+    private IReadOnlyList<ulong> _seenBeforeStart = [];
     private bool _noticesOverdue;
 
     public NodeId Self => self;
@@ -86,6 +87,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
         Watchdogs.OnStarted(started, effects);
         _takeover.OnStarted(started);
+        _seenBeforeStart = started.History?.LastSeen ?? [];
         if (started.Recovering() is not { } generation)
         {
             foreach (var record in started.Records)
@@ -98,10 +100,24 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, 0, NodeSet.Capacity));
         foreach (var node in generation.Lost)
         {
-            var last = started.History?.LastSeen.ElementAtOrDefault(node.Index) ?? 0;
-            var fact = new OffFact(node, last, OffReason.Fenced);
+            var fact = new OffFact(node, _seenBeforeStart.ElementAtOrDefault(node.Index), OffReason.Fenced);
             if (_ledger.Learn(fact)) Remember(fact, effects);
         }
+    }
+
+    /// <summary>
+    /// One node of a pair starts and takes its peer for off, but the peer has taken over since. With another
+    /// configuration it is not in the first view, and this node would start its resources a second time. So a peer
+    /// that is heard serving is no longer off (a-survivor-that-hears-its-peer-serve-does-not-start-alone).
+    /// </summary>
+    public void OnPeerDiffers(PeerDiffers peer, Effects effects)
+    {
+        Watchdogs.OnPeerDiffers(peer, effects);
+        if (View is not null || !configuration.Quorum.TwoNode || !peer.IsKeptOut || !peer.IsServing) return;
+        var seen = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
+        if (!Facts.Any(fact => fact.Node == peer.Node && seen <= fact.Life && fact.Life < peer.Incarnation)) return;
+        _ledger.Forget(peer.Node);
+        effects.Delete(new RecordRange(OffRecord.Wire.Tag, peer.Node.Index, peer.Node.Index));
     }
 
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
