@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+# The invariants are named, so that the exemption lying-disk does not apply.
 ocf: 1
 name: the-snapshot-of-a-replaced-disk-continues-no-primary
 summary: A node joins on a new disk, and then goes back to a snapshot of its old one while its peer restarts. The peer has stored that it met the new disk, so no group repeats the number of a primary.
@@ -23,7 +24,33 @@ steps:
   - {at: 15s, id: rolled-back, disk: {node: n1, how: rolled-back, takes: 1s}}
 
 expect:
-  invariants: [group-quorum]
+  invariants:
+    - no-split-brain
+    - fence-before-takeover
+    - single-dc
+    - group-quorum
+    - view-agreement
+    - group-order
+    - state-agreement
+    - atomic-transactions
+    - lock-exclusion
+    - event-order
+    - vote-agreement
+    - barrier-agreement
+    - queue-delivery
+    - at-most-once
+    - no-lost-write
+    - no-forbidden-start
+    - converges
+    - no-needless-fencing
+    - operators-answered
+    - group-quorum-told
+    - no-needless-demotion
+    - no-fence-loop
+    - one-site
+    - site-fails-over
+    - no-false-ok
+    - true-dry-run
   always:
     - {id: the-peer-stays, that: "up(n2)", from: 20s}
   eventually:
