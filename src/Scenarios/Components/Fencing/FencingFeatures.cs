@@ -11,7 +11,7 @@ internal static class FencingFeatures
     private static readonly string[] LoseLiveNodes =
     [
         "a restart of all nodes", "an upgrade", "a noisy network", "a pulled cable", "operators' commands",
-        "a burst of faults", "a firewall that rejects",
+        "a burst of faults", "a firewall that rejects", "a node that cannot follow a change",
     ];
 
     private static readonly Feature[] Kinds =
