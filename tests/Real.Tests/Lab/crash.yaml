@@ -14,7 +14,11 @@ steps:
   - when: active(web) == 1 and members == all
     after: 2s
     id: crash
-    crash: {node: owner(web), down-for: 5s}
+    power-off: owner(web)
+  # A node with power no longer counts as fenced, so the takeover must be over.
+  - when: fenced(any) and running(web)
+    after: 2s
+    power-on: any
 
 expect:
   always:

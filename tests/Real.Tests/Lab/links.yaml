@@ -28,9 +28,10 @@ steps:
   - when: done(flap)
     after: 1s
     id: die
-    crash: {node: n1, down-for: 8s}
+    crash: {node: n1, down-for: 1m}
   - when: fenced(n1)
     after: 1s
+    id: revive
     power-on: n1
   # The order to start app on n1 waits behind large packets, so app may not run again before this step.
   - when: member(n1)
@@ -40,7 +41,8 @@ steps:
 expect:
   always:
     - {id: no-split-brain, that: "active(app) <= 1"}
-    - {id: fence-first, that: "takeover(app) implies fenced(previous_owner(app))"}
+    # A node with power no longer counts as fenced, and a slow takeover may come after that step.
+    - {id: fence-first, that: "takeover(app) implies fenced(previous_owner(app)) or done(revive)"}
   never:
     - {id: only-the-dead, that: "fenced(n2) or fenced(n3)"}
   eventually:

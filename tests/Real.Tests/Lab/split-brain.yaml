@@ -28,7 +28,8 @@ steps:
     partition: [[alice], [bob]]
   - after: 0s
     fail-device: {device: pdu, how: error, count: 1}
-  - when: fenced(bob) or fenced(alice)
+  # A node with power no longer counts as fenced, so the takeover must be over.
+  - when: fenced(any) and running(vip)
     after: 2s
     id: mend
     heal: all
