@@ -20,6 +20,8 @@ steps:
   - {at: 35s, reconfigure: {remove: more}}
   - {at: 40s, id: back, power-on: n1}
   - {at: 40s, for: 20s, disk: {node: n1, how: config-stall}}
+  # The next regular heartbeat of n2 comes after n1 has stopped listening.
+  - {when: "done(back) and up(n1)", after: 50ms, for: 400ms, pause: n2}
 
 expect:
   always:

@@ -86,9 +86,8 @@ public sealed class NodeRemovalTests : ChangingCluster
         await Polling.UntilAsync(() => File.ReadAllText(Folder.At("b/cluster.yaml")) == Pair("web mine"), "b follows");
         Assert.EndsWith("change 102 is in force\n", await ApplyAsync("web mine more"));
 
-        // b starts alone if the first heartbeat of a is later than 'join', as it can be on a busy machine.
         static string Pair(string resources) =>
-            Text("a b", resources, Network) + "timing: {token: 5s, join: 1s}\nquorum: {two-node: true}\n";
+            Text("a b", resources, Network) + "timing: {token: 5s}\nquorum: {two-node: true}\n";
 
         async Task KillAsync(string node)
         {

@@ -192,7 +192,14 @@ public sealed class HeartbeatLiveness(
         var isKin = _histories.Admits(now, from, heartbeat, _heard[self.Index], effects);
         _histories.Review(now, _others, _peers.Pace.Token, effects);
         if (!isKin || !_incarnations.Admits(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
-        if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
+        if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects))
+        {
+            // A peer that starts listens for little more than one heartbeat. If that is late, it serves alone.
+            if (MayActAlone && heartbeat is { Beacon: 0, History.State: ServiceState.Contending }
+                && _heard[self.Index].History?.State == ServiceState.Serving) effects.Send(from, _heard[self.Index]);
+            return;
+        }
+
         // Incarnations begin with one. And only a peer with another configuration can hear nodes that this one lacks.
         var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
         if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
