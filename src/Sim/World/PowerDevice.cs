@@ -332,6 +332,8 @@ internal sealed class PowerDevice : IWorldPart
         }
         else
         {
+            if (outcome == PowerOutcome.Off && ShowsUnconfirmedCut(session))
+                _world.Truth.FenceAnswered(session.Requester.Id, session.Call.Target, outcome);
             Note(session, FencingKind.Told, session.Call.Target, outcome);
             _world.Watcher.StateTold(session.Call.Target, outcome);
             var name = _world.Configuration.NameOf(session.Call.Target);
@@ -340,6 +342,11 @@ internal sealed class PowerDevice : IWorldPart
                 _world.Report(session.Requester.Id, new Told("in-doubt", $"cannot read the fence status of {name}"));
         }
     }
+
+    /// <summary>A storage device may act and report an error. The next attempt then only asks for its status.</summary>
+    private bool ShowsUnconfirmedCut(PowerSession session) =>
+        LeavesPower && session.Call is { Action: PowerAction.Status, Target: var target }
+        && target != session.Requester.Id && HasCut(target) && !_world.Truth.Fencing.IsConfirmed(target);
 
     private void Note(PowerSession session, FencingKind kind, NodeId target, PowerOutcome outcome) => _world.Truth.Note(
         new FencingEntry(_world.Simulation.Now, kind, session.Requester.Id, target, outcome)
