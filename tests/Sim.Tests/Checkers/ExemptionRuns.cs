@@ -86,6 +86,7 @@ internal static class ExemptionRuns
             app: "prefer: {n1: 100}"),
         ["frozen-node/ticket"] = TicketBugTests.Text("{at: 10s, for: 90s, pause: n1}"),
         ["slow-lease-clock"] = TicketBugTests.Text("{at: 10s, for: 90s, suspend: n1}"),
+        ["departed-holder"] = "a-move-does-not-wait-for-a-node-that-was-let-go",
         ["failed-stop/ticket"] = TicketBugTests.Text(
             "{at: 9s, fail-resource: {id: app, action: stop}}, {at: 10s, fail-witness: {how: cut, from: n1}}"),
         ["founded-anew/removed"] = "a-single-node-on-a-new-disk-keeps-its-former-peer-out",

@@ -16,6 +16,11 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
         "Within the last `expire` plus `acquire-after` a node's clock stood still, or the arbiters' clocks were over "
         + "10 % faster.");
 
+    public static Exemption DepartedHolder { get; } = new(
+        "departed-holder",
+        "A leaving node has stopped everything and was let go, but its daemon has not ended. It starts nothing again, "
+        + "so a move does not wait for its lease. Covers only that lease, and no resource.");
+
     public Aspect Judges => truth.Cluster.ArbitratedTickets.Count > 0 ? Aspect.All : Aspect.None;
 
     public bool IsExercised { get; private set; }
@@ -76,7 +81,9 @@ internal sealed class SiteExclusion(ITruth truth) : IChecker
         var stopsBegan = truth.Now - ticket.AcquireAfter.Ticks;
         return
         [
-            .. tickets.HoldersOf(ticket.Id).Select(node => ($"{site.Cluster.NameOf(node)} holds the lease", slowClock)),
+            .. from node in tickets.HoldersOf(ticket.Id)
+               select ($"{site.Cluster.NameOf(node)} holds the lease",
+                   slowClock ?? (site.IsLetGo(node) ? DepartedHolder : null)),
             .. from user in Users(site, ticket.Id)
                let wasResponsive = tickets.ResponsiveSince(user.Node) < Math.Max(user.Since, stopsBegan)
                select ($"{site.Cluster.NameOf(user.Node)} runs {user.Resource.Id}", slowClock

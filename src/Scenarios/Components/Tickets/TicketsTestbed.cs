@@ -13,7 +13,11 @@ internal static class TicketsTestbed
         "A site used a ticket that another one had. Look at its last renewal, and at what delayed its stops.",
         static truth => new SiteExclusion(truth))
     {
-        Exemptions = [SharedExemptions.FrozenNode, RecoveryExemptions.FailedStop, SiteExclusion.SlowClock],
+        Exemptions =
+        [
+            SharedExemptions.FrozenNode, RecoveryExemptions.FailedStop, SiteExclusion.SlowClock,
+            SiteExclusion.DepartedHolder,
+        ],
     };
 
     public static Promise SiteFailsOver { get; } = new(
