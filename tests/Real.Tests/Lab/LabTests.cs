@@ -198,7 +198,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         string[] files = ["events.ndjson", "junit.xml", "metrics.csv", "results.json", "results.sarif", "summary.md"];
         Assert.Equal(files, Directory.GetFiles(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         string Read(string file) => File.ReadAllText(Path.Combine(folder, file));
-        Assert.Matches("\"node\":\"n1\",\"text\":\"crashes\"", Read("events.ndjson"));
+        Assert.Matches("\"node\":\"n1\",\"text\":\"has its power cord pulled\"", Read("events.ndjson"));
         Assert.Contains("<testcase classname=\"crash\" name=\"failover\"", Read("junit.xml"));
         Assert.DoesNotContain("trace", Read("junit.xml"));
         Assert.Matches("(?m)^1,failover_seconds,0,[0-9.]+$", Read("metrics.csv"));
