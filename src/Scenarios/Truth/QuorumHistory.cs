@@ -24,6 +24,8 @@ internal sealed class QuorumHistory(StateCopies copies)
     // By the last recovery, and still on the disks of that time.
     private NodeSet _lost;
 
+    private View? _lastQuorum;
+
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
 
@@ -62,6 +64,9 @@ internal sealed class QuorumHistory(StateCopies copies)
     /// <summary>An operator has confirmed as off a node that has worked alone since it last met another.</summary>
     public bool IsSurvivorGivenUp { get; private set; }
 
+    /// <summary>A recovery has declared all members of the newest view with quorum lost.</summary>
+    public bool IsLastQuorumGivenUp { get; private set; }
+
     /// <summary>Null until the cluster has zones, or a rule besides the majority and <c>two-node</c>.</summary>
     public DueWinners? Winners { get; private set; }
 
@@ -76,6 +81,7 @@ internal sealed class QuorumHistory(StateCopies copies)
     {
         Winners?.OnRecovered(lost);
         IsSurvivorGivenUp |= _survivors.Overlaps(lost);
+        IsLastQuorumGivenUp |= _lastQuorum is { } last && lost.Contains(last.Nodes);
         _lost = lost;
     }
 
@@ -116,6 +122,7 @@ internal sealed class QuorumHistory(StateCopies copies)
             FollowRollback(truth, view, node);
             if (!truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
+            if (_lastQuorum is null || view.Id.CompareTo(_lastQuorum.Id) > 0) _lastQuorum = view;
             HadQuorum += node;
             _withData += node;
             quorate |= view.Nodes;

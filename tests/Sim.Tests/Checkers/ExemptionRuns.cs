@@ -125,6 +125,10 @@ internal static class ExemptionRuns
         ["stale-decision"] = Text($"nodes: [n1, n2, n3], {Unfenced}",
             "{at: 3s, standby: all}, {at: 5s, disk: {node: n1, how: slow, takes: 400ms}}, {at: 6s, unstandby: n1}, "
             + "{at: 6s..8s, for: 15s, suspend: n1}, {at: 14s, config: {disable: app}}"),
+        ["survivor-given-up/majority"] = Text(Trio,
+            "{at: 3s, power-off: n1}, {at: 15s, power-off: [n2, n3]}, {at: 16s, power-on: n1}, "
+            + "{at: 50s, recover: n1}, " + Later,
+            more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: sync}, clone: {promotable: true}}"),
         ["survivor-given-up/log"] = Text(Trio,
             "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
             + "{at: 16s, power-on: n1}, {at: 50s, recover: n1}, " + Later),

@@ -33,8 +33,18 @@ internal sealed class LostWrites(IServiceTruth truth) : IChecker
         promotion.Kept >= promotion.Protected ? AsynchronousLag
         : promotion.IsForced ? ForcedPromotion
         : truth.MayHaveLostState ? SharedExemptions.StateLost
-        : truth.Exemptions.Quorums is { IsSurvivorGivenUp: true } quorums
-            && (truth.Cluster.Quorum.TwoNode || (quorums.IsRevived && truth.Database(promotion.Resource) is null))
-            ? SharedExemptions.SurvivorGivenUp
+        : AreWritersGivenUp(promotion.Resource) ? SharedExemptions.SurvivorGivenUp
         : null;
+
+    /// <summary>
+    /// The survivors of a recovery cannot know that a quorum without them has marked their copies as outdated. Ocf's
+    /// own agent is not excused, because it trusts no such mark from before a recovery.
+    /// </summary>
+    private bool AreWritersGivenUp(int resource)
+    {
+        var quorums = truth.Exemptions.Quorums;
+        if (quorums.IsSurvivorGivenUp && truth.Cluster.Quorum.TwoNode) return true;
+        return quorums.IsRevived && (quorums.IsSurvivorGivenUp || quorums.IsLastQuorumGivenUp)
+            && truth.Database(resource) is null;
+    }
 }
