@@ -29,3 +29,5 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: files-differ, that: "up(n2) and change(n2) < change(n1)", from: 10s}

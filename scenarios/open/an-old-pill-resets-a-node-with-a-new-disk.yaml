@@ -28,3 +28,5 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 10s}
+  sometimes:
+    - {id: rejoins, that: "member(n2)", from: 16s}

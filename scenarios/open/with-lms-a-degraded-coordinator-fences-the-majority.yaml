@@ -29,3 +29,5 @@ expect:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
     - {id: starts, that: "running(app)", within: 30s}
+  sometimes:
+    - {id: wins-alone, that: "quorate(n1) and up(n3) and not member(n3)", from: 5s}
