@@ -36,6 +36,7 @@ public sealed class EarlierRelease(string commit)
         "80cb8d82de1440b73525bcecde4586b2c49db9f0",
         "5b75f6fe403d1acacfd2104de464dc53bbd16c50",
         "331e2f17ea7b21df9416bce89c298470ec0b11b8",
+        "b3af31dde846110e13dbf9bfd4d5d9089cc21e49",
     ];
 
     private static readonly string Repository = FindRepository();
